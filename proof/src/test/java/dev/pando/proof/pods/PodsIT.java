@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.proof.chaos.testbed.ChaosNetwork;
 import dev.pando.tools.SomeCases;
+import dev.pando.tools.TestEffort;
 import dev.pando.tools.Tools;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,12 +17,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The example for Kubernetes, as it is shipped: the donation service with its image, its manifests and a
 /// PostgreSQL, and the configurations of nodes. The test does what Kubernetes would, see [Kubernetes].
 ///
-/// `.ci/thorough PodsIT` runs all of it; with `MAVEN_ARGS=-Dpando.rounds=10` the pods are restarted ten times.
+/// `.ci/thorough PodsIT` runs all of it; with `MAVEN_ARGS=-Dpando.rounds=10` the pods are restarted ten times,
+/// and upgraded from the last release ten times.
 @Tag("thorough")
 @Timeout(900)
 final class PodsIT {
@@ -50,6 +54,7 @@ final class PodsIT {
 
     @ExtendWith(SomeCases.class)
     @Test
+    @Timeout(2700)
     void manyRollingRestartsAndScalingLoseNoDonation() throws Exception {
         int rounds = Integer.getInteger("pando.rounds", 2);
 
@@ -67,16 +72,22 @@ final class PodsIT {
                 .contains("each recorded once");
     }
 
-    /// The old nodes are stopped by the old code: what that loses is listed, and cannot be mended here.
+    static IntStream upgrades() {
+        return IntStream.rangeClosed(1, TestEffort.rounds(1));
+    }
+
+    /// The sums are in memory only, so each old node has to hand them over.
     @ExtendWith(SomeCases.class)
-    @Test
-    void podsOfTheLastReleaseAreReplacedOneAfterTheOther(@TempDir Path released, @TempDir Path own) throws Exception {
+    @ParameterizedTest
+    @MethodSource("upgrades")
+    void podsOfTheLastReleaseAreReplacedOneAfterTheOther(int upgrade, @TempDir Path released, @TempDir Path own)
+            throws Exception {
         String outcome = new Stage(folder, Images.campaignsOfTheLastRelease(released), Images.campaigns(own))
-                .restarts(2)
+                .restarts(1)
                 .run();
 
-        System.err.println("from the last release to this build: " + outcome.strip());
-        assertThat(outcome).contains("donations, ");
+        System.err.println("upgrade " + upgrade + " from the last release: " + outcome.strip());
+        assertThat(outcome).contains("each recorded once");
     }
 
     @ExtendWith(SomeCases.class)
