@@ -57,7 +57,7 @@
     <!-- A fixed time stamp in every archive makes two builds of one commit identical. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Both are javac plugins, so they share a version line with the compiler arguments below. -->
+    <!-- Plugins of javac, see build/lint. -->
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <!-- Library and annotation processor. -->
@@ -72,8 +72,6 @@
     <pando.lint>-Xlint:all</pando.lint>
     <!-- House style decides what needs a comment; doclint, whether one is right. -->
     <pando.doclint>all,-missing</pando.doclint>
-    <pando.errorprone>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.pando -XepOpt:NullAway:JSpecifyMode=true ${pando.errorprone.checks}</pando.errorprone>
-    <pando.errorprone.checks/>
     <pando.test.jvm/>
     <!-- Most test JVMs end before the second compiler and a parallel collector pay off. -->
     <pando.test.speed>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</pando.test.speed>
@@ -513,8 +511,6 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <!-- Forked: Maven may run on an older Java than the toolchain's javac. -->
-            <fork>true</fork>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <failOnWarning>true</failOnWarning>
@@ -524,38 +520,7 @@
               <arg>${pando.lint}</arg>
               <arg>-Xmaxwarns</arg>
               <arg>1000</arg>
-              <!-- javac runs for seconds: the second compiler of the JVM would cost more than it gives. -->
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:+UseSerialGC</arg>
-              <!-- Error Prone reads javac's internals and wants whole classes at a time. -->
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>${pando.errorprone}</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <!-- Bug patterns found while compiling. -->
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <!-- Null safety as a compile error. -->
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
           <executions>
             <execution>
@@ -763,6 +728,7 @@
         </property>
       </activation>
       <modules>
+        <module>build/lint</module>
         <module>cluster/it</module>
         <module>cli</module>
         <module>proof</module>
@@ -783,13 +749,8 @@
       <properties>
         <maven.test.skip>true</maven.test.skip>
         <maven.source.skip>false</maven.source.skip>
-        <pando.errorprone>-Xlint</pando.errorprone>
         <pando.format.skip>true</pando.format.skip>
       </properties>
-      <build>
-        <!-- Apart, since a later build would take these classes for checked. -->
-        <directory>${project.basedir}/target/libraries</directory>
-      </build>
     </profile>
 
     <profile>

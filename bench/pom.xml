@@ -22,8 +22,6 @@
     <!-- JMH's processor takes its own annotations and leaves the others, which javac would report. And the command's jar
          names libraries that lie beside it only where it was built. -->
     <pando.lint>-Xlint:all,-processing,-path</pando.lint>
-    <!-- Nobody mends what JMH generates. -->
-    <pando.errorprone.checks>-XepExcludedPaths:.*/generated-sources/.*</pando.errorprone.checks>
   </properties>
 
   <dependencies>
@@ -104,7 +102,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <proc>full</proc>
-          <annotationProcessorPaths combine.children="append">
+          <annotationProcessorPaths>
             <!-- Writes the loops around the benchmarks, and their list. -->
             <path>
               <groupId>org.openjdk.jmh</groupId>
