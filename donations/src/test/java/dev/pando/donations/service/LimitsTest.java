@@ -4,12 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.donations.service.TestService.Answer;
 import dev.pando.observer.http.Tokens;
+import java.io.BufferedReader;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -93,15 +100,22 @@ class LimitsTest {
 
     @Test
     void whoFindsNoRoomIsToldWhenToComeBack() throws Exception {
-        ServiceLimits one = LIMITS.concurrent(1).perSecond(1_000_000);
+        ServiceLimits one = LIMITS.concurrent(1);
         try (TestService service = TestService.start(Tokens.none(), one);
-                Socket slow = new Socket(InetAddress.getLoopbackAddress(), service.service.port())) {
-            slow.getOutputStream().write(request("Content-Length: 10\r\n\r\n{"));
+                ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
+                Socket first = new Socket(InetAddress.getLoopbackAddress(), service.service.port());
+                Socket second = new Socket(InetAddress.getLoopbackAddress(), service.service.port())) {
+            // When one of two slow requests is refused, the other one has the room.
+            CompletionService<String> answers = new ExecutorCompletionService<>(clients);
+            for (Socket slow : List.of(first, second)) {
+                slow.getOutputStream().write(request("Content-Length: 10\r\n\r\n{"));
+                var _ = answers.submit(() -> new BufferedReader(
+                                new InputStreamReader(slow.getInputStream(), StandardCharsets.US_ASCII))
+                        .readLine());
+            }
+            assertThat(answers.take().get()).startsWith("HTTP/1.1 503 ");
 
             Answer refused = service.get("/donations/none");
-            while (refused.status() == 404) {
-                refused = service.get("/donations/none");
-            }
 
             assertThat(refused.status()).isEqualTo(503);
             assertThat(refused.header("Retry-After")).isEqualTo("1");
