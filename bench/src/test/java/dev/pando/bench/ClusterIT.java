@@ -18,6 +18,7 @@ import dev.pando.bench.measure.Suite;
 import dev.pando.bench.measure.Work;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Two nodes in operating-system processes of their own.
@@ -30,6 +31,7 @@ class ClusterIT {
     }
 
     @Test
+    @Tag("thorough")
     void pandoReportsWhatItHasMeasured() throws Exception {
         Job job = job(Work.RPC1);
 
@@ -56,6 +58,7 @@ class ClusterIT {
     }
 
     @Test
+    @Tag("thorough")
     void theBeamDoesEachWorkWhereThereIsOne() throws Exception {
         Optional<Beam> beam = Beam.compile();
         assumeThat(beam).isPresent();

@@ -17,6 +17,13 @@ public final class Certificates {
 
     static final String PASSWORD = "correct horse battery";
 
+    static {
+        // These passwords protect nothing, and the JDK would hash each of them 10,000 times for each use.
+        for (String use : List.of("certPbe", "keyPbe", "mac")) {
+            System.setProperty("keystore.pkcs12." + use + "IterationCount", "1");
+        }
+    }
+
     private final Path folder;
     private final Path all;
 

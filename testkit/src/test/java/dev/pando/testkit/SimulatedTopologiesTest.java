@@ -19,6 +19,7 @@ import dev.pando.core.Protocols;
 import dev.pando.core.Resources;
 import dev.pando.core.Self;
 import dev.pando.core.Signal;
+import dev.pando.tools.TestEffort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -143,7 +144,7 @@ final class SimulatedTopologiesTest {
 
     @Test
     void fiveWhoseDiscoveryAnswersTwoAtRandomAreAndStayOneCluster() {
-        for (long seed = 0; seed < 30; seed++) {
+        for (long seed = 0; seed < TestEffort.of(5, 30); seed++) {
             try (var nodes = nodes(seed, 5, chance -> {
                 List<Endpoint> shuffled = new ArrayList<>(all(5));
                 Collections.shuffle(shuffled, chance);
@@ -160,7 +161,7 @@ final class SimulatedTopologiesTest {
 
     @Test
     void nobodyIsDisconnectedWhileDiscoveryFailsOrAnswersNothingOrWrong() {
-        for (long seed = 0; seed < 30; seed++) {
+        for (long seed = 0; seed < TestEffort.of(5, 30); seed++) {
             Simulation[] at = new Simulation[1];
             try (var nodes = nodes(seed, 4, chance -> {
                 if (at[0] == null) {
@@ -189,7 +190,7 @@ final class SimulatedTopologiesTest {
 
     @Test
     void aNodeThatStartsAgainAndPartsThatHealAreFound() {
-        for (long seed = 0; seed < 30; seed++) {
+        for (long seed = 0; seed < TestEffort.of(5, 30); seed++) {
             try (var nodes = nodes(seed, 4, _ -> all(4))) {
                 nodes.crash("n2");
                 nodes.simulation().cut(Set.of("n1"), Set.of("n3", "n4"));

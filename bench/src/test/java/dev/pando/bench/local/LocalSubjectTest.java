@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /// Each load does its work, few times or many, and finds its own outcome right.
@@ -22,11 +23,13 @@ final class LocalSubjectTest {
     }
 
     @TestFactory
+    @Tag("thorough")
     Stream<DynamicTest> pekkoDoesEachWork() {
         return each(() -> new PekkoLocalSubject("", PekkoCaller.ACTOR));
     }
 
     @TestFactory
+    @Tag("thorough")
     Stream<DynamicTest> pekkoAnswersWhoAsks() {
         return Stream.of(dynamicTest("ask", () -> {
             try (LocalSubject pekko = new PekkoLocalSubject("", PekkoCaller.ASK)) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jgroups.Event;
 import org.jgroups.View;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,7 +48,7 @@ final class IdleTrafficTest {
 
     /// Members of the first release expect a heartbeat of each member every 5 seconds.
     @ParameterizedTest
-    @CsvSource({"2, 0", "2, 1", "30, 0", "30, 5", "80, 0", "80, 1"})
+    @CsvSource({"2, 0", "2, 1", "30, 0", "30, 5"})
     void nobodyIsMissedWhileAllAreThere(int size, int former) {
         VirtualGroup group = new VirtualGroup(size, former);
         group.install(0, size);
@@ -57,6 +58,13 @@ final class IdleTrafficTest {
         for (int member = 0; member < size; member++) {
             assertThat(told(group, member, Event.SUSPECT)).isEmpty();
         }
+    }
+
+    @Tag("thorough")
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void nobodyIsMissedAmongEighty(int former) {
+        nobodyIsMissedWhileAllAreThere(80, former);
     }
 
     @ParameterizedTest
