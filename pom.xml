@@ -92,8 +92,6 @@
     <pando.open>--add-opens java.base/java.lang=ALL-UNNAMED -Djdk.virtualThreadScheduler.minRunnable=2</pando.open>
     <!-- For users' IDEs: made by the profiles `libraries` and `release`. -->
     <maven.source.skip>true</maven.source.skip>
-    <pando.format>check</pando.format>
-    <pando.format.skip>false</pando.format.skip>
   </properties>
 
   <dependencyManagement>
@@ -597,6 +595,11 @@
           <version>3.6.2</version>
         </plugin>
         <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.6.4</version>
+        </plugin>
+        <plugin>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
           <configuration>
@@ -648,19 +651,17 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Only resolves the formatter; it runs below, in a JDK 25. -->
+        <!-- Only resolves the formatter; `.ci/format` runs it. -->
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.2.0</version>
         <inherited>false</inherited>
         <executions>
           <execution>
             <id>formatter</id>
-            <phase>integration-test</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
-              <skip>${pando.format.skip}</skip>
               <target>
                 <pathconvert property="formatter.classpath" dirsep="/" refid="maven.plugin.classpath"/>
                 <echo file="${project.build.directory}/format.args" append="false">--class-path
@@ -678,32 +679,6 @@
             <version>${palantir-java-format.version}</version>
           </dependency>
         </dependencies>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.4</version>
-        <inherited>false</inherited>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${pando.format.skip}</skip>
-              <executable>${pando.java}</executable>
-              <arguments>
-                <argument>@build/format/java.args</argument>
-                <argument>@${project.build.directory}/format.args</argument>
-                <argument>build/format/Format.java</argument>
-                <argument>${pando.format}</argument>
-                <argument>.</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
@@ -728,7 +703,6 @@
         </property>
       </activation>
       <modules>
-        <module>build/lint</module>
         <module>cluster/it</module>
         <module>cli</module>
         <module>proof</module>
@@ -739,7 +713,7 @@
     </profile>
 
     <profile>
-      <!-- `./mvnw install -Dlibraries`: what users' builds need, without tests and checks. -->
+      <!-- `./mvnw install -Dlibraries`: what users' builds need, without tests. -->
       <id>libraries</id>
       <activation>
         <property>
@@ -749,7 +723,6 @@
       <properties>
         <maven.test.skip>true</maven.test.skip>
         <maven.source.skip>false</maven.source.skip>
-        <pando.format.skip>true</pando.format.skip>
       </properties>
     </profile>
 
@@ -767,7 +740,7 @@
     </profile>
 
     <profile>
-      <!-- Elsewhere compiler, tests and formatter use a JDK 25 that Maven looks for. -->
+      <!-- Elsewhere compiler and tests use a JDK 25 that Maven looks for. -->
       <id>older-jdk</id>
       <activation>
         <jdk>(,25)</jdk>

@@ -16,12 +16,7 @@
   <name>Pando lint</name>
   <description>Checks the sources and tests of all modules with Error Prone and NullAway</description>
 
-  <properties>
-    <maven.install.skip>true</maven.install.skip>
-    <maven.deploy.skip>true</maven.deploy.skip>
-  </properties>
-
-  <!-- The libraries that the sources import. No module of Pando, so that the check need not wait for their tests. -->
+  <!-- The libraries that the sources import. No module of Pando, so that `.ci/lint` needs no build. -->
   <dependencies>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId></dependency>
@@ -76,15 +71,13 @@
             <include>*/src/*/java/**/*.java</include>
             <include>build/*/dev/**/*.java</include>
           </testIncludes>
-          <!-- Where Maven looks for no tests. -->
-          <outputDirectory>${project.build.directory}/checked</outputDirectory>
           <createMissingPackageInfoClass>false</createMissingPackageInfoClass>
           <useIncrementalCompilation>false</useIncrementalCompilation>
           <fork>true</fork>
           <meminitial>1024m</meminitial>
           <maxmem>2048m</maxmem>
           <compilerArgs combine.self="override">
-            <!-- Each module checks these with its own class path. -->
+            <!-- Each module checks the two exceptions with its own class path. -->
             <arg>-Xlint:all,-path,-classfile</arg>
             <arg>-Xmaxwarns</arg>
             <arg>1000</arg>
