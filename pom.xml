@@ -509,6 +509,8 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
+            <!-- Through javax.tools, javac ignores -Xdoclint here. -->
+            <forceLegacyJavacApi>true</forceLegacyJavacApi>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <failOnWarning>true</failOnWarning>
