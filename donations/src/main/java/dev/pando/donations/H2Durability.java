@@ -3,16 +3,17 @@ package dev.pando.donations;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Locale;
 import org.h2.jdbcx.JdbcDataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Has H2 keep what it has confirmed. By itself it writes a commit up to half a second later, and closes the database
-/// under its last writers when its process is told to stop.
+/// under its last writers when its process is told to stop. After a kill it misses the last commits in reused space,
+/// unless a [LedgerServer] opens the file ([H2Recovery]).
 final class H2Durability {
 
     private static final Logger log = LoggerFactory.getLogger(Ledger.class);
-    private static final String CLOSE = "DB_CLOSE_ON_EXIT";
 
     private H2Durability() {}
 
@@ -20,7 +21,15 @@ final class H2Durability {
     static String url(LedgerConfig config) {
         String url = config.url();
         boolean isClient = url.startsWith("jdbc:h2:tcp:") || url.startsWith("jdbc:h2:ssl:");
-        return isClient && !url.contains(CLOSE) ? url + ";" + CLOSE + "=FALSE" : url;
+        if (isClient) {
+            url = turnOff(url, "DB_CLOSE_ON_EXIT");
+        }
+        boolean hasFile = url.startsWith("jdbc:h2:") && !url.contains("mem:");
+        return hasFile ? turnOff(url, "REUSE_SPACE") : url;
+    }
+
+    private static String turnOff(String url, String setting) {
+        return url.toUpperCase(Locale.ROOT).contains(setting) ? url : url + ";" + setting + "=FALSE";
     }
 
     /// Has the database write each commit at once, from now on and after each restart. Only its administrator can.

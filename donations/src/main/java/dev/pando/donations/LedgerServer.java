@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.h2.jdbcx.JdbcDataSource;
+import org.h2.mvstore.DataUtils;
+import org.h2.mvstore.MVStoreException;
 import org.h2.tools.Server;
 
 /// An H2 database server inside this JVM, for a ledger that several processes of this machine
@@ -71,6 +73,10 @@ public final class LedgerServer implements AutoCloseable {
         return database.resolveSibling(NAME + ".password");
     }
 
+    private static Path rowsFile(Path database) {
+        return database.resolveSibling(NAME + ".mv.db");
+    }
+
     /// A migrated, empty ledger that ends with this server.
     public static LedgerServer inMemory() {
         return start("mem:" + secret(), secret(), "");
@@ -89,7 +95,14 @@ public final class LedgerServer implements AutoCloseable {
         try {
             Files.createDirectories(directory);
             String password = password(database);
+            H2Loopback.require();
+            H2Recovery.findLastCommit(rowsFile(database));
             return start(database.toString(), password, SETTINGS);
+        } catch (MVStoreException e) {
+            String why = e.getErrorCode() == DataUtils.ERROR_FILE_LOCKED
+                    ? "it is already in use. Stop the process that has it open"
+                    : e.getMessage();
+            throw new LedgerException("ledger " + database + " cannot be served: " + why, e);
         } catch (IOException e) {
             throw new LedgerException("ledger " + directory + " cannot be used: " + e, e);
         }
@@ -99,7 +112,7 @@ public final class LedgerServer implements AutoCloseable {
     /// opened.
     private static String password(Path database) throws IOException {
         Path password = passwordFile(database);
-        Path rows = database.resolveSibling(NAME + ".mv.db");
+        Path rows = rowsFile(database);
         if (Files.notExists(password)) {
             if (Files.exists(rows)) {
                 throw new LedgerException("ledger " + rows + " cannot be opened without its password file " + password);
@@ -127,7 +140,7 @@ public final class LedgerServer implements AutoCloseable {
         LedgerConfig embedded = LedgerConfig.of(url, ADMIN, adminPassword);
         try {
             // An in-memory database lives as long as this connection, and no remote user may create one.
-            Connection admin = openAlone(embedded);
+            Connection admin = openRecovered(embedded);
             try {
                 Ledger.migrate(embedded);
                 String password = grantAccess(admin);
@@ -144,6 +157,20 @@ public final class LedgerServer implements AutoCloseable {
         } catch (SQLException e) {
             throw LedgerException.of(embedded, "cannot be served", e);
         }
+    }
+
+    private static Connection openRecovered(LedgerConfig config) throws SQLException {
+        Connection first = openAlone(config);
+        try {
+            if (!H2Recovery.finishCommits(first)) {
+                return first;
+            }
+        } catch (SQLException | RuntimeException e) {
+            first.close();
+            throw e;
+        }
+        first.close();
+        return openAlone(config);
     }
 
     /// Across processes H2 locks the file; within one it would share the database with another server of this

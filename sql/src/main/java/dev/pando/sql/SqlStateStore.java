@@ -6,12 +6,15 @@ import dev.pando.core.Token;
 import dev.pando.core.spi.Host;
 import dev.pando.sql.StateRequest.Outcome;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Keeps the states of durable servers in a SQL database: PostgreSQL or H2.
 ///
@@ -29,6 +32,7 @@ import org.flywaydb.core.Flyway;
 /// most in H2. See `docs/durable-state.md`.
 public final class SqlStateStore implements StateStore, AutoCloseable {
 
+    private static final Logger log = LoggerFactory.getLogger(SqlStateStore.class);
     private static final TokenFence FENCE = TokenFence.in("durable_fence");
 
     private final Host host;
@@ -58,6 +62,7 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
         try (Connection connection = source.getConnection()) {
             if (connection.getMetaData().getDatabaseProductName().equals("H2")) {
                 writeAtOnce(connection);
+                warnOfReusedSpace(connection);
             }
         } catch (SQLException e) {
             throw new IllegalStateException("the database cannot be told to write each commit at once", e);
@@ -68,6 +73,18 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
     private static void writeAtOnce(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("set write_delay 0");
+        }
+    }
+
+    /// After a kill, H2 2.5.252 misses the last commits in reused space. Only the URL can turn that off.
+    private static void warnOfReusedSpace(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("select setting_value from information_schema.settings"
+                        + " where setting_name = 'REUSE_SPACE' and database_path() is not null")) {
+            if (row.next() && row.getBoolean(1)) {
+                log.warn("H2 can lose the last changes of durable states when its process is killed."
+                        + " Add ;REUSE_SPACE=FALSE to its URL, or use PostgreSQL");
+            }
         }
     }
 
