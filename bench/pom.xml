@@ -17,6 +17,8 @@
     <pando.module>dev.pando.bench</pando.module>
     <!-- A program, not a library. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <!-- Each of these tests keeps several JVMs busy, and two processors have no time for more. -->
+    <pando.waiting.forks>1</pando.waiting.forks>
     <!-- Pekko uses it, and the JDK would warn. -->
     <pando.test.jvm>--sun-misc-unsafe-memory-access=allow</pando.test.jvm>
     <!-- JMH's processor takes its own annotations and leaves the others, which javac would report. And the command's jar
