@@ -51,10 +51,21 @@ final class GuardThread {
         return hosts > 0;
     }
 
+    /// As [#isNeeded], for a thread that goes on in any case.
+    synchronized boolean isWanted() {
+        return hosts > 0;
+    }
+
     /// For the thread itself. Returns early after [#wake].
     void pause(long nanos) {
         LockSupport.parkNanos(nanos);
         // Whoever interrupts all threads does not mean this one.
+        Thread.interrupted();
+    }
+
+    /// For the thread itself. Returns after [#wake], or for no reason.
+    void sleep() {
+        LockSupport.park();
         Thread.interrupted();
     }
 

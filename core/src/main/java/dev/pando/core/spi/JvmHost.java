@@ -70,6 +70,7 @@ final class JvmHost implements Scheduler {
                         .inheritInheritableThreadLocals(false)
                         .unstarted(body);
         thread.setContextClassLoader(classLoader);
+        StarvationGuard.OF_JVM.note();
         thread.start();
         return thread;
     }

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /// So while processes wake each other, a thread looks every few milliseconds whether a virtual thread that *it* wakes
 /// gets to run. When it does not, it calls a *recess*: whom a process wakes is put aside, and who gives way too, so
 /// that the carriers soon run out of work of their own and turn to what waits outside. When that is done, or has had
-/// its time, those put aside go on.
+/// its time, those put aside go on. While all processes are idle the thread sleeps.
 ///
 /// There is one for all hosts of a JVM, since they share the carriers. See
 /// `adr/0023-room-for-what-comes-from-outside.md`.
@@ -38,12 +38,18 @@ final class StarvationGuard {
     private static final long SHORT_PAUSE = TimeUnit.MILLISECONDS.toNanos(1);
     /// So many looks are short then.
     private static final int SHORT_PAUSES = 100;
+    /// The thread sleeps after so many looks that found nothing. It takes two to see that somebody waits.
+    private static final int IDLE_LOOKS = 3;
+
     private static final long PATIENCE = TimeUnit.MICROSECONDS.toNanos(500);
     private static final long RECESS_MAX = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long LOOK = TimeUnit.MICROSECONDS.toNanos(20);
 
     /// Whether a process has made another one ready since the last look. Read by each, and written by few.
     private volatile boolean busy;
+
+    /// Whether the thread has to be woken by whoever sets [#busy].
+    private volatile boolean asleep;
 
     private volatile boolean recess;
     private final ConcurrentLinkedQueue<Thread> aside = new ConcurrentLinkedQueue<>();
@@ -86,23 +92,41 @@ final class StarvationGuard {
         }
     }
 
-    private void note() {
+    /// A process is about to run.
+    void note() {
         if (!busy) {
             busy = true;
+            if (asleep) {
+                thread.wake();
+            }
         }
+    }
+
+    /// Each side writes its flag before it reads the other one, so a process that becomes busy is not missed.
+    private void sleepWhileIdle() {
+        asleep = true;
+        while (!busy && thread.isWanted()) {
+            thread.sleep();
+        }
+        asleep = false;
     }
 
     private void watch() {
         Thread probe = Thread.ofVirtual().name("pando-probe").start(this::answer);
         long pause = PAUSE;
         long nextProbe = System.nanoTime();
+        int idleLooks = 0;
         while (thread.isNeeded()) {
+            if (idleLooks >= IDLE_LOOKS) {
+                sleepWhileIdle();
+            }
             thread.pause(pause);
             // Who is still aside may be parked on a carrier that it blocks, and others wait for it.
             goOn(Integer.MAX_VALUE);
             boolean wasBusy = busy;
             busy = false;
             pause = help(probe, wasBusy);
+            idleLooks = wasBusy || alert > 0 ? 0 : idleLooks + 1;
             if (wasBusy && System.nanoTime() - nextProbe >= 0) {
                 boolean starved = isStarved(probe);
                 if (starved && isAwaited()) {
