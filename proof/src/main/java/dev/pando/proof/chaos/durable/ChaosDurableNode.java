@@ -75,6 +75,8 @@ public final class ChaosDurableNode implements Subcommand, Callable<Integer> {
         pool.setConnectionTimeout(1_000);
         pool.setValidationTimeout(1_000);
         pool.setInitializationFailTimeout(-1);
+        // HikariCP would ask its first connection, once. If that one is lost, it never makes another one.
+        pool.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
         return new HikariDataSource(pool);
     }
 
