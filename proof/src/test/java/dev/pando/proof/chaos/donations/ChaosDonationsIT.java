@@ -28,12 +28,13 @@ final class ChaosDonationsIT {
     }
 
     private static ChaosOutcome donations(String more) {
-        return ChaosOutcome.of(("chaos donations --json --seed 1 --count 1000 --per-second 50 " + more).split(" ", -1));
+        return ChaosOutcome.of(("chaos donations --json --seed 1 --count 1000 " + more).split(" ", -1));
     }
 
     @Test
     void eachDonationIsRecordedOnceWhileANodeAndTheDatabaseAreKilled() throws IOException {
-        ChaosOutcome outcome = donations("--only kill,kill-ledger");
+        // The run ends with the last donation, and a busy machine takes 20 of these 50 seconds for the first fault.
+        ChaosOutcome outcome = donations("--per-second 20 --only kill,kill-ledger");
 
         JsonNode report = outcome.json();
         assertThat(report.get("faults")).as(outcome.err()).isEmpty();
@@ -46,7 +47,7 @@ final class ChaosDonationsIT {
     @ParameterizedTest
     @CsvSource({"answer-early, kill, lost", "commit-late, kill-ledger, lost", "forget-key, kill, doubled"})
     void aFaultThatIsBuiltInIsFound(String plant, String kind, String found) throws IOException {
-        ChaosOutcome outcome = donations("--only " + kind + " --plant " + plant);
+        ChaosOutcome outcome = donations("--per-second 50 --only " + kind + " --plant " + plant);
 
         assertThat(outcome.exit()).as(outcome.err()).isOne();
         assertThat(outcome.json().at("/wrong/" + found).asInt()).isPositive();
