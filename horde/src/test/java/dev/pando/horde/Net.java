@@ -57,9 +57,8 @@ final class Net {
         public void join(Listener joining) {
             synchronized (Net.this) {
                 listener = joining;
-                Port former = joined.put(id.node(), this);
-                if (former != null) {
-                    throw new IllegalStateException(id.node() + " has joined already");
+                if (left || joined.putIfAbsent(id.node(), this) != null) {
+                    throw new IllegalStateException(id.node() + " has left, or has joined already");
                 }
                 showViews();
             }
@@ -188,8 +187,8 @@ final class Net {
     }
 
     private synchronized void leave(Port port) {
+        port.left = true;
         if (joined.remove(port.id.node(), port)) {
-            port.left = true;
             port.inbox.add(() -> {});
             showViews();
         }

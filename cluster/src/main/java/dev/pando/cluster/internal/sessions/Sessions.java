@@ -11,6 +11,7 @@ import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Notice;
 import dev.pando.core.Pid;
+import dev.pando.core.Self;
 import dev.pando.core.spi.Clock;
 import dev.pando.core.spi.Host;
 import dev.pando.core.spi.Scheduler;
@@ -167,12 +168,9 @@ public final class Sessions implements Transport {
         return engine.get() == null && attachment.compareAndSet(Attachment.FAILED, Attachment.DETACHED);
     }
 
-    /// Joins the group; leaves it first, should an earlier member of it have been killed.
     private void join(Engine mine) {
-        leaveCurrent();
-        leaving = false;
-        engine.set(mine);
         try {
+            takeOver(mine);
             mine.join(new EngineListener(this, mine));
         } catch (RuntimeException e) {
             leave(mine);
@@ -186,6 +184,26 @@ public final class Sessions implements Transport {
         } else {
             // Whoever joined here was killed meanwhile, and has a successor.
             mine.close();
+        }
+    }
+
+    /// Makes an engine the current one. Leaves the group first, should an earlier member have been killed.
+    ///
+    /// The thread of a killed member may come here after its successor. It exits, and leaves that engine alone.
+    private void takeOver(Engine mine) {
+        while (true) {
+            Engine former;
+            synchronized (turn) {
+                if (Self.inProcess()) {
+                    Self.checkpoint();
+                }
+                former = engine.compareAndExchange(null, mine);
+                if (former == null) {
+                    leaving = false;
+                    return;
+                }
+            }
+            leave(former);
         }
     }
 
@@ -216,13 +234,6 @@ public final class Sessions implements Transport {
     private boolean hasView() {
         synchronized (lock) {
             return !view.isEmpty();
-        }
-    }
-
-    private void leaveCurrent() {
-        Engine current = engine.get();
-        if (current != null) {
-            leave(current);
         }
     }
 
@@ -461,7 +472,10 @@ public final class Sessions implements Transport {
 
     @Override
     public void close() {
-        leaveCurrent();
+        Engine current = engine.get();
+        if (current != null) {
+            leave(current);
+        }
     }
 
     // ---- what the engine tells

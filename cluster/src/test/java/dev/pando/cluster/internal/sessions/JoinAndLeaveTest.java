@@ -19,9 +19,10 @@ import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// The start, the end and the restart of the process that is a node's membership.
 class JoinAndLeaveTest extends SessionsFixture {
@@ -165,28 +166,42 @@ class JoinAndLeaveTest extends SessionsFixture {
         assertThat(cluster.awaitMembers(2, Waits.DEADLINE)).isTrue();
     }
 
+    /// What the thread of a member does when its successor starts.
+    enum Late {
+        MAKES_ITS_ENGINE,
+        JOINS,
+        FAILS_TO_JOIN
+    }
+
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aKilledMemberThatStillJoinsLeavesItsSuccessorAlone(boolean failing) throws InterruptedException {
+    @EnumSource
+    void aKilledMemberThatStillStartsLeavesItsSuccessorAlone(Late late) throws InterruptedException {
         CountDownLatch joining = new CountDownLatch(1);
         CountDownLatch goOn = new CountDownLatch(1);
         FaultyEngine old = new FaultyEngine("a#0");
-        Engine slow = new Joining(old, () -> {
+        Runnable delay = () -> {
             joining.countDown();
             while (goOn.getCount() > 0) {
                 // Deaf to the interrupt of the kill, as a library can be.
                 Thread.interrupted();
                 uninterrupted(goOn);
             }
-            if (failing) {
+            if (late == Late.FAILS_TO_JOIN) {
                 throw new IllegalStateException("too late");
             }
-        });
+        };
+        Supplier<Engine> slow = () -> {
+            if (late != Late.MAKES_ITS_ENGINE) {
+                return new Joining(old, delay);
+            }
+            delay.run();
+            return old;
+        };
         FaultyEngine successor = new FaultyEngine("a#1");
-        Queue<Engine> engines = new ConcurrentLinkedQueue<>(List.of(slow, successor));
+        Queue<Supplier<Engine>> engines = new ConcurrentLinkedQueue<>(List.of(slow, () -> successor));
         Party b = join("b");
         Node node = node("a", Host.jvm());
-        Cluster cluster = Cluster.of(node, engines::remove);
+        Cluster cluster = Cluster.of(node, () -> engines.remove().get());
         Thread starting = Thread.ofVirtual()
                 .start(() -> assertThatThrownBy(
                                 () -> node.start(cluster.childSpec().behaviour(), MEMBER))
