@@ -29,7 +29,7 @@ final class AlertLog {
                 .addKeyValue("peers", others.toString())
                 .addKeyValue("seen", others.size() + 1)
                 .addKeyValue("expected", expected)
-                .log("{} watches its cluster and sees {}", node, others);
+                .log("{} watches its cluster. Nodes in it: {}", node, others.size() + 1);
     }
 
     /// @param seen how many nodes there are now
@@ -40,14 +40,14 @@ final class AlertLog {
                         .addKeyValue("peer", peer.toString())
                         .addKeyValue("how", how.name())
                         .addKeyValue("seen", seen)
-                        .log("{}: {} has joined ({}), which makes {}", node, peer, how, seen);
+                        .log("{} sees {} {}. Nodes in its cluster: {}", node, peer, words(how), seen);
             case NodeLost(NodeName peer, NodeDown.Reason reason) ->
                 // The cluster warns of a loss, with more detail. This line is for programs, which read its keys.
                 event(Level.INFO, "node-lost", node)
                         .addKeyValue("peer", peer.toString())
                         .addKeyValue("reason", reason.name())
                         .addKeyValue("seen", seen)
-                        .log("{}: {} is gone ({}), which leaves {}", node, peer, reason, seen);
+                        .log("{} no longer sees {}: {}. Nodes in its cluster: {}", node, peer, words(reason), seen);
             case Healed(List<NodeName> peers, Duration away) ->
                 event(Level.INFO, "healed", node)
                         .addKeyValue("peers", peers.toString())
@@ -59,14 +59,41 @@ final class AlertLog {
                         .addKeyValue("seen", fewer)
                         .addKeyValue("expected", expected)
                         .addKeyValue("since", since.toString())
-                        .log("{}: {} of {} nodes since {}", node, fewer, expected, since);
+                        .log(
+                                "{} has seen only {} of {} expected nodes since {}. Look at the others and the network",
+                                node,
+                                fewer,
+                                expected,
+                                since);
             case Restored(int enough, int expected, Duration below) ->
                 event(Level.INFO, "restored", node)
                         .addKeyValue("seen", enough)
                         .addKeyValue("expected", expected)
                         .addKeyValue("below", below.toMillis())
-                        .log("{}: {} of {} nodes, after {} ms with fewer", node, enough, expected, below.toMillis());
+                        .log(
+                                "{} sees all {} expected nodes again, after {} ms with fewer",
+                                node,
+                                expected,
+                                below.toMillis());
         }
+    }
+
+    private static String words(How how) {
+        return switch (how) {
+            case NEW -> "for the first time";
+            case RESTARTED -> "again, which was restarted";
+            case RETURNED -> "again, which has kept running";
+        };
+    }
+
+    private static String words(NodeDown.Reason reason) {
+        return switch (reason) {
+            case UNREACHABLE -> "it does not answer";
+            case LEFT -> "one of the two has left the cluster in order";
+            case DISCONNECTED -> "one of the two has disconnected";
+            case RESTARTED -> "it was restarted";
+            case RENEWED -> "their connection was lost, and a new one follows";
+        };
     }
 
     static void hookFailed(NodeName node, Alert alert, ExitReason why) {

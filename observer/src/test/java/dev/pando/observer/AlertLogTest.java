@@ -59,7 +59,8 @@ final class AlertLogTest {
     void aNewNodeHasNotBeenAway() {
         ILoggingEvent line = written(new NodeJoined(PEER, How.NEW, Optional.empty()));
 
-        assertThat(line.getFormattedMessage()).isEqualTo("n1@localhost: n2@localhost has joined (NEW), which makes 3");
+        assertThat(line.getFormattedMessage())
+                .isEqualTo("n1@localhost sees n2@localhost for the first time. Nodes in its cluster: 3");
         assertThat(parts(line))
                 .isEqualTo(Map.of(
                         "event",
@@ -90,6 +91,21 @@ final class AlertLogTest {
                 .containsEntry("event", "node-lost")
                 .containsEntry("peer", "n2@localhost")
                 .containsEntry("reason", "UNREACHABLE");
+    }
+
+    @Test
+    void constantsAreForProgramsAndTheTextHasWords() {
+        for (How how : How.values()) {
+            written(new NodeJoined(PEER, how, Optional.empty()));
+        }
+        for (Reason reason : Reason.values()) {
+            written(new NodeLost(PEER, reason));
+        }
+
+        assertThat(lines.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .doesNotHaveDuplicates()
+                .allSatisfy(text -> assertThat(text).doesNotContainPattern("[A-Z]{2}"));
     }
 
     @Test
