@@ -3,8 +3,10 @@ package dev.pando.cluster.internal.jgroups;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.View;
@@ -28,6 +30,7 @@ final class Membership extends GMS {
     private static final int JOIN_ATTEMPTS = 10;
 
     private final ReachableMembers links;
+    private final Newcomers newcomers = new Newcomers(System::nanoTime);
 
     Membership(ReachableMembers links) {
         this.links = links;
@@ -84,6 +87,7 @@ final class Membership extends GMS {
     @Override
     public void installView(View next, @Nullable Digest digest) {
         super.installView(next, digest);
+        newcomers.viewInstalled(members.getMembers());
         if (isCoord() && !view().getCoord().equals(local_addr)) {
             becomeParticipant();
         }
@@ -126,14 +130,30 @@ final class Membership extends GMS {
         }
     }
 
-    /// JGroups leaves whoever answers a merge too late in that merge for ten seconds, in which no other merge can have
-    /// it. Here it is told that the merge is over, and tells its group.
+    /// Merges for groups that change meanwhile, and for members that answer late.
     static final class Merges extends Merger {
 
-        Merges(GMS membership) {
+        private final Newcomers newcomers;
+
+        Merges(Membership membership) {
             super(membership);
+            this.newcomers = membership.newcomers;
         }
 
+        /// JGroups answers for the members that the leader names, and the merge drops all others. But the leader
+        /// has asked for the views a while ago, and misses whoever has joined since. So their coordinator adds
+        /// them.
+        @Override
+        public void handleMergeRequest(Address leader, MergeId merge, @Nullable Collection<? extends Address> named) {
+            Set<Address> members = new LinkedHashSet<>(named == null ? List.of() : named);
+            if (gms.isCoord()) {
+                members.addAll(newcomers.list());
+            }
+            super.handleMergeRequest(leader, merge, members);
+        }
+
+        /// JGroups leaves whoever answers too late in that merge for ten seconds, in which no other merge can have
+        /// it. Here it is told that the merge is over, and tells its group.
         @Override
         public void handleMergeResponse(MergeData answer, MergeId merge) {
             if (matchMergeId(merge)) {

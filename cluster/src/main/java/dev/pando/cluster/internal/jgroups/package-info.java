@@ -12,7 +12,8 @@
 ///   thread that sends it.
 /// - **Failure detection**: `SocketDetector` and `HeartbeatDetector` suspect members, `SuspectVerifier` asks
 ///   them, and `ReachableMembers` knows which members this node hears.
-/// - **Membership**: `CookieAuth` checks those who join or merge, `Membership` installs views.
+/// - **Membership**: `CookieAuth` checks those who join or merge, `Membership` installs views, and keeps its
+///   `Newcomers` in a merge.
 /// - **Finding others**: `Seeds` looks up the configured hosts, `HostDiscovery` asks hosts which members there are,
 ///   and `MergeDetector` notices groups that can become one.
 /// - **What operators read**: `ConnectionFailures` logs why another node is not joined, `RateLimitedLog` bounds

@@ -40,6 +40,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -57,8 +58,10 @@ import java.util.stream.Stream;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
 import org.jgroups.EmptyMessage;
+import org.jgroups.Event;
 import org.jgroups.Message;
 import org.jgroups.ObjectMessage;
+import org.jgroups.View;
 import org.jgroups.blocks.cs.BaseServer;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.AUTH;
@@ -200,6 +203,32 @@ class JGroupsEngineIT {
 
             Waits.untilEqual("suspected members", 0, late::getNumSuspectedMembers);
             assertWatchedByAnother(parties);
+        }
+    }
+
+    /// The leader of a merge asks for the views first, and begins after the joins that wait.
+    @Test
+    void aMergeThatBeginsWithOldViewsDropsNobodyWhoHasJoinedSince() {
+        try (LocalCluster three = new LocalCluster(3)) {
+            List<Party> parties = new ArrayList<>(List.of(three.join(0), three.join(1)));
+            LocalCluster.assertTogether(parties);
+            View old = parties.getFirst().engine().channel.getView();
+            parties.add(three.join(2));
+            LocalCluster.assertTogether(parties);
+            Party leader = parties.stream()
+                    .filter(party -> party.engine().channel.getAddress().equals(old.getCoord()))
+                    .findFirst()
+                    .orElseThrow();
+            Membership membership = protocol(leader, Membership.class);
+            long joined = membership.view().getViewId().getId();
+            View older = new View(old.getCoord(), old.getViewId().getId() - 1, old.getMembers());
+
+            membership.up(new Event(
+                    Event.MERGE,
+                    new HashMap<>(Map.of(old.getCoord(), old, old.getMembers().getLast(), older))));
+
+            Waits.until("they have merged", () -> membership.view().getViewId().getId() > joined);
+            assertThat(membership.view().getMembers()).hasSize(3);
         }
     }
 

@@ -1,0 +1,38 @@
+package dev.pando.cluster.internal.jgroups;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import org.jgroups.Address;
+
+/// The members that have entered the view so recently that the leader of a merge may not know of them.
+final class Newcomers {
+
+    /// A merge begins with views that are this old at most. It waits for 2 seconds behind each change of the view.
+    static final Duration RECENT = Duration.ofSeconds(5);
+
+    private final LongSupplier nanos;
+    /// When each member of the view has entered it.
+    private final Map<Address, Long> entered = new LinkedHashMap<>();
+
+    /// @param nanos a clock that never goes back
+    Newcomers(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
+    synchronized void viewInstalled(List<Address> members) {
+        long now = nanos.getAsLong();
+        entered.keySet().retainAll(members);
+        members.forEach(member -> entered.putIfAbsent(member, now));
+    }
+
+    synchronized List<Address> list() {
+        long now = nanos.getAsLong();
+        return entered.entrySet().stream()
+                .filter(member -> now - member.getValue() <= RECENT.toNanos())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}
