@@ -32,7 +32,7 @@ final class ChaosDurableNodeTest {
         @Override
         public Connection connect(String url, Properties info) throws SQLException {
             return new JdbcConnection("jdbc:h2:mem:", info, null, null, false) {
-                /// H2's own asks for the isolation.
+                // H2's own asks for the isolation.
                 @Override
                 public boolean isValid(int seconds) {
                     return true;
