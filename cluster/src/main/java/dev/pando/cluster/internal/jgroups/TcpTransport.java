@@ -26,6 +26,7 @@ import org.jgroups.blocks.cs.Connection;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.TCP;
 import org.jgroups.protocols.TpHeader;
+import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.stack.IpAddress;
 import org.jgroups.util.AsciiString;
 import org.jgroups.util.ByteArrayDataInputStream;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 /// for strangers until they are members that leave, so what is left of them is swept away from time to time.
 final class TcpTransport extends TCP {
 
+    private static final short MEMBERSHIP = ClassConfigurator.getProtocolId(GMS.class);
     private static final byte LIST = 1;
     private static final byte MULTICAST = 2;
     private static final int HEAD_BYTES = Short.BYTES + Byte.BYTES;
@@ -206,9 +208,21 @@ final class TcpTransport extends TCP {
             }
             links.heard(message.getSrc());
             if ((multicast || !unicastDestMismatch(message.getDest())) && guard.admits(message, sender)) {
+                noteAddress(message, sender);
                 msg_processing_policy.process(message, message.isFlagSet(Message.Flag.OOB));
                 msg_stats.received(message);
             }
+        }
+    }
+
+    /// A node that asks to join or to merge may have heard of this one from a third, so that discovery has not told
+    /// its address yet. JGroups would drop the answer, and the log could not say who has asked.
+    private void noteAddress(Message message, Address connection) {
+        if (message.getHeader(MEMBERSHIP) instanceof GMS.GmsHeader header
+                && (header.getType() == GMS.GmsHeader.JOIN_REQ || header.getType() == GMS.GmsHeader.MERGE_REQ)
+                && connection instanceof PhysicalAddress host
+                && getPhysicalAddressFromCache(message.getSrc()) == null) {
+            addPhysicalAddressToCache(message.getSrc(), host);
         }
     }
 
@@ -232,6 +246,7 @@ final class TcpTransport extends TCP {
         List<Message> unordered = new ArrayList<>();
         for (Message message : batch.messages()) {
             if (guard.admits(message, sender)) {
+                noteAddress(message, sender);
                 (message.isFlagSet(Message.Flag.OOB) ? unordered : regular).add(message);
             }
         }

@@ -12,6 +12,7 @@ import dev.pando.cluster.Cluster;
 import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.Cookie;
 import dev.pando.cluster.Echo;
+import dev.pando.cluster.JGroupsCookieToken;
 import dev.pando.cluster.LocalCluster;
 import dev.pando.cluster.LocalCluster.Party;
 import dev.pando.cluster.Waits;
@@ -540,6 +541,19 @@ class WireAttackIT {
 
         awaitRefused(Refusal.COOKIE, 101);
         assertLogged(Refusal.COOKIE);
+        assertUp();
+    }
+
+    @Test
+    void whoeverAsksToJoinBeforeDiscoveryKnowsItIsNamedByItsAddress() throws IOException {
+        Socket socket = RawSocket.greeted(local.port(0));
+        sockets.add(socket);
+        Message join = gms(GMS.GmsHeader.JOIN_REQ)
+                .putHeader(ClassConfigurator.getProtocolId(AUTH.class), new AuthHeader(new JGroupsCookieToken()));
+
+        send(socket, RawSocket.single(join));
+
+        assertThat(awaitLines("counted as COOKIE")).singleElement().asString().contains(" at 127.0.0.1:");
         assertUp();
     }
 
