@@ -70,8 +70,11 @@ record DonationTable(TokenFence fence) implements FencedTable<Entry, Recording> 
         return existing.equals(new Donation(other.id(), donor, other.amount(), other.region(), other.time()));
     }
 
+    /// The totals come first, so that a transaction waits for their locks before it inserts. With each commit H2
+    /// writes the pages that other transactions have changed, too, and would write those twice.
     @Override
     public List<Recording> write(Connection connection, List<Entry> entries) throws SQLException {
+        GroupTotals.add(connection, entries);
         try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
             for (Entry entry : entries) {
                 Donation donation = entry.donation();
@@ -91,7 +94,6 @@ record DonationTable(TokenFence fence) implements FencedTable<Entry, Recording> 
             }
             insert.executeBatch();
         }
-        GroupTotals.add(connection, entries);
         return Collections.nCopies(entries.size(), new Recording.Recorded());
     }
 
