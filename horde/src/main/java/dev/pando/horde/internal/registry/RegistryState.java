@@ -25,6 +25,7 @@ import dev.pando.horde.internal.registry.RegistryProtocol.Released;
 import dev.pando.horde.internal.registry.RegistryProtocol.Updated;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,6 +51,8 @@ final class RegistryState implements NameTable.Outcome {
     private static final Duration FLUSH_INTERVAL = Duration.ofMillis(2);
     private static final Duration TICK = Duration.ofSeconds(1);
     static final int TICKS_PER_DIGEST = 10;
+    /// How many peers get a digest at a time. In a larger cluster they take turns.
+    private static final int DIGESTS_MAX = 10;
     /// How long claims wait for the names of servers that were there before this one.
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(5);
     /// How long a caller waits until this server has met another one. Shorter than the timeout of a call.
@@ -81,6 +84,8 @@ final class RegistryState implements NameTable.Outcome {
     private long conflicts;
     private long repairs;
     private int ticks;
+    /// The place of the next peer that gets a digest.
+    private int digestTurn;
 
     private record PendingClaim(RegistryProtocol.Claim claim, From<Claimed> from) {}
 
@@ -572,8 +577,15 @@ final class RegistryState implements NameTable.Outcome {
         names.metas().forget(HybridClock.stamp(node.host().clock().now().minus(DELETION_RETENTION)));
         ticks++;
         if (ticks % TICKS_PER_DIGEST == 0) {
-            table.cursors().stream().filter(ReplicationCursor::isIdle).forEach(this::sendDigest);
+            sendDigests();
         }
+    }
+
+    private void sendDigests() {
+        List<ReplicationCursor> cursors = new ArrayList<>(table.cursors());
+        Collections.rotate(cursors, -digestTurn);
+        digestTurn = cursors.size() > DIGESTS_MAX ? (digestTurn + DIGESTS_MAX) % cursors.size() : 0;
+        cursors.stream().limit(DIGESTS_MAX).filter(ReplicationCursor::isIdle).forEach(this::sendDigest);
     }
 
     private void sendDigest(ReplicationCursor cursor) {
