@@ -48,6 +48,7 @@ public final class Cluster implements Supervisable {
     private final Sessions sessions;
     private final Supplier<Engine> engines;
     private final String name;
+    private final Duration failureTimeout;
 
     private Cluster(
             Node node,
@@ -55,9 +56,11 @@ public final class Cluster implements Supervisable {
             Supplier<Engine> engines,
             SortedMap<String, String> labels,
             Set<Feature> features,
-            int messageBytesMax) {
+            int messageBytesMax,
+            Duration failureTimeout) {
         this.node = node;
-        this.sessions = new Sessions(node, labels, features, messageBytesMax);
+        this.sessions = new Sessions(node, labels, features, messageBytesMax, failureTimeout);
+        this.failureTimeout = failureTimeout;
         this.engines = engines;
         this.name = name;
         node.speak(Member.PROTOCOLS);
@@ -79,7 +82,8 @@ public final class Cluster implements Supervisable {
                 () -> new JGroupsEngine(checked.forEngine(), Firewall.open()),
                 config.labels(),
                 Feature.all(),
-                config.messageBytesMax());
+                config.messageBytesMax(),
+                config.failureTimeout());
     }
 
     /// A cluster over another engine; each start of the child takes a new one.
@@ -96,7 +100,8 @@ public final class Cluster implements Supervisable {
     /// For tests of rolling upgrades: it tells the others of no other feature, and uses none itself.
     public static Cluster of(
             Node node, Supplier<Engine> engines, SortedMap<String, String> labels, Set<Feature> features) {
-        return new Cluster(node, "", engines, labels, features, ClusterConfig.MESSAGE_BYTES_MAX);
+        return new Cluster(
+                node, "", engines, labels, features, ClusterConfig.MESSAGE_BYTES_MAX, ClusterConfig.FAILURE_TIMEOUT);
     }
 
     /// A JGroups engine that hears only whom its firewall admits, for tests of partitions; give it to
@@ -128,6 +133,11 @@ public final class Cluster implements Supervisable {
     /// The name that all nodes of the cluster share; empty over another engine than JGroups.
     public String name() {
         return name;
+    }
+
+    /// See [ClusterConfig#failureTimeout(Duration)]. The default over another engine than JGroups.
+    public Duration failureTimeout() {
+        return failureTimeout;
     }
 
     /// The other nodes that this one has a session with, by name.
@@ -163,13 +173,13 @@ public final class Cluster implements Supervisable {
         if (address.isUnresolved()) {
             throw new IllegalArgumentException("connect: " + address + " is not resolved");
         }
-        return sessions.connect(address, timeout);
+        return sessions.connector().connect(address, timeout);
     }
 
     /// Looks no longer for whoever listens at an address that was given to [#connect]. Ends no session. Does nothing
     /// when the cluster's child does not run.
     public void forget(InetSocketAddress address) {
-        sessions.forget(address);
+        sessions.connector().forget(address);
     }
 
     /// Where this node listens; empty over an engine that has no addresses.
@@ -184,7 +194,7 @@ public final class Cluster implements Supervisable {
     ///
     /// @return `false` when the time is up, or the thread is interrupted
     public boolean connect(NodeName other, Duration timeout) {
-        return sessions.connect(other, timeout);
+        return sessions.connector().connect(other, timeout);
     }
 
     /// Ends the session with a node; both get a [NodeDown] with `DISCONNECTED`, and links, monitors and
@@ -194,7 +204,7 @@ public final class Cluster implements Supervisable {
     ///
     /// @return whether there was a session
     public boolean disconnect(NodeName other) {
-        return sessions.disconnect(other);
+        return sessions.connector().disconnect(other);
     }
 
     /// Whether a node answers in time. A node without a session does not.
@@ -250,7 +260,7 @@ public final class Cluster implements Supervisable {
     ///
     /// @return `false` when the time is up
     public boolean awaitMembers(int count, Duration timeout) {
-        return sessions.awaitNodes(count - 1, timeout);
+        return sessions.connector().awaitNodes(count - 1, timeout);
     }
 
     /// The node that installs new views of the engine, as this node sees it. As a rule it has been there for

@@ -1,9 +1,11 @@
 package dev.pando.cluster;
 
 import dev.pando.cluster.internal.jgroups.EngineConfig;
+import dev.pando.cluster.internal.jgroups.Timeouts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +31,7 @@ import java.util.TreeMap;
 ///     refused at its sender
 /// @param cookies the shared secret, which may change while the node runs. When this and `cookie` are empty, the node
 ///     uses the user's own cookie file, `~/.pando/cookie`
+/// @param failureTimeout how long a node may be silent before this one suspects it, see [#failureTimeout(Duration)]
 public record ClusterConfig(
         String cluster,
         String host,
@@ -39,11 +42,16 @@ public record ClusterConfig(
         boolean insecure,
         SortedMap<String, String> labels,
         int messageBytesMax,
-        Optional<Cookies> cookies) {
+        Optional<Cookies> cookies,
+        Duration failureTimeout) {
 
     /// 16 MiB.
     public static final int MESSAGE_BYTES_MAX = 16 << 20;
 
+    /// 5 seconds.
+    public static final Duration FAILURE_TIMEOUT = Timeouts.STANDARD.failure();
+
+    private static final Duration FAILURE_TIMEOUT_MAX = Duration.ofMinutes(1);
     private static final int PORT = 7800;
     private static final int PORT_MAX = 65_535 - EngineConfig.DETECTOR_OFFSET;
 
@@ -63,6 +71,10 @@ public record ClusterConfig(
             throw new IllegalArgumentException(
                     "messageBytesMax: " + messageBytesMax + " is not between 1 KiB and 24 MiB");
         }
+        if (failureTimeout.compareTo(FAILURE_TIMEOUT) < 0 || failureTimeout.compareTo(FAILURE_TIMEOUT_MAX) > 0) {
+            throw new IllegalArgumentException(
+                    "failureTimeout: " + failureTimeout.toMillis() + " ms is not between 5 and 60 seconds");
+        }
     }
 
     /// As it was before there were [#cookies].
@@ -76,7 +88,18 @@ public record ClusterConfig(
             boolean insecure,
             SortedMap<String, String> labels,
             int messageBytesMax) {
-        this(cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, Optional.empty());
+        this(
+                cluster,
+                host,
+                port,
+                hosts,
+                cookie,
+                tls,
+                insecure,
+                labels,
+                messageBytesMax,
+                Optional.empty(),
+                FAILURE_TIMEOUT);
     }
 
     /// A cluster of this machine's nodes, listening on 127.0.0.1:7800, with the user's cookie.
@@ -94,11 +117,13 @@ public record ClusterConfig(
     }
 
     public ClusterConfig listen(String host, int port) {
-        return new ClusterConfig(cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, cookies);
+        return new ClusterConfig(
+                cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, cookies, failureTimeout);
     }
 
     public ClusterConfig hosts(List<String> hosts) {
-        return new ClusterConfig(cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, cookies);
+        return new ClusterConfig(
+                cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, cookies, failureTimeout);
     }
 
     /// A cookie that does not change. Replaces [#cookies(Cookies)].
@@ -113,7 +138,8 @@ public record ClusterConfig(
                 insecure,
                 labels,
                 messageBytesMax,
-                Optional.empty());
+                Optional.empty(),
+                failureTimeout);
     }
 
     /// Cookies that may change while the node runs, such as those in a file. Replaces [#cookie(Cookie)].
@@ -128,28 +154,53 @@ public record ClusterConfig(
                 insecure,
                 labels,
                 messageBytesMax,
-                Optional.of(cookies));
+                Optional.of(cookies),
+                failureTimeout);
     }
 
     /// Nodes that prove themselves to each other, and encrypt. The cookie counts as well.
     public ClusterConfig tls(Tls tls) {
         return new ClusterConfig(
-                cluster, host, port, hosts, cookie, Optional.of(tls), insecure, labels, messageBytesMax, cookies);
+                cluster,
+                host,
+                port,
+                hosts,
+                cookie,
+                Optional.of(tls),
+                insecure,
+                labels,
+                messageBytesMax,
+                cookies,
+                failureTimeout);
     }
 
     public ClusterConfig insecure(boolean insecure) {
-        return new ClusterConfig(cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, cookies);
+        return new ClusterConfig(
+                cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, cookies, failureTimeout);
     }
 
     /// Adds a label, such as `region` and `us-east`.
     public ClusterConfig label(String key, String value) {
         SortedMap<String, String> more = new TreeMap<>(labels);
         more.put(key, value);
-        return new ClusterConfig(cluster, host, port, hosts, cookie, tls, insecure, more, messageBytesMax, cookies);
+        return new ClusterConfig(
+                cluster, host, port, hosts, cookie, tls, insecure, more, messageBytesMax, cookies, failureTimeout);
     }
 
     public ClusterConfig messageBytesMax(int messageBytesMax) {
-        return new ClusterConfig(cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, cookies);
+        return new ClusterConfig(
+                cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, cookies, failureTimeout);
+    }
+
+    /// Sets how long a node may be silent before this one suspects it: 5 to 60 seconds, 5 by default.
+    ///
+    /// Raise it when healthy nodes lose each other because their machines or their network are overloaded. Give all
+    /// nodes the same. The other timers of the cluster grow in proportion. So with 20 seconds there is a quarter of
+    /// the heartbeats, and it takes four times as long to notice a crash or a cut, and to merge after a partition.
+    /// See `docs/scaling.md`.
+    public ClusterConfig failureTimeout(Duration failureTimeout) {
+        return new ClusterConfig(
+                cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, cookies, failureTimeout);
     }
 
     /// Returns this configuration if its values fit each other. [Cluster#join] and the other ways to make a cluster
@@ -178,7 +229,15 @@ public record ClusterConfig(
     EngineConfig forEngine() {
         NodeCookies own = new NodeCookies(secrets());
         return new EngineConfig(
-                cluster, host, address(), port, seeds(), tls.map(Tls::context), own.token(), own::refresh);
+                cluster,
+                host,
+                address(),
+                port,
+                seeds(),
+                tls.map(Tls::context),
+                own.token(),
+                own::refresh,
+                new Timeouts(failureTimeout));
     }
 
     /// What the node shows and accepts.

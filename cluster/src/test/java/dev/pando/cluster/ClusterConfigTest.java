@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.pando.core.Node;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -63,12 +64,21 @@ class ClusterConfigTest {
                 one -> one.hosts(List.of("192.0.2.2:7800")),
                 one -> one.cookie(new Cookie("only-for-this-test-0123456789")),
                 one -> one.label("region", "us-east"),
+                one -> one.failureTimeout(Duration.ofSeconds(20)),
                 one -> one.messageBytesMax(1 << 20));
         for (UnaryOperator<ClusterConfig> first : settings) {
             for (UnaryOperator<ClusterConfig> second : settings) {
                 assertThat(second.apply(first.apply(config))).isEqualTo(first.apply(second.apply(config)));
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-1, 0, 4_999, 60_001})
+    void aFailureTimeoutOutOfRangeIsRefused(long millis) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> config.failureTimeout(Duration.ofMillis(millis)))
+                .withMessage("failureTimeout: " + millis + " ms is not between 5 and 60 seconds");
     }
 
     @Test

@@ -95,6 +95,7 @@ public final class DistributedSupervisor implements Supervisable {
     private final Registry children = new Children();
 
     private DistributedSupervisor(Cluster cluster, String name, SupervisorOptions options) {
+        options.placement().required().ifPresent(quorum -> requireMargin(quorum, cluster.failureTimeout()));
         this.cluster = cluster;
         this.node = cluster.node();
         this.server = new Name("pando.supervisor." + name);
@@ -104,12 +105,23 @@ public final class DistributedSupervisor implements Supervisable {
         node.speak(Protocols.of(SupervisorProtocol.class));
     }
 
+    /// With a shorter margin the majority would take over children that still run.
+    private static void requireMargin(Quorum quorum, Duration failureTimeout) {
+        Duration needed = quorum.forFailureTimeout(failureTimeout).margin();
+        if (!needed.equals(quorum.margin())) {
+            throw new IllegalArgumentException("a margin of " + quorum.margin() + " with a failure timeout of "
+                    + failureTimeout + ": it must be at least " + needed + "; use Quorum.forFailureTimeout");
+        }
+    }
+
     /// Makes a supervisor. Start it with its [#childSpec]. Supervisors of the same name on all nodes of a cluster
     /// are one, and must have the same placement.
     ///
     /// A new release of your program may change the placement. While nodes of both releases run, a child that
     /// several nodes ask for at once can run twice for a moment, until one copy stays as after a partition. A
     /// child whose node is lost may wait until somebody asks for it.
+    ///
+    /// @throws IllegalArgumentException when the margin of a [Quorum] is too short for the failure timeout
     public static DistributedSupervisor of(Cluster cluster, String name, Placement placement) {
         return of(cluster, name, SupervisorOptions.of(placement));
     }

@@ -1,5 +1,6 @@
 package dev.pando.horde;
 
+import dev.pando.cluster.ClusterConfig;
 import dev.pando.core.NodeName;
 import java.time.Duration;
 import java.util.Arrays;
@@ -22,6 +23,8 @@ import java.util.TreeSet;
 /// itself: it notices the cut within 7 seconds, and gives its children the grace period to stop. The default margin
 /// of 10 seconds leaves 3 seconds for that. A child's own [dev.pando.core.ChildSpec#shutdown] can only shorten this
 /// time.
+///
+/// Nodes with a longer [ClusterConfig#failureTimeout(Duration)] notice a cut later, and need [#forFailureTimeout].
 ///
 /// @param voters in order of their names
 /// @param margin how long a node must be missing before others take over its children
@@ -63,6 +66,16 @@ public record Quorum(List<NodeName> voters, Duration margin, Duration grace) {
     /// With another time for children to stop. A longer one needs a longer margin.
     public Quorum grace(Duration other) {
         return new Quorum(voters, margin, other);
+    }
+
+    /// With a margin that is long enough for nodes with this [ClusterConfig#failureTimeout(Duration)].
+    ///
+    /// The margin of each node has to fit the longest timeout in the cluster. So raise the margin on all nodes
+    /// first, and the timeout afterwards.
+    public Quorum forFailureTimeout(Duration timeout) {
+        Duration noticed = NOTICED.multipliedBy(timeout.toMillis()).dividedBy(ClusterConfig.FAILURE_TIMEOUT.toMillis());
+        Duration needed = noticed.plus(grace);
+        return needed.compareTo(margin) > 0 ? margin(needed) : this;
     }
 
     /// How many voters a node has to see.

@@ -3,6 +3,9 @@ package dev.pando.horde;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pando.cluster.Cluster;
+import dev.pando.cluster.ClusterConfig;
+import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import java.time.Duration;
 import java.util.List;
@@ -87,6 +90,24 @@ class QuorumTest {
                         .grace(Duration.ofSeconds(20))
                         .margin())
                 .isEqualTo(Duration.ofSeconds(30));
+    }
+
+    @Test
+    void aLongerFailureTimeoutNeedsALongerMargin() {
+        Duration timeout = Duration.ofSeconds(20);
+        Quorum fitting = of(3).forFailureTimeout(timeout);
+        assertThat(fitting.margin()).hasSeconds(28 + 3);
+        assertThat(fitting.forFailureTimeout(ClusterConfig.FAILURE_TIMEOUT)).isEqualTo(fitting);
+
+        try (Node node = Node.start("alone")) {
+            Cluster cluster = Cluster.of(node, ClusterConfig.of("test").failureTimeout(timeout));
+
+            assertThatThrownBy(() -> DistributedSupervisor.of(cluster, "workers", Placement.quorum(A, B, C)))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageEndingWith("it must be at least PT31S; use Quorum.forFailureTimeout");
+            DistributedSupervisor.of(
+                    cluster, "workers", Placement.consistentHash().withQuorum(fitting));
+        }
     }
 
     @Test

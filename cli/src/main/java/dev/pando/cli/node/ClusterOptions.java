@@ -62,7 +62,8 @@ public final class ClusterOptions {
     public ClusterConfig config(NodeFile file, Given<List<String>> hosts, Given<String> listen) {
         Given<String> called =
                 Given.first("--cluster", cluster, "cluster", file.cluster()).orElse(new Given<>("--cluster", CLUSTER));
-        ClusterConfig open = called.use(ClusterConfig::of).insecure(insecure || file.insecure());
+        ClusterConfig named = called.use(ClusterConfig::of).insecure(insecure || file.insecure());
+        ClusterConfig open = new Given<>("pando.failure_timeout", file.failureTimeout()).use(named::failureTimeout);
         Place place = Place.parse(listen, "127.0.0.1:7800");
         ClusterConfig listening = listen.use(_ -> open.listen(place.host(), place.port()));
         ClusterConfig config = secured(file, hosts.use(listening::hosts));

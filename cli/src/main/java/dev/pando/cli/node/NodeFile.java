@@ -5,9 +5,11 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import dev.pando.cli.UsageException;
+import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.discovery.Topology;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -26,6 +28,7 @@ public record NodeFile(
         List<String> connect,
         Optional<Path> cookieFile,
         boolean insecure,
+        Duration failureTimeout,
         SortedMap<String, String> labels,
         Optional<Certificates> tls,
         Optional<String> global,
@@ -73,6 +76,7 @@ public record NodeFile(
                 List.of(),
                 Optional.empty(),
                 false,
+                ClusterConfig.FAILURE_TIMEOUT,
                 new TreeMap<>(),
                 Optional.empty(),
                 Optional.empty(),
@@ -116,6 +120,7 @@ public record NodeFile(
                 pando.texts("connect"),
                 pando.optionalText("cookie_file").map(Path::of),
                 pando.flag("insecure", false),
+                pando.time("failure_timeout", ClusterConfig.FAILURE_TIMEOUT),
                 pando.block("labels").map(Options::texts).orElseGet(TreeMap::new),
                 pando.block("tls").map(NodeFile::certificates),
                 pando.optionalText("global"),

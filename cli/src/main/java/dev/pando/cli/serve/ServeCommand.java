@@ -131,7 +131,8 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
             throw named.refused("a node without a cluster needs no majority; give --listen or --connect, too");
         }
         return named.use(all -> Placement.consistentHash()
-                .withQuorum(Quorum.of(all.stream().map(NodeName::of).toArray(NodeName[]::new))));
+                .withQuorum(Quorum.of(all.stream().map(NodeName::of).toArray(NodeName[]::new))
+                        .forFailureTimeout(file.failureTimeout())));
     }
 
     private ServiceConfig config(NodeFile file) {

@@ -57,6 +57,14 @@ class ClusterOptionsTest {
     }
 
     @Test
+    void theFailureTimeoutIsInTheFile() throws IOException {
+        assertThat(written("pando.failure_timeout = 20 s").failureTimeout()).hasSeconds(20);
+        isRefused(
+                () -> written("pando.failure_timeout = 20"),
+                "pando.failure_timeout: 20 ms is not between 5 and 60 seconds");
+    }
+
+    @Test
     void addressesAndNamesAreRefusedByTheirOptions() {
         isRefused(() -> typed("127.0.0.1:70000"), "--listen: 70000 is not between 1 and");
         isRefused(() -> typed("127.0.0.1:7800", "nowhere"), "--connect: 'nowhere' is not host:port");

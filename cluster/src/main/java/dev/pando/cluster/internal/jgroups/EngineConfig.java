@@ -21,7 +21,8 @@ public record EngineConfig(
         List<InetSocketAddress> hosts,
         Optional<TlsContext> tls,
         AuthToken token,
-        Runnable refreshToken) {
+        Runnable refreshToken,
+        Timeouts timeouts) {
 
     /// The distance from a node's port to the port of its failure detector.
     public static final int DETECTOR_OFFSET = 100;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Each member hears each other one, since any link may be lost. In a small group it does so every second. In a large
 /// one the members take turns, so that heartbeats cost less: each gets one every 2 to 3 seconds, and is lost after 5
-/// seconds without any.
+/// seconds without any. These times are those of the standard failure timeout, see [Timeouts].
 final class HeartbeatDetector extends FD_ALL3 {
 
     /// How many members get a heartbeat each second, if there are so many.

@@ -51,10 +51,10 @@ public final class JGroupsEngine implements Engine {
     /// and a fragment 60 kB, so a member that hangs costs 24 MB and not more.
     private static final int WINDOW = 400;
     /// When a node that has met nobody says so. Those that are started together have met by then.
-    private static final int ALONE_SECONDS = 10;
+    private static final Duration ALONE = Duration.ofSeconds(10);
 
-    /// A member that sends none for this long is dropped.
-    private static final Duration HEARTBEATS = Duration.ofSeconds(5);
+    /// How many heartbeats a member misses before it suspects their sender.
+    private static final int HEARTBEATS = 5;
 
     static {
         RateLimitedLog.install();
@@ -91,7 +91,7 @@ public final class JGroupsEngine implements Engine {
         this.config = config;
         this.seeds = seeds;
         contacts = new ConnectionFailures(config.host() + ":" + config.port(), this::isSought);
-        tcp = new TcpTransport(this::refused, firewall, contacts);
+        tcp = new TcpTransport(this::refused, firewall, contacts, config.timeouts());
         poller = config.tls().isPresent() ? null : SocketPoller.ofJvm().orElse(null);
         sockets = new TransportSocketFactory(
                 config.tls().orElse(null), poller, this::refused, tcp::sweepIfCrowded, contacts);
@@ -116,12 +116,13 @@ public final class JGroupsEngine implements Engine {
     }
 
     private List<Protocol> stack() throws Exception {
+        Timeouts timeouts = config.timeouts();
         tcp.setSocketFactory(sockets);
         tcp.setBindAddr(config.address());
         tcp.setBindPort(config.port());
         tcp.setPortRange(0);
         tcp.tcpNodelay(true);
-        tcp.setSockConnTimeout(300);
+        tcp.setSockConnTimeout(timeouts.millis(300));
         tcp.setMaxLength(LENGTH_MAX);
         tcp.useVirtualThreads(true);
         // What is in order is handled by the thread that has read it: another one would only cost time.
@@ -136,40 +137,50 @@ public final class JGroupsEngine implements Engine {
         hosts.asyncDiscovery(true);
         hosts.returnEntireCache(true);
 
-        SuspectVerifier verifier = new SuspectVerifier(tcp::isConnected, HEARTBEATS);
+        SuspectVerifier verifier = new SuspectVerifier(tcp::isConnected, timeouts.failure());
         // Looks at its suspects every so often, so one is kept for this long, or up to twice as long.
-        verifier.setTimeout(200);
+        verifier.setTimeout(timeouts.millis(200));
         FD_SOCK2 detector = new SocketDetector(this::refused, verifier);
         detector.setBindAddress(config.address());
         detector.setOffset(EngineConfig.DETECTOR_OFFSET);
         detector.setPortRange(0);
-        detector.setValue("connect_timeout", 300);
+        detector.setValue("connect_timeout", timeouts.millis(300));
+        detector.setSuspectMsgInterval(timeouts.millis(5_000));
 
         UNICAST4 unicast = new UNICAST4();
         unicast.changeCapacity(WINDOW);
-        unicast.setXmitInterval(200);
+        unicast.setXmitInterval(timeouts.millis(200));
+        // A connection that expires loses what is not acknowledged, so it has to outlast the failure timeout.
+        unicast.setConnExpiryTimeout(timeouts.millis(10_000));
+        unicast.setConnCloseTimeout(timeouts.millis(10_000));
         unicast.sendAtomically(true);
 
         NAKACK4 multicast = new NAKACK4();
         multicast.changeCapacity(8192);
+        multicast.setXmitInterval(timeouts.millis(1_000));
         multicast.useMcastXmit(false);
         // Whoever joins hears the others a moment before it knows that they are members.
         multicast.logDiscardMessages(false);
 
-        GMS membership = new Membership(tcp.links());
-        membership.setJoinTimeout(300);
+        GMS membership = new Membership(tcp.links(), timeouts);
+        membership.setJoinTimeout(timeouts.millis(300));
+        membership.setViewAckCollectionTimeout(timeouts.millis(2_000));
+        membership.setMergeTimeout(timeouts.millis(5_000));
         membership.printLocalAddress(false);
 
+        long interval = timeouts.failure().toMillis() / HEARTBEATS;
         FRAG4 fragments = new FRAG4();
         fragments.setFragSize(FRAGMENT_BYTES);
         return List.of(
                 tcp,
                 hosts,
-                new MergeDetector(System::nanoTime).setMinInterval(500).setMaxInterval(2000),
+                new MergeDetector(System::nanoTime)
+                        .setMinInterval(timeouts.millis(500))
+                        .setMaxInterval(timeouts.millis(2_000)),
                 detector,
                 new HeartbeatDetector(tcp.links())
-                        .setTimeout(HEARTBEATS.toMillis())
-                        .setInterval(1000),
+                        .setTimeout(HEARTBEATS * interval)
+                        .setInterval(interval),
                 verifier,
                 multicast,
                 unicast,
@@ -214,7 +225,7 @@ public final class JGroupsEngine implements Engine {
     private void everySecond() {
         config.tls().ifPresent(tls -> tls.refresh(Instant.now()));
         config.refreshToken().run();
-        if (!hasLooked && ++seconds >= ALONE_SECONDS) {
+        if (!hasLooked && ++seconds >= config.timeouts().of(ALONE).toSeconds()) {
             hasLooked = true;
             warnIfAlone();
         }

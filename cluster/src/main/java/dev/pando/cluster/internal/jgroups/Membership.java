@@ -30,10 +30,11 @@ final class Membership extends GMS {
     private static final int JOIN_ATTEMPTS = 10;
 
     private final ReachableMembers links;
-    private final Newcomers newcomers = new Newcomers(System::nanoTime);
+    private final Newcomers newcomers;
 
-    Membership(ReachableMembers links) {
+    Membership(ReachableMembers links, Timeouts timeouts) {
         this.links = links;
+        this.newcomers = new Newcomers(System::nanoTime, timeouts);
         setId(ClassConfigurator.getProtocolId(GMS.class));
         // Whoever gets only the changes of a view puts the members in an order of its own.
         useDeltaViews(false);

@@ -14,12 +14,14 @@ final class Newcomers {
     static final Duration RECENT = Duration.ofSeconds(5);
 
     private final LongSupplier nanos;
+    private final Duration recent;
     /// When each member of the view has entered it.
     private final Map<Address, Long> entered = new LinkedHashMap<>();
 
     /// @param nanos a clock that never goes back
-    Newcomers(LongSupplier nanos) {
+    Newcomers(LongSupplier nanos, Timeouts timeouts) {
         this.nanos = nanos;
+        this.recent = timeouts.of(RECENT);
     }
 
     synchronized void viewInstalled(List<Address> members) {
@@ -31,7 +33,7 @@ final class Newcomers {
     synchronized List<Address> list() {
         long now = nanos.getAsLong();
         return entered.entrySet().stream()
-                .filter(member -> now - member.getValue() <= RECENT.toNanos())
+                .filter(member -> now - member.getValue() <= recent.toNanos())
                 .map(Map.Entry::getKey)
                 .toList();
     }

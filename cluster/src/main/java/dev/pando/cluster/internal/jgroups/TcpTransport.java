@@ -49,7 +49,7 @@ final class TcpTransport extends TCP {
     private static final int WHOLE_BYTES = 64 << 10;
     private static final int PIECE_BYTES = 8 << 10;
     private static final int CONNECTIONS_MAX = 512;
-    private static final long SWEEP_SECONDS = 10;
+    private static final long SWEEP_MILLIS = 10_000;
     private static final long GOODBYE_MILLIS = 500;
 
     /// The type and version of a TLS alert, as the first bytes of a frame's length.
@@ -59,11 +59,13 @@ final class TcpTransport extends TCP {
     private final Firewall firewall;
     private final ConnectionFailures contacts;
     private final MessageFilter guard;
+    private final long sweepMillis;
     private final ReachableMembers links = new ReachableMembers(this::renew);
     private volatile @Nullable Future<?> sweeping;
     private Set<Address> lastSwept = Set.of();
 
-    TcpTransport(RefusalListener reporter, Firewall firewall, ConnectionFailures contacts) {
+    TcpTransport(RefusalListener reporter, Firewall firewall, ConnectionFailures contacts, Timeouts timeouts) {
+        this.sweepMillis = timeouts.millis(SWEEP_MILLIS);
         this.reporter = reporter;
         this.contacts = contacts;
         this.firewall = firewall;
@@ -81,7 +83,7 @@ final class TcpTransport extends TCP {
         super.start();
         // Looked at here, where it is counted.
         srv.setMaxLength(0);
-        sweeping = getTimer().scheduleWithFixedDelay(this::sweep, SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
+        sweeping = getTimer().scheduleWithFixedDelay(this::sweep, sweepMillis, sweepMillis, TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -1,8 +1,8 @@
 /// The [dev.pando.cluster.spi.Engine] over JGroups, and what makes JGroups safe to expose to a network.
 ///
 /// Start with [dev.pando.cluster.internal.jgroups.JGroupsEngine]: it configures the protocol stack, and says of
-/// each setting why it differs from JGroups' default. The other types are parts of that stack, from the socket
-/// up:
+/// each setting why it differs from JGroups' default. `Timeouts` stretches its timers. The other types are parts of
+/// that stack, from the socket up:
 ///
 /// - **Sockets**: `TransportSocketFactory` makes them. `HandshakeServerSocket` accepts connections and bounds
 ///   those that do not greet, `TlsClientSocket` connects with TLS, `PolledSocketImpl` and

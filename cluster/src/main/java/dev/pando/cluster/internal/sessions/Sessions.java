@@ -11,7 +11,6 @@ import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Notice;
 import dev.pando.core.Pid;
-import dev.pando.core.Self;
 import dev.pando.core.spi.Clock;
 import dev.pando.core.spi.Host;
 import dev.pando.core.spi.Scheduler;
@@ -21,21 +20,15 @@ import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.WireException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -48,16 +41,14 @@ import org.slf4j.event.Level;
 /// All sessions of one node: the transport that a cluster gives it.
 ///
 /// Sessions begin and end one at a time, each under the turn, so that of two starts of one node the earlier
-/// is down before the later is up. Locks are taken in this order: turn, link, tables; a second link's only
-/// under the turn.
+/// is down before the later is up. Locks are taken in this order: turn, link, [LinkTable]; a second link's
+/// only under the turn.
 public final class Sessions implements Transport {
 
     private static final Logger log = LoggerFactory.getLogger(Cluster.class);
     private static final int VERSION = 1;
-    private static final Duration TICK = Duration.ofMillis(250);
-    private static final Duration SEEK = Duration.ofMillis(200);
-    private static final Duration FAREWELL = Duration.ofSeconds(2);
-    private static final int FORMERS_MAX = 64;
+    /// So often in one failure timeout a hello is repeated: every 250 ms by default.
+    private static final int HELLOS = 20;
 
     private final Node node;
     private final SortedMap<String, String> labels;
@@ -68,45 +59,14 @@ public final class Sessions implements Transport {
     private final Codec codec = Codec.builder().roots(SessionFrame.class).build();
     private final AtomicLong numbers;
     private final AtomicReference<@Nullable Inbound> inbound = new AtomicReference<>();
-    private final AtomicReference<@Nullable Engine> engine = new AtomicReference<>();
-    private final Set<Pid> subscribers = new LinkedHashSet<>();
-    private final Waiters waiters;
-    private final List<Attempt> attempts = new CopyOnWriteArrayList<>();
-    private final Refusals refusals;
-
-    private final AtomicReference<Attachment> attachment = new AtomicReference<>(Attachment.ATTACHED);
-
+    private final Duration tick;
     private final Object turn = new Object();
-
-    private final Object lock = new Object();
-    private final Map<Engine.Member, PeerLink> links = new LinkedHashMap<>();
-    private final Map<String, PeerLink> up = new TreeMap<>();
-    private final Map<String, Long> incarnations = new TreeMap<>();
-    private List<Engine.Member> view = List.of();
-    /// The last members that were lost.
-    private final Map<Engine.Member, PeerLink.Former> formers = new LinkedHashMap<>();
-
-    private final AtomicBoolean superseded = new AtomicBoolean();
-    /// Whether this node ends its sessions because it leaves.
-    private volatile boolean leaving;
-
-    private enum Attachment {
-        ATTACHED,
-        /// The node could not join, and may be given another transport.
-        FAILED,
-        DETACHED
-    }
-
-    /// A call that connects to an address and waits.
-    private static final class Attempt {
-        private final InetSocketAddress address;
-        /// The node there has this node's name, so there will be no session with it.
-        private volatile boolean foundNamesake;
-
-        Attempt(InetSocketAddress address) {
-            this.address = address;
-        }
-    }
+    private final LinkTable links;
+    private final CurrentEngine engine;
+    private final Waiters waiters;
+    private final Connector connector;
+    private final MemberNames names;
+    private final Refusals refusals;
 
     /// What one engine tells; nothing once it was left.
     private record EngineListener(Sessions sessions, Engine engine) implements Engine.Listener {
@@ -132,14 +92,24 @@ public final class Sessions implements Transport {
     }
 
     /// @param features that this node has; all but in tests
-    public Sessions(Node node, SortedMap<String, String> labels, Set<Feature> features, int signalBytesMax) {
+    public Sessions(
+            Node node,
+            SortedMap<String, String> labels,
+            Set<Feature> features,
+            int signalBytesMax,
+            Duration failureTimeout) {
         this.node = node;
         this.labels = labels;
         this.features = features;
         this.featureNames = features.stream().map(Feature::name).collect(Collectors.toCollection(TreeSet::new));
         this.signalBytesMax = signalBytesMax;
         this.host = node.host();
+        this.tick = failureTimeout.dividedBy(HELLOS);
+        this.links = new LinkTable(node);
+        this.engine = new CurrentEngine(node, links, turn, joining -> new EngineListener(this, joining));
         this.waiters = new Waiters(host);
+        this.connector = new Connector(node.name(), links, engine, turn, waiters);
+        this.names = new MemberNames(node.name(), links, engine);
         this.refusals = new Refusals(node.name(), host.clock());
         numbers = new AtomicLong(node.hybridClock().next());
     }
@@ -148,283 +118,55 @@ public final class Sessions implements Transport {
 
     /// Joins the group with a new engine, and returns that.
     public Engine join(Supplier<Engine> engines) {
-        Attachment before = attachment.getAndUpdate(now -> now == Attachment.FAILED ? Attachment.ATTACHED : now);
-        if (before == Attachment.DETACHED) {
-            throw new IllegalStateException(
-                    node.name() + " was given another cluster, since it could not join this one");
-        }
-        try {
-            Engine mine = engines.get();
-            join(mine);
-            return mine;
-        } catch (RuntimeException e) {
-            attachment.compareAndSet(Attachment.ATTACHED, Attachment.FAILED);
-            throw e;
-        }
+        return engine.join(engines);
     }
 
-    @Override
-    public boolean detach() {
-        return engine.get() == null && attachment.compareAndSet(Attachment.FAILED, Attachment.DETACHED);
+    /// Ends all sessions, and leaves the group that an engine has joined.
+    public void leave(Engine joined) {
+        engine.leave(joined);
     }
 
-    private void join(Engine mine) {
-        try {
-            takeOver(mine);
-            mine.join(new EngineListener(this, mine));
-        } catch (RuntimeException e) {
-            leave(mine);
-            throw e;
-        }
-        if (isCurrent(mine)) {
-            log.info(
-                    "{} has joined its cluster, and listens on {}",
-                    node.name(),
-                    mine.address(mine.self()).map(Sessions::text).orElse("no address"));
-        } else {
-            // Whoever joined here was killed meanwhile, and has a successor.
-            mine.close();
-        }
+    public Connector connector() {
+        return connector;
     }
 
-    /// Makes an engine the current one. Leaves the group first, should an earlier member have been killed.
-    ///
-    /// The thread of a killed member may come here after its successor. It exits, and leaves that engine alone.
-    private void takeOver(Engine mine) {
-        while (true) {
-            Engine former;
-            synchronized (turn) {
-                if (Self.inProcess()) {
-                    Self.checkpoint();
-                }
-                former = engine.compareAndExchange(null, mine);
-                if (former == null) {
-                    leaving = false;
-                    return;
-                }
-            }
-            leave(former);
-        }
-    }
-
-    /// Tells the others, ends all sessions and leaves the group that one engine has joined. What was sent before
-    /// goes out first, if it can within two seconds.
-    public void leave(Engine mine) {
-        if (isCurrent(mine)) {
-            leaving = true;
-            if (hasView()) {
-                log.info("{} leaves its cluster", node.name());
-            }
-            long deadline = host.clock().nanos() + FAREWELL.toNanos();
-            awaitSent(deadline);
-            synchronized (turn) {
-                if (isCurrent(mine)) {
-                    links().forEach(link -> link.part(Reason.LEFT));
-                }
-            }
-            awaitSent(deadline);
-            synchronized (turn) {
-                view(mine, List.of());
-                engine.compareAndSet(mine, null);
-            }
-        }
-        mine.close();
-    }
-
-    private boolean hasView() {
-        synchronized (lock) {
-            return !view.isEmpty();
-        }
-    }
-
-    private boolean isCurrent(Engine one) {
-        return one.equals(engine.get());
-    }
-
-    private void awaitSent(long deadlineNanos) {
-        for (PeerLink link : links()) {
-            link.outbox().awaitSent(host.clock(), deadlineNanos);
-        }
-    }
-
-    private List<PeerLink> links() {
-        synchronized (lock) {
-            return List.copyOf(links.values());
-        }
+    public Optional<InetSocketAddress> address() {
+        Engine running = engine.running();
+        return running.address(running.self());
     }
 
     public List<NodeName> nodes() {
-        synchronized (lock) {
-            return up.keySet().stream().map(NodeName::of).toList();
-        }
+        return links.nodes();
+    }
+
+    public List<PeerInfo> peers() {
+        return links.sessions().stream().map(LinkTable.Up::info).toList();
     }
 
     /// The node of the oldest member, when there is a session with it or it is this one.
     public Optional<NodeName> oldest() {
-        Engine running = engine.get();
-        synchronized (lock) {
-            if (running == null || view.isEmpty()) {
-                return Optional.empty();
-            }
-            Engine.Member oldest = view.getFirst();
-            if (oldest.equals(running.self())) {
-                return Optional.of(node.name());
-            }
-            return up.entrySet().stream()
-                    .filter(entry -> entry.getValue().member().equals(oldest))
-                    .map(entry -> NodeName.of(entry.getKey()))
-                    .findFirst();
+        return engine.get().flatMap(running -> links.oldest().flatMap(member -> nodeOf(running, member)));
+    }
+
+    private Optional<NodeName> nodeOf(Engine running, Engine.Member member) {
+        if (member.equals(running.self())) {
+            return Optional.of(node.name());
         }
+        return links.sessions().stream()
+                .filter(up -> up.link().member().equals(member))
+                .map(LinkTable.Up::node)
+                .findFirst();
     }
 
     public void subscribe(Pid pid) {
         if (!node.isHere(pid)) {
             throw new IllegalArgumentException(pid + " is not of " + node.name() + "; subscribe at its own node");
         }
-        synchronized (lock) {
-            purgeSubscribers();
-            subscribers.add(pid);
-        }
+        links.subscribe(pid);
     }
 
     public void unsubscribe(Pid pid) {
-        synchronized (lock) {
-            subscribers.remove(pid);
-        }
-    }
-
-    public boolean awaitNodes(int others, Duration timeout) {
-        return waiters.await(() -> nodes().size() >= others, timeout, timeout);
-    }
-
-    /// Asks the engine for whoever listens there, again and again, and wants a session with it.
-    public Optional<NodeName> connect(InetSocketAddress address, Duration timeout) {
-        Attempt attempt = new Attempt(address);
-        attempts.add(attempt);
-        try {
-            boolean ended = waiters.await(
-                    () -> {
-                        seek(address);
-                        return attempt.foundNamesake || at(address).isPresent();
-                    },
-                    timeout,
-                    SEEK);
-            if (attempt.foundNamesake) {
-                log.warn(
-                        "{} cannot connect to {}: the node there has the same name. Give each node a name of its own",
-                        node.name(),
-                        text(address));
-                return Optional.empty();
-            }
-            return ended ? at(address) : Optional.empty();
-        } finally {
-            attempts.remove(attempt);
-        }
-    }
-
-    private void seek(InetSocketAddress address) {
-        Engine running = running();
-        if (isMe(running, address)) {
-            return;
-        }
-        List<PeerLink> there = links().stream()
-                .filter(link -> running.address(link.member()).equals(Optional.of(address)))
-                .toList();
-        if (there.isEmpty()) {
-            running.seek(address);
-        }
-        there.forEach(this::want);
-    }
-
-    public void forget(InetSocketAddress address) {
-        Engine current = engine.get();
-        if (current != null) {
-            current.forget(address);
-        }
-    }
-
-    public Optional<InetSocketAddress> address() {
-        Engine running = running();
-        return running.address(running.self());
-    }
-
-    private Optional<NodeName> at(InetSocketAddress address) {
-        Engine running = running();
-        if (isMe(running, address)) {
-            return Optional.of(node.name());
-        }
-        return connected().entrySet().stream()
-                .filter(entry -> running.address(entry.getValue().member()).equals(Optional.of(address)))
-                .map(entry -> NodeName.of(entry.getKey()))
-                .findFirst();
-    }
-
-    /// The links that have a session, by node: a copy, since a link or the engine is asked without the tables' lock.
-    private Map<String, PeerLink> connected() {
-        synchronized (lock) {
-            return new TreeMap<>(up);
-        }
-    }
-
-    private static boolean isMe(Engine running, InetSocketAddress address) {
-        return running.address(running.self()).equals(Optional.of(address));
-    }
-
-    private Engine running() {
-        Engine running = engine.get();
-        if (running == null) {
-            throw new IllegalStateException(
-                    superseded.get()
-                            ? node.name()
-                                    + " has left its cluster: a later start of it has taken its place. If both are"
-                                    + " wanted, give each node a name of its own"
-                            : node.name() + " has not joined its cluster; start the cluster's child first");
-        }
-        return running;
-    }
-
-    /// Wants a session with a node that the engine knows.
-    public boolean connect(NodeName name, Duration timeout) {
-        return name.equals(node.name())
-                || waiters.await(
-                        () -> {
-                            links().stream().filter(link -> isOf(link, name)).forEach(this::want);
-                            return nodes().contains(name);
-                        },
-                        timeout,
-                        SEEK);
-    }
-
-    private void want(PeerLink link) {
-        synchronized (turn) {
-            link.want();
-        }
-    }
-
-    /// Ends the session with a node, and begins none until one of the two connects.
-    public boolean disconnect(NodeName name) {
-        synchronized (turn) {
-            boolean connected = nodes().contains(name);
-            links().stream().filter(link -> isOf(link, name)).forEach(link -> link.part(Reason.DISCONNECTED));
-            return connected;
-        }
-    }
-
-    private static boolean isOf(PeerLink link, NodeName name) {
-        return link.identity().map(Peer::node).equals(Optional.of(name.toString()));
-    }
-
-    public List<PeerInfo> peers() {
-        Map<String, PeerLink> connected;
-        Map<String, Long> starts;
-        synchronized (lock) {
-            connected = new TreeMap<>(up);
-            starts = new TreeMap<>(incarnations);
-        }
-        return connected.entrySet().stream()
-                .map(entry ->
-                        entry.getValue().info(NodeName.of(entry.getKey()), starts.getOrDefault(entry.getKey(), 0L)))
-                .toList();
+        links.unsubscribe(pid);
     }
 
     public SortedMap<String, String> labels() {
@@ -435,11 +177,7 @@ public final class Sessions implements Transport {
         if (of.equals(node.name())) {
             return Optional.of(labels);
         }
-        PeerLink link;
-        synchronized (lock) {
-            link = up.get(of.toString());
-        }
-        return Optional.ofNullable(link).map(PeerLink::labels);
+        return links.session(of.toString()).map(up -> up.link().labels());
     }
 
     public Map<Refusal, Long> refused() {
@@ -461,108 +199,76 @@ public final class Sessions implements Transport {
         inbound.set(opened);
     }
 
-    Clock clock() {
-        return host.clock();
-    }
-
     @Override
     public int signalBytesMax() {
         return signalBytesMax;
     }
 
     @Override
+    public boolean detach() {
+        return engine.detach();
+    }
+
+    @Override
     public void close() {
-        Engine current = engine.get();
-        if (current != null) {
-            leave(current);
-        }
+        engine.get().ifPresent(engine::leave);
     }
 
     // ---- what the engine tells
 
     private void view(Engine from, List<Engine.Member> members) {
         synchronized (turn) {
-            if (isCurrent(from)) {
+            if (engine.is(from)) {
                 install(from, members);
             }
         }
     }
 
     private void install(Engine from, List<Engine.Member> members) {
-        List<PeerLink> gone = new ArrayList<>();
-        List<PeerLink> come = new ArrayList<>();
-        synchronized (lock) {
-            view = members;
-            for (PeerLink link : List.copyOf(links.values())) {
-                if (!members.contains(link.member())) {
-                    links.remove(link.member());
-                    gone.add(link);
-                }
-            }
-            for (Engine.Member member : members) {
-                if (!member.equals(from.self()) && !links.containsKey(member)) {
-                    PeerLink link = new PeerLink(member, this, host.scheduler());
-                    links.put(member, link);
-                    come.add(link);
-                }
-            }
-        }
+        LinkTable.ViewChange change = links.install(
+                members, member -> member.equals(from.self()), member -> new PeerLink(member, this, host.scheduler()));
         Reason why = members.isEmpty() ? Reason.LEFT : Reason.UNREACHABLE;
-        gone.forEach(link -> {
+        change.gone().forEach(link -> {
             if (why == Reason.UNREACHABLE) {
-                link.former().ifPresent(former -> remember(link.member(), former));
+                link.former().ifPresent(former -> links.remember(link.member(), former));
             }
             link.vanished(why);
         });
-        for (PeerLink link : come) {
+        for (PeerLink link : change.come()) {
             host.scheduler().start("pando-sender-" + node.name(), () -> sendAll(from, link));
             link.appeared();
         }
     }
 
-    private void remember(Engine.Member gone, PeerLink.Former former) {
-        synchronized (lock) {
-            formers.remove(gone);
-            if (formers.size() == FORMERS_MAX) {
-                formers.remove(formers.keySet().iterator().next());
-            }
-            formers.put(gone, former);
-        }
-    }
-
     /// A member that was dropped has not noticed, and waits for answers that do not come: tells it.
     private void stray(Engine heard, Engine.Member from) {
-        PeerLink.Former former;
-        long latest;
-        synchronized (lock) {
-            former = isCurrent(heard) && !links.containsKey(from) ? formers.get(from) : null;
-            latest =
-                    former == null ? 0 : incarnations.getOrDefault(former.peer().node(), Long.MIN_VALUE);
-        }
-        if (former == null) {
-            return;
-        }
-        boolean replaced =
-                latest > former.peer().incarnation() && former.features().contains(Feature.SUPERSEDED);
-        Optional<? extends SessionFrame> told =
-                replaced ? Optional.of(new SessionFrame.Superseded(former.peer().node(), latest)) : former.over();
-        told.ifPresent(frame -> heard.tell(from, codec.encode(frame, former.features())));
+        links.lost(from)
+                .filter(_ -> engine.is(heard))
+                .ifPresent(former ->
+                        lastWord(former).ifPresent(frame -> heard.tell(from, codec.encode(frame, former.features()))));
+    }
+
+    private Optional<SessionFrame> lastWord(PeerLink.Former former) {
+        Peer peer = former.peer();
+        return links.session(peer.node())
+                .filter(up -> up.incarnation() > peer.incarnation()
+                        && former.features().contains(Feature.SUPERSEDED))
+                .<SessionFrame>map(up -> new SessionFrame.Superseded(peer.node(), up.incarnation()))
+                .or(former::over);
     }
 
     private void frame(Engine heard, Engine.Member from, byte[] bytes) {
-        PeerLink link;
-        synchronized (lock) {
-            link = isCurrent(heard) ? links.get(from) : null;
-        }
-        if (link == null) {
+        // In this order: the link of a later engine is in the table only when the one that has heard is not current.
+        PeerLink link = links.of(from).orElse(null);
+        if (link == null || !engine.is(heard)) {
             // A stranger, or a member whose view came first; it says hello again.
-            refusals.add(Refusal.STRANGER, nameOf(from), "it is no member");
+            refusals.add(Refusal.STRANGER, names.of(from), "it is no member");
             return;
         }
         if (bytes.length == 0) {
             // It has come before the view that makes its sender a member. The engine has kept its place in the order
             // and nothing else; the sender says it again, or begins a new session.
-            refusals.add(Refusal.STRANGER, nameOf(from), "it was no member when it sent this");
+            refusals.add(Refusal.STRANGER, names.of(from), "it was no member when it sent this");
             return;
         }
         try {
@@ -603,22 +309,11 @@ public final class Sessions implements Transport {
             case SessionFrame.Reset _, SessionFrame.Bye _ -> true;
             case SessionFrame.Superseded(String name, long by) -> {
                 if (name.equals(node.name().toString()) && by > node.incarnation()) {
-                    superseded();
+                    engine.supersede();
                 }
                 yield false;
             }
         };
-    }
-
-    /// A later start of this node is in the cluster, so whatever runs here runs there, too. Nothing of it must go on.
-    private void superseded() {
-        if (!superseded.getAndSet(true)) {
-            log.error(
-                    "{} closes, with all its processes: a later start of it has taken its place in the cluster. If both"
-                            + " are wanted, give each node a name of its own",
-                    node.name());
-            host.scheduler().start("pando-superseded-" + node.name(), node::close);
-        }
     }
 
     private boolean admits(PeerLink link, String name, long incarnation) {
@@ -627,61 +322,23 @@ public final class Sessions implements Transport {
             if (incarnation > node.incarnation()) {
                 // This node closes, perhaps before its hello has arrived: the other one would never know why.
                 link.outbox().add(hello(freshNumber(), false));
-                superseded();
+                engine.supersede();
             }
-            tellAttempts(link.member());
+            connector.foundNamesake(link.member());
             refuse(link.member(), "it is called " + name + ", as this node is; give each node a name of its own");
             return false;
         }
-        synchronized (lock) {
-            PeerLink other = up.get(name);
-            if (other == null || other == link || incarnation >= incarnations.getOrDefault(name, Long.MIN_VALUE)) {
-                return true;
-            }
+        boolean outdated = links.session(name)
+                .filter(up -> up.link() != link && incarnation < up.incarnation())
+                .isPresent();
+        if (outdated) {
+            refuse(link.member(), "a later start of " + name + " is here already");
         }
-        refuse(link.member(), "a later start of " + name + " is here already");
-        return false;
-    }
-
-    private void tellAttempts(Engine.Member namesake) {
-        Engine current = engine.get();
-        if (current != null && !attempts.isEmpty()) {
-            Optional<InetSocketAddress> address = current.address(namesake);
-            attempts.stream()
-                    .filter(attempt -> address.equals(Optional.of(attempt.address)))
-                    .forEach(attempt -> attempt.foundNamesake = true);
-            waiters.wake();
-        }
+        return !outdated;
     }
 
     private void refuse(Engine.Member from, @Nullable String why) {
-        refusals.add(Refusal.SESSION, nameOf(from), String.valueOf(why));
-    }
-
-    /// A member as its user knows it: by its node, or else by where it listens.
-    private String nameOf(Engine.Member member) {
-        Optional<PeerLink> link;
-        Optional<Peer> former;
-        synchronized (lock) {
-            link = Optional.ofNullable(links.get(member));
-            former = Optional.ofNullable(formers.get(member)).map(PeerLink.Former::peer);
-        }
-        Engine current = engine.get();
-        return link.flatMap(PeerLink::identity)
-                .or(() -> former)
-                .map(Peer::node)
-                .filter(name -> !name.equals(node.name().toString()))
-                .or(() -> Optional.ofNullable(current)
-                        .flatMap(running -> running.address(member))
-                        .map(Sessions::text))
-                .orElse("a node that has not told its name");
-    }
-
-    /// `127.0.0.1:7800`, as it is configured.
-    private static String text(InetSocketAddress address) {
-        return address.getAddress() == null
-                ? address.toString()
-                : address.getAddress().getHostAddress() + ":" + address.getPort();
+        refusals.add(Refusal.SESSION, names.of(from), String.valueOf(why));
     }
 
     // ---- what the links do
@@ -699,7 +356,7 @@ public final class Sessions implements Transport {
                 boolean expected = isExpected(running, frame.get(), e);
                 log.atLevel(expected || warned ? Level.DEBUG : Level.WARN)
                         .setCause(e)
-                        .log("{} cannot send to {}, and tries again", node.name(), nameOf(link.member()));
+                        .log("{} cannot send to {}, and tries again", node.name(), names.of(link.member()));
                 warned |= !expected;
                 synchronized (turn) {
                     link.lost(frame.get());
@@ -710,7 +367,11 @@ public final class Sessions implements Transport {
 
     /// That signals are lost is told by the end of their session, unless there is more to it.
     private boolean isExpected(Engine running, SessionFrame frame, Throwable why) {
-        return !isCurrent(running) || (frame instanceof SessionFrame.Data && why instanceof RuntimeException);
+        return !engine.is(running) || (frame instanceof SessionFrame.Data && why instanceof RuntimeException);
+    }
+
+    Clock clock() {
+        return host.clock();
     }
 
     long freshNumber() {
@@ -736,72 +397,37 @@ public final class Sessions implements Transport {
     /// Says hello again, as long as there is no answer.
     void tickLater(PeerLink link) {
         Scheduler scheduler = host.scheduler();
-        scheduler.at(host.clock().nanos() + TICK.toNanos(), link::tick);
+        scheduler.at(host.clock().nanos() + tick.toNanos(), link::tick);
     }
 
     /// Ends the session with an earlier start of the same node, should it be there still.
     Receiver begun(PeerLink link, Peer peer, Session session) {
-        PeerLink earlier;
-        synchronized (lock) {
-            earlier = up.get(peer.node());
-        }
-        if (earlier != null) {
-            earlier.drop();
-        }
+        links.session(peer.node()).ifPresent(earlier -> earlier.link().drop());
         // Before it is listed: whoever finds it there may send at once.
         Receiver receiver = door().up(peer, session);
-        List<Pid> told;
-        int count;
-        synchronized (lock) {
-            up.put(peer.node(), link);
-            incarnations.put(peer.node(), peer.incarnation());
-            told = liveSubscribers();
-            count = up.size() + 1;
-        }
-        log.info("{} is connected to {}. Nodes in its cluster: {}", node.name(), peer.node(), count);
-        tell(told, new NodeUp(NodeName.of(peer.node()), peer.incarnation()));
+        LinkTable.SessionChange change = links.begun(link, peer);
+        log.info("{} is connected to {}. Nodes in its cluster: {}", node.name(), peer.node(), change.nodes());
+        tell(change, new NodeUp(NodeName.of(peer.node()), peer.incarnation()));
         return receiver;
     }
 
     void ended(PeerLink link, Peer peer, Receiver receiver, Reason why) {
-        List<Pid> told;
-        int count;
-        synchronized (lock) {
-            if (up.remove(peer.node(), link)) {
-                incarnations.remove(peer.node());
-            }
-            told = liveSubscribers();
-            count = up.size() + 1;
-        }
-        boolean ours = leaving && why == Reason.LEFT;
+        LinkTable.SessionChange change = links.ended(link, peer);
+        boolean ours = engine.isLeaving() && why == Reason.LEFT;
         log.atLevel(ours ? Level.DEBUG : SessionEnds.level(why))
-                .log(SessionEnds.text(why) + ". Nodes in its cluster: {}", node.name(), peer.node(), count);
+                .log(SessionEnds.text(why) + ". Nodes in its cluster: {}", node.name(), peer.node(), change.nodes());
         receiver.down();
-        tell(told, new NodeDown(NodeName.of(peer.node()), peer.incarnation(), why));
+        tell(change, new NodeDown(NodeName.of(peer.node()), peer.incarnation(), why));
     }
 
-    /// Taken together with the change that they are told of: whoever finds a node listed and subscribes then is not
-    /// told that it has come.
-    private List<Pid> liveSubscribers() {
-        purgeSubscribers();
-        return List.copyOf(subscribers);
-    }
-
-    private void tell(List<Pid> told, Notice notice) {
-        told.forEach(pid -> node.send(pid, notice));
+    private void tell(LinkTable.SessionChange change, Notice notice) {
+        change.subscribers().forEach(pid -> node.send(pid, notice));
         waiters.wake();
-    }
-
-    /// Not only when a node comes or goes: in a quiet cluster that may be never.
-    private void purgeSubscribers() {
-        subscribers.removeIf(pid -> !node.isAlive(pid));
     }
 
     /// How many are told, for tests.
     int subscribers() {
-        synchronized (lock) {
-            return subscribers.size();
-        }
+        return links.subscribers();
     }
 
     private Inbound door() {

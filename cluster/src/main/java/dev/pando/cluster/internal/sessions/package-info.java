@@ -3,11 +3,12 @@
 /// Start with [dev.pando.cluster.internal.sessions.Sessions], which holds the sessions of a node and is its
 /// transport.
 ///
+/// - **All sessions**: `CurrentEngine` joins and leaves the group, and `LinkTable` lists its members and sessions.
 /// - **One session**: `Handshake` is the state machine of one side, without side effects. `PeerLink` performs its
 ///   effects, and `Outbox` queues what is to be sent, with back-pressure.
 /// - **On the wire**: `SessionFrame` are the messages, `SignalBlock` packs many signals into one.
-/// - **Callers and operators**: `Waiters` are threads that wait for sessions, `SessionEnds` words the log, and
-///   `Refusals` counts and logs refused input.
+/// - **Callers**: `Connector` connects and disconnects for them, and `Waiters` are their threads.
+/// - **Operators**: `SessionEnds` and `MemberNames` word the log, and `Refusals` counts and logs refused input.
 @NullMarked
 package dev.pando.cluster.internal.sessions;
 

@@ -24,7 +24,7 @@ class MembershipTest {
 
     private final List<Message> sent = new ArrayList<>();
     private final ReachableMembers links = new ReachableMembers(_ -> {});
-    private final Membership membership = new Membership(links);
+    private final Membership membership = new Membership(links, Timeouts.STANDARD);
 
     @BeforeEach
     void place() {

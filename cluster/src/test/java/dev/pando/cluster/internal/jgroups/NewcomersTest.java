@@ -14,7 +14,7 @@ final class NewcomersTest {
     private final Address second = new UUID(0, 2);
 
     private final AtomicLong now = new AtomicLong();
-    private final Newcomers newcomers = new Newcomers(now::get);
+    private final Newcomers newcomers = new Newcomers(now::get, Timeouts.STANDARD);
 
     @Test
     void aMemberIsNewForAWhileEachTimeItEnters() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 import dev.pando.cluster.Cluster;
+import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.PeerInfo;
 import dev.pando.cluster.Waits;
 import dev.pando.cluster.spi.Refusal;
@@ -122,7 +123,8 @@ class ConnectedNodesTest extends SessionsFixture {
     @ValueSource(strings = {"peers", "labels"})
     void whoLooksAtThePeersIsInNobodysWay(String question) throws InterruptedException {
         Node node = node("a", Host.jvm());
-        Sessions sessions = new Sessions(node, Collections.emptySortedMap(), Feature.all(), 1000);
+        Sessions sessions =
+                new Sessions(node, Collections.emptySortedMap(), Feature.all(), 1000, ClusterConfig.FAILURE_TIMEOUT);
         NodeName there = NodeName.of("b");
         Thread looking = Thread.ofPlatform().daemon().unstarted(() -> {
             if (question.equals("peers")) {

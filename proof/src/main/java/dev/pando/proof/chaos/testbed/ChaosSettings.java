@@ -3,6 +3,7 @@ package dev.pando.proof.chaos.testbed;
 import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.Cookie;
 import dev.pando.core.NodeName;
+import java.time.Duration;
 import java.util.List;
 
 /// What a node in a namespace needs to know; handed over on its standard input.
@@ -11,6 +12,7 @@ import java.util.List;
 /// @param names how many names all nodes are to hold together, or children to run
 /// @param peers the names of all other nodes there may be
 /// @param journals where voters keep their logs; empty when there are none
+/// @param failureSeconds the failure timeout
 public record ChaosSettings(
         String name,
         String address,
@@ -21,7 +23,8 @@ public record ChaosSettings(
         Work work,
         int names,
         ChaosInjectedBug plant,
-        String journals) {
+        String journals,
+        long failureSeconds) {
 
     static final int PORT = 7800;
     /// Where a node listens that has taken the name of one that still holds the other port.
@@ -44,12 +47,13 @@ public record ChaosSettings(
         ENTRIES
     }
 
-    /// The default settings, but for the address, which is no loopback.
+    /// The default settings, but for the failure timeout and the address, which is no loopback.
     public ClusterConfig cluster() {
         return ClusterConfig.of("pando-chaos")
                 .insecure(true)
                 .listen(address, port)
                 .hosts(hosts)
+                .failureTimeout(Duration.ofSeconds(failureSeconds))
                 .cookie(new Cookie(cookie));
     }
 

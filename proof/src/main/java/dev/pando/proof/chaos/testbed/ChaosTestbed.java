@@ -1,5 +1,6 @@
 package dev.pando.proof.chaos.testbed;
 
+import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.Cookie;
 import java.io.IOException;
 import java.time.Duration;
@@ -43,6 +44,7 @@ public final class ChaosTestbed implements AutoCloseable {
     private final Set<String> leftOut = new LinkedHashSet<>();
     private final String cookie = Cookie.random().secret();
     private volatile List<String> flags = List.of();
+    private volatile Duration failureTimeout = ClusterConfig.FAILURE_TIMEOUT;
     private final Thread shutdown = new Thread(this::remove, "pando-chaos-shutdown");
 
     /// What is the same in all cycles.
@@ -236,12 +238,18 @@ public final class ChaosTestbed implements AutoCloseable {
                 setting.work(),
                 setting.names(),
                 setting.plant().isIn(node) ? setting.plant() : ChaosInjectedBug.NONE,
-                setting.journals());
+                setting.journals(),
+                failureTimeout.toSeconds());
     }
 
     /// Gives the JVMs of nodes flags that start from now on.
     public void use(List<String> moreFlags) {
         flags = List.copyOf(moreFlags);
+    }
+
+    /// Gives nodes that start from now on another failure timeout than the default.
+    public void failureTimeout(Duration timeout) {
+        failureTimeout = timeout;
     }
 
     private int port(int node) {

@@ -25,7 +25,8 @@ final class ChaosMemberTest {
             ChaosSettings.Work.TALK,
             0,
             ChaosInjectedBug.NONE,
-            "");
+            "",
+            5);
 
     @Test
     void aLineThatCannotBeReadIsAFaultAndTheNextOneIsHeard() throws Exception {

@@ -1,0 +1,176 @@
+package dev.pando.cluster.internal.sessions;
+
+import dev.pando.cluster.Cluster;
+import dev.pando.cluster.NodeDown.Reason;
+import dev.pando.cluster.spi.Engine;
+import dev.pando.core.Node;
+import dev.pando.core.Self;
+import dev.pando.core.spi.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Joins and leaves the group. Each start of the cluster's process brings a new engine, and at most one is current.
+final class CurrentEngine {
+
+    private static final Logger log = LoggerFactory.getLogger(Cluster.class);
+    private static final Duration FAREWELL = Duration.ofSeconds(2);
+
+    private final Node node;
+    private final Clock clock;
+    private final LinkTable links;
+    private final Object turn;
+    private final Function<Engine, Engine.Listener> listeners;
+    private final AtomicReference<@Nullable Engine> engine = new AtomicReference<>();
+    private final AtomicReference<Attachment> attachment = new AtomicReference<>(Attachment.ATTACHED);
+    private final AtomicBoolean superseded = new AtomicBoolean();
+    private volatile boolean leaving;
+
+    private enum Attachment {
+        ATTACHED,
+        /// The node could not join, and may be given another transport.
+        FAILED,
+        DETACHED
+    }
+
+    /// @param turn the lock under which sessions begin and end
+    /// @param listeners makes the listener of an engine
+    CurrentEngine(Node node, LinkTable links, Object turn, Function<Engine, Engine.Listener> listeners) {
+        this.node = node;
+        this.clock = node.host().clock();
+        this.links = links;
+        this.turn = turn;
+        this.listeners = listeners;
+    }
+
+    Optional<Engine> get() {
+        return Optional.ofNullable(engine.get());
+    }
+
+    /// @throws IllegalStateException when there is none
+    Engine running() {
+        return get().orElseThrow(() -> new IllegalStateException(
+                superseded.get()
+                        ? node.name() + " has left its cluster: a later start of it has taken its place. If both are"
+                                + " wanted, give each node a name of its own"
+                        : node.name() + " has not joined its cluster; start the cluster's child first"));
+    }
+
+    boolean is(Engine one) {
+        return one.equals(engine.get());
+    }
+
+    /// Whether this node ends its sessions because it leaves.
+    boolean isLeaving() {
+        return leaving;
+    }
+
+    /// Joins the group with a new engine, and returns that.
+    Engine join(Supplier<Engine> engines) {
+        Attachment before = attachment.getAndUpdate(now -> now == Attachment.FAILED ? Attachment.ATTACHED : now);
+        if (before == Attachment.DETACHED) {
+            throw new IllegalStateException(
+                    node.name() + " was given another cluster, since it could not join this one");
+        }
+        try {
+            Engine mine = engines.get();
+            join(mine);
+            return mine;
+        } catch (RuntimeException e) {
+            attachment.compareAndSet(Attachment.ATTACHED, Attachment.FAILED);
+            throw e;
+        }
+    }
+
+    /// Gives up for good if the last join has failed, and says whether it has.
+    boolean detach() {
+        return engine.get() == null && attachment.compareAndSet(Attachment.FAILED, Attachment.DETACHED);
+    }
+
+    private void join(Engine mine) {
+        try {
+            takeOver(mine);
+            mine.join(listeners.apply(mine));
+        } catch (RuntimeException e) {
+            leave(mine);
+            throw e;
+        }
+        if (is(mine)) {
+            log.info(
+                    "{} has joined its cluster, and listens on {}",
+                    node.name(),
+                    mine.address(mine.self()).map(MemberNames::text).orElse("no address"));
+        } else {
+            // Whoever joined here was killed meanwhile, and has a successor.
+            mine.close();
+        }
+    }
+
+    /// Makes an engine the current one. Leaves the group first, should an earlier member have been killed.
+    ///
+    /// The thread of a killed member may come here after its successor. It exits, and leaves that engine alone.
+    private void takeOver(Engine mine) {
+        while (true) {
+            Engine former;
+            synchronized (turn) {
+                if (Self.inProcess()) {
+                    Self.checkpoint();
+                }
+                former = engine.compareAndExchange(null, mine);
+                if (former == null) {
+                    leaving = false;
+                    return;
+                }
+            }
+            leave(former);
+        }
+    }
+
+    /// Tells the others, ends all sessions and leaves the group that one engine has joined. What was sent before
+    /// goes out first, if it can within two seconds.
+    void leave(Engine mine) {
+        if (is(mine)) {
+            leaving = true;
+            if (links.oldest().isPresent()) {
+                log.info("{} leaves its cluster", node.name());
+            }
+            long deadline = clock.nanos() + FAREWELL.toNanos();
+            awaitSent(deadline);
+            synchronized (turn) {
+                if (is(mine)) {
+                    links.all().forEach(link -> link.part(Reason.LEFT));
+                }
+            }
+            awaitSent(deadline);
+            synchronized (turn) {
+                listeners.apply(mine).view(new Engine.View(List.of()));
+                engine.compareAndSet(mine, null);
+            }
+        }
+        mine.close();
+    }
+
+    private void awaitSent(long deadlineNanos) {
+        for (PeerLink link : links.all()) {
+            link.outbox().awaitSent(clock, deadlineNanos);
+        }
+    }
+
+    /// Closes the node, since a later start of it is in the cluster: whatever runs here runs there, too.
+    void supersede() {
+        if (!superseded.getAndSet(true)) {
+            log.error(
+                    "{} closes, with all its processes: a later start of it has taken its place in the cluster. If both"
+                            + " are wanted, give each node a name of its own",
+                    node.name());
+            node.host().scheduler().start("pando-superseded-" + node.name(), node::close);
+        }
+    }
+}

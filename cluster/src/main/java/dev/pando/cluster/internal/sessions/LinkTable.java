@@ -1,0 +1,159 @@
+package dev.pando.cluster.internal.sessions;
+
+import dev.pando.cluster.PeerInfo;
+import dev.pando.cluster.spi.Engine;
+import dev.pando.core.Node;
+import dev.pando.core.NodeName;
+import dev.pando.core.Pid;
+import dev.pando.core.spi.Transport.Peer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/// Lists the links of a node, those of them that have a session, and the processes that subscribe to changes.
+///
+/// Thread-safe. It waits for no link and no engine while it holds its lock.
+final class LinkTable {
+
+    private static final int FORMERS_MAX = 64;
+
+    private final Node node;
+    private final Map<Engine.Member, PeerLink> links = new LinkedHashMap<>();
+    private final Map<String, Up> up = new TreeMap<>();
+    /// The last members that were lost.
+    private final Map<Engine.Member, PeerLink.Former> formers = new LinkedHashMap<>();
+    private final Set<Pid> subscribers = new LinkedHashSet<>();
+    private List<Engine.Member> view = List.of();
+
+    /// A link that has a session.
+    record Up(NodeName node, long incarnation, PeerLink link) {
+
+        PeerInfo info() {
+            return link.info(node, incarnation);
+        }
+    }
+
+    /// The links that a view has removed and added.
+    record ViewChange(List<PeerLink> gone, List<PeerLink> come) {}
+
+    /// Who is to be told that a session has begun or ended. Taken together with the change, so a process that finds
+    /// a node listed and subscribes then is not told that the node has come.
+    ///
+    /// @param nodes how many are in the cluster now, with this one
+    record SessionChange(List<Pid> subscribers, int nodes) {}
+
+    LinkTable(Node node) {
+        this.node = node;
+    }
+
+    // ---- members
+
+    /// Keeps one link for each other member of a view.
+    synchronized ViewChange install(
+            List<Engine.Member> members, Predicate<Engine.Member> isSelf, Function<Engine.Member, PeerLink> newLink) {
+        view = members;
+        Set<Engine.Member> others = new LinkedHashSet<>(members);
+        others.removeIf(isSelf);
+        List<PeerLink> gone = links.values().stream()
+                .filter(link -> !others.contains(link.member()))
+                .toList();
+        links.keySet().retainAll(others);
+        List<PeerLink> come = new ArrayList<>();
+        for (Engine.Member member : others) {
+            if (!links.containsKey(member)) {
+                PeerLink link = newLink.apply(member);
+                links.put(member, link);
+                come.add(link);
+            }
+        }
+        return new ViewChange(gone, come);
+    }
+
+    /// The first member of the view, if there is a view.
+    synchronized Optional<Engine.Member> oldest() {
+        return view.stream().findFirst();
+    }
+
+    synchronized List<PeerLink> all() {
+        return List.copyOf(links.values());
+    }
+
+    synchronized Optional<PeerLink> of(Engine.Member member) {
+        return Optional.ofNullable(links.get(member));
+    }
+
+    synchronized void remember(Engine.Member gone, PeerLink.Former former) {
+        formers.remove(gone);
+        if (formers.size() == FORMERS_MAX) {
+            formers.remove(formers.keySet().iterator().next());
+        }
+        formers.put(gone, former);
+    }
+
+    /// What was known of a member when it was lost.
+    synchronized Optional<PeerLink.Former> former(Engine.Member member) {
+        return Optional.ofNullable(formers.get(member));
+    }
+
+    /// As [#former], unless the member is back.
+    synchronized Optional<PeerLink.Former> lost(Engine.Member member) {
+        return links.containsKey(member) ? Optional.empty() : former(member);
+    }
+
+    // ---- sessions
+
+    synchronized SessionChange begun(PeerLink link, Peer peer) {
+        up.put(peer.node(), new Up(NodeName.of(peer.node()), peer.incarnation(), link));
+        return change();
+    }
+
+    synchronized SessionChange ended(PeerLink link, Peer peer) {
+        session(peer.node()).filter(one -> one.link() == link).ifPresent(_ -> up.remove(peer.node()));
+        return change();
+    }
+
+    private SessionChange change() {
+        purgeSubscribers();
+        return new SessionChange(List.copyOf(subscribers), up.size() + 1);
+    }
+
+    synchronized Optional<Up> session(String nodeName) {
+        return Optional.ofNullable(up.get(nodeName));
+    }
+
+    /// In the order of the nodes' names.
+    synchronized List<Up> sessions() {
+        return List.copyOf(up.values());
+    }
+
+    List<NodeName> nodes() {
+        return sessions().stream().map(Up::node).toList();
+    }
+
+    // ---- subscribers
+
+    synchronized void subscribe(Pid pid) {
+        purgeSubscribers();
+        subscribers.add(pid);
+    }
+
+    synchronized void unsubscribe(Pid pid) {
+        subscribers.remove(pid);
+    }
+
+    /// Not only when a node comes or goes: in a quiet cluster that may be never.
+    private void purgeSubscribers() {
+        subscribers.removeIf(pid -> !node.isAlive(pid));
+    }
+
+    synchronized int subscribers() {
+        return subscribers.size();
+    }
+}
