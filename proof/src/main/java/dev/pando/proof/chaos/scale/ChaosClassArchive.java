@@ -17,7 +17,7 @@ import java.util.List;
 final class ChaosClassArchive implements AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final String HEAP = "-Xmx64m";
+    private static final String HEAP = "-Xmx96m";
 
     private final Path file;
 

@@ -20,7 +20,10 @@ import dev.pando.proof.chaos.testbed.ChaosSettings;
 import dev.pando.proof.chaos.testbed.ChaosWorkload;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /// Holds entries: each is a process with a name in a [HordeRegistry], which is a member of a process group.
 public final class ChaosEntries implements ChaosWorkload {
@@ -49,7 +52,10 @@ public final class ChaosEntries implements ChaosWorkload {
     @Override
     public ChaosLine.Answered answer(ChaosRequest ask) {
         if (ask.what() == ChaosRequest.What.START) {
-            ask.ids().forEach(this::hold);
+            // All at the same time, as processes that register themselves when they start.
+            try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
+                ask.ids().forEach(key -> callers.execute(() -> hold(key)));
+            }
         } else if (ask.what() != ChaosRequest.What.LOOK) {
             throw new IllegalArgumentException("there are only entries here");
         }
@@ -59,7 +65,7 @@ public final class ChaosEntries implements ChaosWorkload {
     private void hold(String key) {
         Pid holder = node.spawn(this::live);
         try {
-            if (names.register(key, holder, 0) instanceof Registration.Registered) {
+            if (register(key, holder)) {
                 groups.join(group(key), holder);
                 holders.put(key, holder);
                 return;
@@ -68,6 +74,20 @@ public final class ChaosEntries implements ChaosWorkload {
             // It is missed, or found though it should not be.
         }
         node.exit(holder, ExitReason.killed());
+    }
+
+    /// Asks again when the registry's server has had no processor in time. It may have granted the name meanwhile.
+    private boolean register(String key, Pid holder) {
+        while (true) {
+            try {
+                return names.register(key, holder, 0) instanceof Registration.Registered
+                        || names.lookup(key).equals(Optional.of(holder));
+            } catch (ExitException e) {
+                if (!(e.reason() instanceof ExitReason.Timeout)) {
+                    throw e;
+                }
+            }
+        }
     }
 
     private static String group(String key) {

@@ -1,5 +1,6 @@
 package dev.pando.proof.chaos.scale;
 
+import dev.pando.cluster.ClusterConfig;
 import dev.pando.proof.chaos.testbed.ChaosCommonOptions;
 import dev.pando.proof.chaos.testbed.ChaosInjectedBug;
 import java.io.PrintWriter;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Runs many nodes in network namespaces of this machine, and measures what they send and compute when"
                     + " nothing happens; then kills a tenth of them, and cuts them into halves. Linux only, and for"
-                    + " root. Needs about 110 MB of memory for each node.",
+                    + " root. Needs about 170 MB of memory for each node.",
             "Exits with 0 when they are one cluster again each time, and no name and no member of a group is lost or"
                     + " there twice; with 1 when not, and with 2 when this machine cannot do it."
         })
@@ -34,6 +35,10 @@ public final class ChaosScaleCommand implements Callable<Integer> {
     private static final int ENTRIES = 10_000;
     private static final int ENTRIES_MAX = 100_000;
     private static final int IDLE_SECONDS = 30;
+    private static final int FAILURE_SECONDS = (int) ClusterConfig.FAILURE_TIMEOUT.toSeconds();
+    private static final int FAILURE_SECONDS_MAX = 60;
+    /// So many nodes can share a processor and keep to the default failure timeout.
+    private static final int NODES_PER_PROCESSOR = 10;
 
     @Option(
             names = "--nodes",
@@ -59,6 +64,14 @@ public final class ChaosScaleCommand implements Callable<Integer> {
             description = "How long a step may take. Default: a minute, and 2 seconds more for each node.")
     @Nullable
     Integer withinSeconds;
+
+    @Option(
+            names = "--failure-seconds",
+            paramLabel = "S",
+            description = "The failure timeout of the nodes, 5 to 60. Default: 5 for each " + NODES_PER_PROCESSOR
+                    + " nodes that share a processor.")
+    @Nullable
+    Integer failureSeconds;
 
     @Option(names = "--only-idle", description = "Starts the nodes, measures them when they are idle, and ends.")
     boolean onlyIdle;
@@ -91,6 +104,9 @@ public final class ChaosScaleCommand implements Callable<Integer> {
         ChaosCommonOptions.between("--idle-seconds", idleSeconds, 1, 600);
         int within = Optional.ofNullable(withinSeconds).orElse(60 + 2 * nodes);
         ChaosCommonOptions.between("--within-seconds", within, 1, 3_600);
+        int failure = Optional.ofNullable(failureSeconds)
+                .orElseGet(() -> failureSeconds(nodes, Runtime.getRuntime().availableProcessors()));
+        ChaosCommonOptions.between("--failure-seconds", failure, FAILURE_SECONDS, FAILURE_SECONDS_MAX);
         ChaosCommonOptions.needNetwork("scale");
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
@@ -103,11 +119,17 @@ public final class ChaosScaleCommand implements Callable<Integer> {
                 plant,
                 Duration.ofSeconds(idleSeconds),
                 Duration.ofSeconds(within),
+                Duration.ofSeconds(failure),
                 options.logLevel(),
                 err::println)) {
             ChaosScaleReport report = run.run(onlyIdle);
             options.print(report, out, () -> ChaosScaleText.print(report, out));
             return report.isSound() ? 0 : 1;
         }
+    }
+
+    /// A node that shares a processor with many others is slower by as much.
+    static int failureSeconds(int nodes, int processors) {
+        return Math.min(FAILURE_SECONDS * Math.ceilDiv(nodes, NODES_PER_PROCESSOR * processors), FAILURE_SECONDS_MAX);
     }
 }

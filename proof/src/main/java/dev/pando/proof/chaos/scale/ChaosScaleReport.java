@@ -6,10 +6,12 @@ import java.util.List;
 /// What a run found.
 ///
 /// @param entries how many names there were, each of them also a member of a group
+/// @param failureSeconds the failure timeout of the nodes
 public record ChaosScaleReport(
         long seed,
         int nodes,
         int entries,
+        long failureSeconds,
         List<Step> steps,
         List<ChaosTraffic> idle,
         double seconds,

@@ -35,6 +35,8 @@ final class ChaosScaleRun implements AutoCloseable {
 
     /// How many JVMs start at the same time.
     private static final int STARTING = 4;
+    /// After so many starts the user is told.
+    private static final int PROGRESS = 10;
     private static final int CONTESTED = 100;
     private static final long REST = ChaosTestbed.seconds(5);
     private static final long LOOK_AGAIN = ChaosTestbed.seconds(1) / 2;
@@ -45,6 +47,7 @@ final class ChaosScaleRun implements AutoCloseable {
     private final int entries;
     private final Duration idle;
     private final Duration within;
+    private final Duration failureTimeout;
     private final ChaosTestbed testbed;
     private final ChaosHistory history;
     private final ChaosClassArchive archive = new ChaosClassArchive();
@@ -68,6 +71,7 @@ final class ChaosScaleRun implements AutoCloseable {
             ChaosInjectedBug plant,
             Duration idle,
             Duration within,
+            Duration failureTimeout,
             String logLevel,
             Consumer<String> progress) {
         this.seed = seed;
@@ -75,6 +79,7 @@ final class ChaosScaleRun implements AutoCloseable {
         this.entries = entries;
         this.idle = idle;
         this.within = within;
+        this.failureTimeout = failureTimeout;
         this.testbed = new ChaosTestbed(new ChaosTestbed.Setting(
                 nodes, ChaosSettings.Work.ENTRIES, entries, plant, Duration.ZERO, logLevel, progress));
         this.history = testbed.history();
@@ -83,14 +88,26 @@ final class ChaosScaleRun implements AutoCloseable {
     ChaosScaleReport run(boolean onlyIdle) throws IOException, InterruptedException {
         long begun = System.nanoTime();
         testbed.open();
+        testbed.failureTimeout(failureTimeout);
         List<Integer> all = IntStream.rangeClosed(1, nodes).boxed().toList();
         for (int node : all) {
             testbed.network().add(node);
         }
         testbed.use(archive.flags(testbed));
+        try {
+            play(all, onlyIdle);
+        } catch (ChaosMember.SilentException e) {
+            faults.add(String.valueOf(e.getMessage()));
+        }
+        faults.addAll(history.newFaults());
+        return new ChaosScaleReport(
+                seed, nodes, entries, failureTimeout.toSeconds(), steps, traffic, since(begun), faults);
+    }
+
+    /// Each step needs that the one before has succeeded.
+    private void play(List<Integer> all, boolean onlyIdle) throws IOException, InterruptedException {
         List<Integer> shuffled = new ArrayList<>(all);
         Collections.shuffle(shuffled, new Random(seed));
-        // Each step needs that the one before has succeeded.
         boolean _ = start("one cluster, since the last JVM started", all)
                 && measure("nothing to hold")
                 && (onlyIdle
@@ -98,8 +115,6 @@ final class ChaosScaleRun implements AutoCloseable {
                                 && measure("%,d entries".formatted(entries))
                                 && kill(shuffled.subList(0, Math.max(1, nodes / 10)))
                                 && cut(shuffled.subList(0, nodes / 2), shuffled.subList(nodes / 2, nodes))));
-        faults.addAll(history.newFaults());
-        return new ChaosScaleReport(seed, nodes, entries, steps, traffic, since(begun), faults);
     }
 
     private static double since(long nanos) {
@@ -119,6 +134,9 @@ final class ChaosScaleRun implements AutoCloseable {
             }
             keys.remove(node);
             testbed.start(node);
+            if (node % PROGRESS == 0 && started.size() == nodes) {
+                testbed.say("%d JVMs are started: %.0f s".formatted(node, since(begun)));
+            }
         }
         history.await(() -> history.joined() == testbed.names().size(), System.nanoTime() + within.toNanos());
         return step(what, history.readySince(begun), place, () -> history.isTogether(testbed.names()), this::missing);
@@ -152,10 +170,8 @@ final class ChaosScaleRun implements AutoCloseable {
                         .filter(entry -> entry % nodes == node - 1)
                         .mapToObj(entry -> "entry-" + entry)
                         .toList()));
-        ask(holders, node -> {
-            testbed.member(node).hold(keys.getOrDefault(node, List.of()));
-            return node;
-        });
+        // One after the other: what one node registers keeps all others busy, and they share the processors.
+        holders.forEach(node -> testbed.member(node).hold(keys.getOrDefault(node, List.of()), within));
         return found(what, begun, place, keys.keySet(), entries);
     }
 
@@ -211,7 +227,7 @@ final class ChaosScaleRun implements AutoCloseable {
         List<String> contested =
                 IntStream.range(0, CONTESTED).mapToObj(key -> "both-" + key).toList();
         ask(List.of(one.getFirst(), other.getFirst()), node -> {
-            testbed.member(node).hold(contested);
+            testbed.member(node).hold(contested, within);
             return node;
         });
         boolean settled = apart
@@ -275,7 +291,7 @@ final class ChaosScaleRun implements AutoCloseable {
         long until = System.nanoTime() + within.toNanos();
         while (true) {
             Map<Integer, Counted> counts = new TreeMap<>();
-            ask(some, node -> Map.entry(node, testbed.member(node).entries()))
+            ask(some, node -> Map.entry(node, testbed.member(node).entries(within)))
                     .forEach(entry -> counts.put(entry.getKey(), entry.getValue()));
             List<String> wrong = wrong(counts, expected);
             if (wrong.isEmpty()) {
@@ -321,7 +337,9 @@ final class ChaosScaleRun implements AutoCloseable {
             try {
                 answers.add(answer.get());
             } catch (ExecutionException e) {
-                throw new IllegalStateException(e.getCause());
+                throw e.getCause() instanceof RuntimeException failure
+                        ? failure
+                        : new IllegalStateException(e.getCause());
             }
         }
         return answers;

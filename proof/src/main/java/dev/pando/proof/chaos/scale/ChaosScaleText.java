@@ -8,7 +8,12 @@ import java.io.PrintWriter;
 final class ChaosScaleText {
 
     static void print(ChaosScaleReport report, PrintWriter out) {
-        line(out, "%-52s %8s %14s", report.nodes() + " nodes", "seconds", "sessions lost");
+        line(
+                out,
+                "%-52s %8s %14s",
+                report.nodes() + " nodes, failure timeout " + report.failureSeconds() + " s",
+                "seconds",
+                "sessions lost");
         for (ChaosScaleReport.Step step : report.steps()) {
             line(out, "%-52s %8.1f %14d", step.what(), step.seconds(), step.lost());
         }

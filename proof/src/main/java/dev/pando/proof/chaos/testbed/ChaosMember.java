@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// A node in a namespace, in a process that this one started and will end.
 public final class ChaosMember implements AutoCloseable {
 
-    private static final long ANSWER_SECONDS = 60;
+    private static final Duration ANSWER = Duration.ofSeconds(60);
     private static final long END_SECONDS = 10;
     private static final long LEAVE_SECONDS = 45;
 
@@ -40,7 +40,7 @@ public final class ChaosMember implements AutoCloseable {
     private volatile boolean killed;
 
     /// A node does not do what it is asked, or has ended.
-    static final class SilentException extends IllegalStateException {
+    public static final class SilentException extends IllegalStateException {
 
         private static final long serialVersionUID = 1;
 
@@ -231,12 +231,12 @@ public final class ChaosMember implements AutoCloseable {
     }
 
     /// Has it hold entries, besides those that it has.
-    public void hold(List<String> keys) {
-        answer(line(ChaosRequest.What.START, "", 0, keys), ChaosLine.Counted.class);
+    public void hold(List<String> keys, Duration within) {
+        answer(line(ChaosRequest.What.START, "", 0, keys), ChaosLine.Counted.class, within);
     }
 
-    public ChaosLine.Counted entries() {
-        return answer(line(ChaosRequest.What.LOOK, "", 0, List.of()), ChaosLine.Counted.class);
+    public ChaosLine.Counted entries(Duration within) {
+        return answer(line(ChaosRequest.What.LOOK, "", 0, List.of()), ChaosLine.Counted.class, within);
     }
 
     /// The processor time that its process has taken.
@@ -257,17 +257,21 @@ public final class ChaosMember implements AutoCloseable {
     }
 
     private <A extends ChaosLine.Answered> A answer(ChaosRequest ask, Class<A> type) {
+        return answer(ask, type, ANSWER);
+    }
+
+    private <A extends ChaosLine.Answered> A answer(ChaosRequest ask, Class<A> type, Duration within) {
         CompletableFuture<ChaosLine.Answered> answer = new CompletableFuture<>();
         open.put(ask.number(), answer);
         try {
             say(ask);
-            return type.cast(answer.get(ANSWER_SECONDS, TimeUnit.SECONDS));
+            return type.cast(answer.get(within.toSeconds(), TimeUnit.SECONDS));
         } catch (IOException e) {
             throw new SilentException(name + " cannot be asked: " + e.getMessage(), e);
         } catch (ExecutionException e) {
             throw new SilentException(name + " has ended before it answered", e);
         } catch (TimeoutException e) {
-            throw new SilentException(name + " does not answer within " + ANSWER_SECONDS + " s", e);
+            throw new SilentException(name + " does not answer within " + within.toSeconds() + " s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while asking " + name, e);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.proof.chaos.testbed.ChaosOutcome;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ChaosScaleCommandTest {
@@ -16,12 +17,20 @@ final class ChaosScaleCommandTest {
                 "--entries 0",
                 "--entries 100001",
                 "--idle-seconds 0",
-                "--within-seconds 0"
+                "--within-seconds 0",
+                "--failure-seconds 4",
+                "--failure-seconds 61"
             })
     void whatCannotBeUsedIsNamed(String arguments) {
         ChaosOutcome outcome = ChaosOutcome.of(("chaos scale " + arguments).split(" ", -1));
 
         assertThat(outcome.exit()).isEqualTo(2);
         assertThat(outcome.err()).startsWith("pando: " + arguments.split(" ", -1)[0]);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6, 2, 5", "20, 2, 5", "21, 2, 10", "100, 2, 25", "100, 16, 5", "250, 1, 60"})
+    void nodesThatCrowdAProcessorGetALongerFailureTimeout(int nodes, int processors, int seconds) {
+        assertThat(ChaosScaleCommand.failureSeconds(nodes, processors)).isEqualTo(seconds);
     }
 }
