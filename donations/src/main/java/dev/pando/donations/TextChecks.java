@@ -1,5 +1,7 @@
 package dev.pando.donations;
 
+import java.util.function.IntPredicate;
+
 /// Checks of text that goes to the ledger. No message repeats the text, which may be personal.
 final class TextChecks {
 
@@ -9,15 +11,28 @@ final class TextChecks {
     static String require(String what, String text, int lengthMax) {
         check(!text.isBlank(), what, "is blank");
         check(text.length() <= lengthMax, what, "is longer than " + lengthMax + " characters");
-        check(text.codePoints().noneMatch(TextChecks::isUnstorable), what, "has a character that cannot be stored");
+        check(!has(text, TextChecks::isUnstorable), what, "has a character that cannot be stored");
         return text;
     }
 
     /// As [#require], and on one line, so that it can be shown in logs and reports.
     static String requireLine(String what, String text, int lengthMax) {
         require(what, text, lengthMax);
-        check(text.codePoints().noneMatch(Character::isISOControl), what, "has a control character");
+        check(!has(text, Character::isISOControl), what, "has a control character");
         return text;
+    }
+
+    /// A loop, since streams took 3 % of the processor time of a node that imports.
+    private static boolean has(String text, IntPredicate kind) {
+        int at = 0;
+        while (at < text.length()) {
+            int codePoint = text.codePointAt(at);
+            if (kind.test(codePoint)) {
+                return true;
+            }
+            at += Character.charCount(codePoint);
+        }
+        return false;
     }
 
     /// PostgreSQL has no U+0000 in text, and half a surrogate pair has no encoding at all.
