@@ -137,7 +137,7 @@ public final class JGroupsEngine implements Engine {
         hosts.asyncDiscovery(true);
         hosts.returnEntireCache(true);
 
-        SuspectVerifier verifier = new SuspectVerifier(tcp::isConnected, timeouts.failure());
+        SuspectVerifier verifier = new SuspectVerifier(tcp::isConnected, tcp.links(), timeouts.failure());
         // Looks at its suspects every so often, so one is kept for this long, or up to twice as long.
         verifier.setTimeout(timeouts.millis(200));
         FD_SOCK2 detector = new SocketDetector(this::refused, verifier);

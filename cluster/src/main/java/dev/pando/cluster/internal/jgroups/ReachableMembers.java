@@ -74,6 +74,11 @@ final class ReachableMembers {
         }
     }
 
+    /// Whether the heartbeats of a member are missing, and nothing has come from it since.
+    synchronized boolean isSilent(Address member) {
+        return silent.containsKey(member);
+    }
+
     /// Whether there is anybody, also outside of the view, whom this member has stopped hearing.
     synchronized boolean missesAny() {
         return silent.values().stream().anyMatch(questions -> questions > 0);

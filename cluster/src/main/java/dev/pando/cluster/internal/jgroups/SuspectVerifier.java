@@ -14,19 +14,21 @@ import org.jgroups.protocols.VERIFY_SUSPECT2;
 ///
 /// The socket failure detector suspects whoever ends a connection to it. Two members that meet connect to each other at
 /// once, and one of the two connections is ended again; a busy machine then answers too late. But the end of a process
-/// ends its connections to the transport as well. While one is open, the suspect is asked again, until the heartbeats
-/// would have given it up.
+/// ends its connections to the transport as well. While one is open, the suspect is asked again, until its heartbeats
+/// are missed. The connection to a member that is cut off looks open, so that must end the patience at once.
 final class SuspectVerifier extends VERIFY_SUSPECT2 {
 
     private final Predicate<Address> connected;
+    private final ReachableMembers links;
     private final long patienceNanos;
     /// Until when those whom the socket failure detector suspects are asked again.
     private final Map<Address, Long> patience = new HashMap<>();
 
     /// @param connected whether the transport has an open connection with a member
     /// @param heartbeats for how long a member may say nothing
-    SuspectVerifier(Predicate<Address> connected, Duration heartbeats) {
+    SuspectVerifier(Predicate<Address> connected, ReachableMembers links, Duration heartbeats) {
         this.connected = connected;
+        this.links = links;
         this.patienceNanos = heartbeats.toNanos();
         setId(ClassConfigurator.getProtocolId(VERIFY_SUSPECT2.class));
     }
@@ -60,7 +62,7 @@ final class SuspectVerifier extends VERIFY_SUSPECT2 {
                 .filter(entry -> entry.target_time() <= millis)
                 .map(Entry::suspect)
                 .filter(member -> patience.getOrDefault(member, nanos) - nanos > 0)
-                .filter(connected)
+                .filter(member -> connected.test(member) && !links.isSilent(member))
                 .toList();
         living.forEach(this::removeSuspect);
         return living;

@@ -22,13 +22,14 @@ class SuspectVerifierTest {
     private final Address suspect = UUID.randomUUID();
     private final Set<Address> connected = new HashSet<>(Set.of(suspect));
     private final List<Object> dropped = new ArrayList<>();
+    private final ReachableMembers links = new ReachableMembers(_ -> {});
     private int asked;
 
     private SuspectVerifier verifier = verifier(LONG);
 
     /// Whoever is suspected is due at once.
     private SuspectVerifier verifier(Duration heartbeats) {
-        SuspectVerifier made = new SuspectVerifier(connected::contains, heartbeats);
+        SuspectVerifier made = new SuspectVerifier(connected::contains, links, heartbeats);
         made.setTimeout(0);
         made.setUpProtocol(new Protocol() {
             @Override
@@ -88,6 +89,15 @@ class SuspectVerifierTest {
     void whoseHeartbeatsAreMissingIsNotAskedAgain() {
         verifier = verifier(LONG);
         verifier.up(new Event(Event.SUSPECT, List.of(suspect)));
+        verifier.run();
+
+        assertThat(dropped).containsExactly(List.of(suspect));
+    }
+
+    @Test
+    void aSuspicionBySocketGivesNoMoreTimeToAMemberWhoseHeartbeatsAreMissing() {
+        links.heartbeatsMissed(List.of(suspect));
+        suspectBySocket();
         verifier.run();
 
         assertThat(dropped).containsExactly(List.of(suspect));
