@@ -77,6 +77,11 @@ public record ClusterConfig(
         }
     }
 
+    /// With the default [#failureTimeout].
+    public ClusterConfig(String cluster, String host, int port, List<String> hosts, Optional<Cookie> cookie, Optional<Tls> tls, boolean insecure, SortedMap<String, String> labels, int messageBytesMax, Optional<Cookies> cookies) {
+        this(cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, cookies, FAILURE_TIMEOUT);
+    }
+
     /// As it was before there were [#cookies].
     public ClusterConfig(
             String cluster,
@@ -98,8 +103,7 @@ public record ClusterConfig(
                 insecure,
                 labels,
                 messageBytesMax,
-                Optional.empty(),
-                FAILURE_TIMEOUT);
+                Optional.empty());
     }
 
     /// A cluster of this machine's nodes, listening on 127.0.0.1:7800, with the user's cookie.
@@ -195,9 +199,8 @@ public record ClusterConfig(
     /// Sets how long a node may be silent before this one suspects it: 5 to 60 seconds, 5 by default.
     ///
     /// Raise it when healthy nodes lose each other because their machines or their network are overloaded. Give all
-    /// nodes the same. The other timers of the cluster grow in proportion. So with 20 seconds there is a quarter of
-    /// the heartbeats, and it takes four times as long to notice a crash or a cut, and to merge after a partition.
-    /// See `docs/scaling.md`.
+    /// nodes the same. Heartbeats, failure detection and merges slow down in proportion. With 20 seconds a node sends
+    /// a quarter of the heartbeats, and takes four times as long to notice a crash or a cut. See `docs/scaling.md`.
     public ClusterConfig failureTimeout(Duration failureTimeout) {
         return new ClusterConfig(
                 cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, cookies, failureTimeout);
