@@ -196,6 +196,31 @@ class ServeCommandIT {
         }
     }
 
+    /// A supervisor refuses the default margin then, and the service has no option for it.
+    @Tag("thorough")
+    @Test
+    void votersTakeDonationsWithALongerFailureTimeout() throws Exception {
+        try (LedgerServer ledger = LedgerServer.inMemory()) {
+            Path file = Files.writeString(folder.resolve("node.conf"), """
+                pando {
+                  name = node0, voters = [node0], failure_timeout = 20 s
+                  listen = "127.0.0.1:%d", cookie_file = "%s"
+                  ledger = "%s", ledger_user = "%s", ledger_password = "%s"
+                }
+                """.formatted(
+                            ports.get(3),
+                            Terminal.cookie(folder),
+                            ledger.config().url(),
+                            ledger.config().user(),
+                            ledger.config().password()));
+
+            serve(0, "--config", file.toString()).shows("takes donations");
+            awaitReady(0);
+
+            assertThat(donate(0, "key").statusCode()).isEqualTo(201);
+        }
+    }
+
     @Test
     void whatCannotBeUsedIsSaidInOneLine() throws IOException {
         assertThat(refused("--http", "0.0.0.0:8080")).contains("--http: ").contains("there are no tokens");
