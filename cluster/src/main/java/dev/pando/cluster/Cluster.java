@@ -135,7 +135,8 @@ public final class Cluster implements Supervisable {
         return name;
     }
 
-    /// See [ClusterConfig#failureTimeout(Duration)]. The default over another engine than JGroups.
+    /// How long another node may be silent, see [ClusterConfig#failureTimeout(Duration)]. A cluster that was given an
+    /// [Engine] does not know that engine's timeout, and returns the default.
     public Duration failureTimeout() {
         return failureTimeout;
     }

@@ -15,7 +15,7 @@ import org.jgroups.protocols.VERIFY_SUSPECT2;
 /// The socket failure detector suspects whoever ends a connection to it. Two members that meet connect to each other at
 /// once, and one of the two connections is ended again; a busy machine then answers too late. But the end of a process
 /// ends its connections to the transport as well. While one is open, the suspect is asked again, until its heartbeats
-/// are missed. The connection to a member that is cut off looks open, so that must end the patience at once.
+/// are missed. An open connection proves nothing then: it also looks open when the member is cut off.
 final class SuspectVerifier extends VERIFY_SUSPECT2 {
 
     private final Predicate<Address> connected;

@@ -47,7 +47,7 @@ public final class Sessions implements Transport {
 
     private static final Logger log = LoggerFactory.getLogger(Cluster.class);
     private static final int VERSION = 1;
-    /// So often in one failure timeout a hello is repeated: every 250 ms by default.
+    /// How many times a link repeats its hello within one failure timeout: every 250 ms by default.
     private static final int HELLOS = 20;
 
     private final Node node;
@@ -258,7 +258,7 @@ public final class Sessions implements Transport {
     }
 
     private void frame(Engine heard, Engine.Member from, byte[] bytes) {
-        // In this order: the link of a later engine is in the table only when the one that has heard is not current.
+        // Reads the link before it checks the engine, so that an old engine never gets a link of its successor.
         PeerLink link = links.of(from).orElse(null);
         if (link == null || !engine.is(heard)) {
             // A stranger, or a member whose view came first; it says hello again.

@@ -76,7 +76,7 @@ public final class ChaosEntries implements ChaosWorkload {
         node.exit(holder, ExitReason.killed());
     }
 
-    /// Asks again when the registry's server has had no processor in time. It may have granted the name meanwhile.
+    /// Retries after a timeout, as happens on a crowded machine. The call that timed out may have got the name.
     private boolean register(String key, Pid holder) {
         while (true) {
             try {

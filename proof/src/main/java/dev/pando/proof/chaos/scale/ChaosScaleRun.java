@@ -35,7 +35,7 @@ final class ChaosScaleRun implements AutoCloseable {
 
     /// How many JVMs start at the same time.
     private static final int STARTING = 4;
-    /// After so many starts the user is told.
+    /// How many JVMs start between two lines of progress.
     private static final int PROGRESS = 10;
     private static final int CONTESTED = 100;
     private static final long REST = ChaosTestbed.seconds(5);
@@ -104,7 +104,7 @@ final class ChaosScaleRun implements AutoCloseable {
                 seed, nodes, entries, failureTimeout.toSeconds(), steps, traffic, since(begun), faults);
     }
 
-    /// Each step needs that the one before has succeeded.
+    /// Runs the steps until one fails.
     private void play(List<Integer> all, boolean onlyIdle) throws IOException, InterruptedException {
         List<Integer> shuffled = new ArrayList<>(all);
         Collections.shuffle(shuffled, new Random(seed));
