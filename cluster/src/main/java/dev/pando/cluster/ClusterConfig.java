@@ -78,7 +78,17 @@ public record ClusterConfig(
     }
 
     /// With the default [#failureTimeout].
-    public ClusterConfig(String cluster, String host, int port, List<String> hosts, Optional<Cookie> cookie, Optional<Tls> tls, boolean insecure, SortedMap<String, String> labels, int messageBytesMax, Optional<Cookies> cookies) {
+    public ClusterConfig(
+            String cluster,
+            String host,
+            int port,
+            List<String> hosts,
+            Optional<Cookie> cookie,
+            Optional<Tls> tls,
+            boolean insecure,
+            SortedMap<String, String> labels,
+            int messageBytesMax,
+            Optional<Cookies> cookies) {
         this(cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, cookies, FAILURE_TIMEOUT);
     }
 
@@ -93,17 +103,7 @@ public record ClusterConfig(
             boolean insecure,
             SortedMap<String, String> labels,
             int messageBytesMax) {
-        this(
-                cluster,
-                host,
-                port,
-                hosts,
-                cookie,
-                tls,
-                insecure,
-                labels,
-                messageBytesMax,
-                Optional.empty());
+        this(cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, Optional.empty());
     }
 
     /// A cluster of this machine's nodes, listening on 127.0.0.1:7800, with the user's cookie.
@@ -199,8 +199,9 @@ public record ClusterConfig(
     /// Sets how long a node may be silent before this one suspects it: 5 to 60 seconds, 5 by default.
     ///
     /// Raise it when healthy nodes lose each other because their machines or their network are overloaded. Give all
-    /// nodes the same. Heartbeats, failure detection and merges slow down in proportion. With 20 seconds a node sends
-    /// a quarter of the heartbeats, and takes four times as long to notice a crash or a cut. See `docs/scaling.md`.
+    /// nodes the same. Heartbeats, failure detection and merges slow down in proportion. With 20 seconds a node
+    /// sends a quarter of the heartbeats, and takes four times as long to notice a crash or a cut. See
+    /// `docs/scaling.md`.
     public ClusterConfig failureTimeout(Duration failureTimeout) {
         return new ClusterConfig(
                 cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, cookies, failureTimeout);
