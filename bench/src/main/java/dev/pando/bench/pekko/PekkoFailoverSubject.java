@@ -114,7 +114,7 @@ public final class PekkoFailoverSubject implements FailoverSubject {
     @Override
     public Loss kill(int count) throws Exception {
         start(Work.MANY, List.of(count));
-        Waits.until("a third of the workers on the third node", () -> onVictim() > count / 4);
+        awaitBalance(count);
         Cluster cluster = Cluster.get(near.actors().system());
         long killed = System.nanoTime();
         victim.close();
@@ -126,7 +126,16 @@ public final class PekkoFailoverSubject implements FailoverSubject {
         long back = System.nanoTime();
         victim = victims.start();
         PekkoClusterNode.await(near.actors(), ports.nodes() + 1);
+        awaitBalance(count);
         return new Loss(noticed - killed, back - noticed, Optional.empty());
+    }
+
+    /// Shards move to a node that has come back. Meanwhile a question can be lost, and a worker that has ended can be
+    /// started again, so the next kill could not be prepared.
+    private void awaitBalance(int count) throws InterruptedException {
+        Waits.until(
+                "all workers live, a third of them on the third node",
+                () -> onVictim() > count / 4 && population(_ -> true) == count);
     }
 
     private int onVictim() {
