@@ -33,10 +33,15 @@ public final class FileDisk implements Disk {
     private final FileChannel lock;
     private FileChannel log;
 
-    private FileDisk(Path folder, FileChannel lock, FileChannel log) {
+    /// The size of the file, with its zeros. The file is not asked for it: after each `stat`, Linux gives the next
+    /// write a new timestamp, and forcing that write can take half as long again.
+    private long size;
+
+    private FileDisk(Path folder, FileChannel lock) throws IOException {
         this.folder = folder;
         this.lock = lock;
-        this.log = log;
+        this.log = channel(folder);
+        this.size = log.position();
     }
 
     /// Makes the folder when it is missing.
@@ -66,7 +71,7 @@ public final class FileDisk implements Disk {
                 throw new IOException("another process uses it");
             }
             Files.deleteIfExists(folder.resolve(NEXT));
-            return new FileDisk(folder, lock, channel(folder));
+            return new FileDisk(folder, lock);
         } catch (IOException e) {
             lock.close();
             throw e;
@@ -88,8 +93,13 @@ public final class FileDisk implements Disk {
     @Override
     public void append(byte[] bytes) throws IOException {
         long end = log.position() + bytes.length;
-        write(log, end > log.size() ? Arrays.copyOf(bytes, bytes.length + ROOM) : bytes);
-        log.position(end);
+        if (end <= size) {
+            write(log, bytes);
+        } else {
+            write(log, Arrays.copyOf(bytes, bytes.length + ROOM));
+            size = end + ROOM;
+            log.position(end);
+        }
     }
 
     private static void write(FileChannel to, byte[] bytes) throws IOException {
@@ -120,6 +130,7 @@ public final class FileDisk implements Disk {
             Files.move(next, folder.resolve(LOG), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             forceFolder();
             log = channel(folder);
+            size = content.length;
         }
     }
 

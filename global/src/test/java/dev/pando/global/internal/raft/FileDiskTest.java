@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,25 @@ class FileDiskTest {
         try (FileDisk disk = FileDisk.open(folder)) {
             assertThat(disk.read()).asString(StandardCharsets.UTF_8).isEqualTo("one two three");
         }
+    }
+
+    @Test
+    void theFileGrowsAheadOfWhatIsAppendedAlsoAfterItWasReplaced() throws IOException {
+        Path file = root.resolve("voter.log");
+        String longerThanTheRoom = "x".repeat(3 << 20);
+        try (FileDisk disk = FileDisk.open(root)) {
+            disk.append(bytes(longerThanTheRoom));
+            disk.replace(bytes("one "));
+            for (String next : List.of("two ", longerThanTheRoom)) {
+                disk.append(bytes(next));
+                long grown = Files.size(file);
+                disk.append(bytes("more "));
+
+                assertThat(file).hasSize(grown);
+            }
+        }
+
+        assertThat(file).hasBinaryContent(bytes("one two more " + longerThanTheRoom + "more "));
     }
 
     @Test
