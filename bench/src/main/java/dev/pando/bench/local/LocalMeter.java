@@ -42,7 +42,7 @@ public final class LocalMeter {
                 yield List.of(timing.sample(Row.SEND), timing.allocated(Row.SEND_ALLOCATED));
             }
             case PINGPONG -> List.of(time(work, subject.pingPong()).sample(Row.PINGPONG));
-            case RING -> List.of(time(work, subject.ring(RING)).sample(Row.RING));
+            case RING -> List.of(ring().sample(Row.RING));
             case SPAWN -> List.of(time(work, subject.spawn()).sample(Row.SPAWN));
             case START ->
                 List.of(time(work, Load.starting(subject.servers())).together().sample(Row.START));
@@ -78,6 +78,13 @@ public final class LocalMeter {
 
     private Timing time(Work work, Load load) throws Exception {
         return Timing.of(load, work.operationsMax(), effort);
+    }
+
+    /// Times the second ring. Each thread of the first one began its loop before the JVM had compiled it, and
+    /// changes to compiled code by itself, which for a thousand threads takes longer than the warm-up.
+    private Timing ring() throws Exception {
+        time(Work.RING, subject.ring(RING));
+        return time(Work.RING, subject.ring(RING));
     }
 
     private List<Sample> weigh(Population population, Row heap, Row resident) throws Exception {
