@@ -1,9 +1,11 @@
 package dev.pando.cluster.internal.jgroups;
 
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jgroups.Address;
 
@@ -23,8 +25,8 @@ final class ReachableMembers {
     private List<Address> heard = List.of();
     /// The number of unanswered questions of each silent member. Those who have left the view since are among them.
     private final Map<Address, Integer> silent = new LinkedHashMap<>();
-    /// Spares a lock for each message.
-    private volatile boolean isAnySilent;
+    /// A copy of the keys of [#silent], so that the messages of all other members pass without the lock.
+    private volatile Set<Address> awaited = new HashSet<>();
 
     /// @param renew replaces the connection to a member
     ReachableMembers(Consumer<Address> renew) {
@@ -49,7 +51,7 @@ final class ReachableMembers {
         while (silent.size() > Math.max(SILENT_MAX, members.size())) {
             silent.remove(silent.keySet().iterator().next());
         }
-        isAnySilent = !silent.isEmpty();
+        awaited = new HashSet<>(silent.keySet());
     }
 
     /// These members were asked whether they live, and have not answered.
@@ -65,10 +67,10 @@ final class ReachableMembers {
 
     /// A message has come.
     void heard(Address from) {
-        if (isAnySilent) {
+        if (awaited.contains(from)) {
             synchronized (this) {
                 silent.remove(from);
-                isAnySilent = !silent.isEmpty();
+                awaited = new HashSet<>(silent.keySet());
                 tellIfChanged();
             }
         }

@@ -2,8 +2,10 @@ package dev.pando.cluster.internal.jgroups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jgroups.Address;
 import org.jgroups.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,6 +57,19 @@ class ReachableMembersTest {
 
         assertThat(told).containsExactly(all);
         assertThat(links.missesAny()).isFalse();
+    }
+
+    /// The thread that reads from a member asks for each message, and a lost member stays silent for ever.
+    @Test
+    void messagesOfOtherMembersDoNotWaitWhileALossIsHandled() {
+        links.onChange(heard -> {
+            assertThat(CompletableFuture.runAsync(() -> links.heard(near))).succeedsWithin(Duration.ofSeconds(20));
+            told.add(heard);
+        });
+
+        lose(far);
+
+        assertThat(told).containsExactly(all, List.of(near, self));
     }
 
     @Test
