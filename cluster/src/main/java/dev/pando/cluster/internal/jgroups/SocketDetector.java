@@ -8,9 +8,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jgroups.Address;
 import org.jgroups.Message;
 import org.jgroups.blocks.cs.Connection;
@@ -43,8 +44,8 @@ final class SocketDetector extends FD_SOCK2 {
     private final RefusalListener reporter;
     private final SuspectVerifier verifier;
     private final Object established = new Object();
-    /// Whether [#doubt] is about to be called.
-    private final AtomicBoolean doubting = new AtomicBoolean();
+    /// The suspicions that [#doubt] is going to look at. Each has an object of its own.
+    private final Map<Address, Object> suspicions = new ConcurrentHashMap<>();
 
     SocketDetector(RefusalListener reporter, SuspectVerifier verifier) {
         this.reporter = reporter;
@@ -61,20 +62,25 @@ final class SocketDetector extends FD_SOCK2 {
     protected void suspect(Collection<Address> suspects) {
         if (suspects != null) {
             verifier.suspectedBySocket(suspects);
-            if (!doubting.getAndSet(true)) {
-                var _ = timer.schedule(this::doubt, getSuspectMsgInterval(), TimeUnit.MILLISECONDS);
-            }
+            super.suspect(suspects);
+            // Afterwards, and before in unsuspect: when the two overlap, no suspicion is left without a doubt.
+            suspects.forEach(this::doubtLater);
         }
-        super.suspect(suspects);
+    }
+
+    private void doubtLater(Address suspect) {
+        Object suspicion = new Object();
+        if (suspicions.putIfAbsent(suspect, suspicion) == null) {
+            var _ = timer.schedule(() -> doubt(suspect, suspicion), getSuspectMsgInterval(), TimeUnit.MILLISECONDS);
+        }
     }
 
     /// The news that a member lives can overtake the news that it is suspected. Then this node alone would suspect it
-    /// for ever, and not watch it. So it asks again about those who are still members after a while.
-    private void doubt() {
-        doubting.set(false);
-        List<Address> open = suspected_mbrs.getMembers();
-        if (!open.isEmpty()) {
-            broadcastSuspectMessage(new ArrayList<>(open));
+    /// for ever, and not watch it. So it asks again about a suspicion that has lasted for a while.
+    /// If it asked about a fresh one, all other members would do so, too.
+    private void doubt(Address suspect, Object suspicion) {
+        if (suspicions.remove(suspect, suspicion) && suspected_mbrs.contains(suspect)) {
+            broadcastSuspectMessage(new ArrayList<>(List.of(suspect)));
         }
     }
 
@@ -96,10 +102,20 @@ final class SocketDetector extends FD_SOCK2 {
     /// Puts the member back to its place. JGroups appends it, so that nobody might watch it.
     @Override
     protected void unsuspect(Address member) {
+        suspicions.remove(member);
         super.unsuspect(member);
         List<Address> living = new ArrayList<>(members.getMembers());
         living.removeAll(suspected_mbrs.getMembers());
         pingable_mbrs.set(living);
+    }
+
+    /// JGroups also tells all members of each late heartbeat that has come after all. On an overloaded machine that
+    /// makes more heartbeats late, and the messages grow with the cube of the members.
+    @Override
+    protected void broadcastUnuspectMessage(Address member) {
+        if (suspected_mbrs.contains(member)) {
+            super.broadcastUnuspectMessage(member);
+        }
     }
 
     boolean isWatched(Address member) {
