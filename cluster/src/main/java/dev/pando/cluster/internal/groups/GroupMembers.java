@@ -4,8 +4,9 @@ import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.RandomAccess;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -14,22 +15,24 @@ import org.jspecify.annotations.Nullable;
 /// it copies nothing.
 public final class GroupMembers extends AbstractList<Pid> implements RandomAccess {
 
+    private static final Comparator<NodeMembers> BY_NODE = Comparator.comparing(NodeMembers::node);
+
     private final long number;
     private final List<NodeMembers> byNode;
     private final int size;
 
     /// @param byNode one of each node, in order of their names; none is empty
-    private GroupMembers(long number, List<NodeMembers> byNode) {
+    private GroupMembers(long number, List<NodeMembers> byNode, int size) {
         this.number = number;
         this.byNode = byNode;
-        this.size = byNode.stream().mapToInt(NodeMembers::size).sum();
+        this.size = size;
     }
 
     /// Nobody.
     ///
     /// @param number tells which of two groups this node has known for longer
     static GroupMembers none(long number) {
-        return new GroupMembers(number, List.of());
+        return new GroupMembers(number, List.of(), 0);
     }
 
     long number() {
@@ -38,12 +41,9 @@ public final class GroupMembers extends AbstractList<Pid> implements RandomAcces
 
     /// The members on one node, without copying.
     NodeMembers on(NodeName node) {
-        for (NodeMembers onNode : byNode) {
-            if (onNode.node().equals(node)) {
-                return onNode;
-            }
-        }
-        return NodeMembers.of(node);
+        NodeMembers nobody = NodeMembers.of(node);
+        int place = Collections.binarySearch(byNode, nobody, BY_NODE);
+        return place < 0 ? nobody : byNode.get(place);
     }
 
     List<NodeName> nodes() {
@@ -52,20 +52,13 @@ public final class GroupMembers extends AbstractList<Pid> implements RandomAcces
 
     /// The same with other members on one node.
     GroupMembers with(NodeMembers changed) {
-        List<NodeMembers> next = new ArrayList<>(byNode.size() + 1);
-        Optional<NodeMembers> added = Optional.of(changed).filter(onNode -> !onNode.isEmpty());
-        for (NodeMembers onNode : byNode) {
-            int order = onNode.node().compareTo(changed.node());
-            if (order > 0 && added.isPresent()) {
-                next.add(changed);
-                added = Optional.empty();
-            }
-            if (order != 0) {
-                next.add(onNode);
-            }
+        List<NodeMembers> next = new ArrayList<>(byNode);
+        int found = Collections.binarySearch(byNode, changed, BY_NODE);
+        int before = found < 0 ? 0 : next.remove(found).size();
+        if (!changed.isEmpty()) {
+            next.add(found < 0 ? -found - 1 : found, changed);
         }
-        added.ifPresent(next::add);
-        return new GroupMembers(number, next);
+        return new GroupMembers(number, next, size - before + changed.size());
     }
 
     /// Those on one node.
