@@ -86,6 +86,21 @@ class RateLimitedLog extends Slf4jLogImpl {
         return false;
     }
 
+    /// JGroups would format the line, whether it is wanted or not.
+    @Override
+    public void trace(String format, Object... args) {
+        if (isTraceEnabled()) {
+            super.trace(format, args);
+        }
+    }
+
+    @Override
+    public void debug(String format, Object... args) {
+        if (isDebugEnabled()) {
+            super.debug(format, args);
+        }
+    }
+
     @Override
     public void fatal(String message) {
         if (may()) {

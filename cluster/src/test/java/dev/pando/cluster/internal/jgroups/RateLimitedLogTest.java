@@ -9,6 +9,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dev.pando.cluster.LocalCluster;
 import java.io.EOFException;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jgroups.logging.LogFactory;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.util.Util;
@@ -51,6 +52,27 @@ class RateLimitedLogTest {
             membership.setLevel(null);
             membership.detachAppender(lines);
         }
+    }
+
+    @Test
+    void onlyLinesThatAreWantedAreFormatted() {
+        AtomicInteger formatted = new AtomicInteger();
+        Object argument = new Object() {
+            @Override
+            public String toString() {
+                return "number " + formatted.incrementAndGet();
+            }
+        };
+
+        for (Level level : new Level[] {Level.INFO, Level.DEBUG, Level.TRACE}) {
+            logger.setLevel(level);
+            log.debug("debug %s", argument);
+            log.trace("trace %s", argument);
+        }
+
+        assertThat(lines.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .containsExactly("debug number 1", "debug number 2", "trace number 3");
     }
 
     @Test
