@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.IntFunction;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 /// nothing of it is seen outside. Linux only, and for root.
 ///
 /// Each node knows the hardware addresses of the others, and never asks for them. A direction is cut by giving the
-/// sender an address that nobody has: frames vanish, as on a wire that is cut, and neither side is told.
+/// sender its own address for the receiver. The bridge drops such frames, as a wire that is cut, and neither side is
+/// told. Frames for an address that nobody has would be copied to all nodes instead.
 public final class ChaosNetwork implements AutoCloseable {
 
     private static final String PREFIX = "pando-";
     private static final Pattern OURS = Pattern.compile("^" + PREFIX + "(\\d+)-\\w+", Pattern.MULTILINE);
-    private static final String NOBODY = "02:00:00:00:00:ff";
     private static final String BRIDGE = "br0";
     private static final String PORT = "port";
 
@@ -144,17 +144,17 @@ public final class ChaosNetwork implements AutoCloseable {
 
     /// Loses all frames in these directions from now on.
     public void cut(List<ChaosCycle.Way> ways) {
-        direct(ways, _ -> NOBODY);
+        direct(ways, way -> hardware(way.from()));
     }
 
     public void heal(List<ChaosCycle.Way> ways) {
-        direct(ways, ChaosNetwork::hardware);
+        direct(ways, way -> hardware(way.to()));
     }
 
-    private void direct(List<ChaosCycle.Way> ways, IntFunction<String> where) {
+    private void direct(List<ChaosCycle.Way> ways, Function<ChaosCycle.Way, String> where) {
         Map<Integer, List<String>> lines = new LinkedHashMap<>();
         for (ChaosCycle.Way way : ways) {
-            lines.computeIfAbsent(way.from(), _ -> new ArrayList<>()).add(neighbour(way.to(), where.apply(way.to())));
+            lines.computeIfAbsent(way.from(), _ -> new ArrayList<>()).add(neighbour(way.to(), where.apply(way)));
         }
         // At once, as a cable would do it.
         lines.entrySet().parallelStream()
