@@ -37,8 +37,10 @@ public final class ChaosScaleCommand implements Callable<Integer> {
     private static final int IDLE_SECONDS = 30;
     private static final int FAILURE_SECONDS = (int) ClusterConfig.FAILURE_TIMEOUT.toSeconds();
     private static final int FAILURE_SECONDS_MAX = 60;
-    /// So many nodes can share a processor and keep to the default failure timeout.
-    private static final int NODES_PER_PROCESSOR = 10;
+    /// So many sessions can share a processor, and end or begin together within the default failure timeout.
+    private static final int SESSIONS_PER_PROCESSOR = 400;
+    /// How many failure timeouts a step may take.
+    private static final int TIMEOUTS_PER_STEP = 12;
 
     @Option(
             names = "--nodes",
@@ -61,15 +63,16 @@ public final class ChaosScaleCommand implements Callable<Integer> {
     @Option(
             names = "--within-seconds",
             paramLabel = "S",
-            description = "How long a step may take. Default: a minute, and 2 seconds more for each node.")
+            description = "How long a step may take. Default: " + TIMEOUTS_PER_STEP
+                    + " failure timeouts, and 2 seconds for each node.")
     @Nullable
     Integer withinSeconds;
 
     @Option(
             names = "--failure-seconds",
             paramLabel = "S",
-            description = "The failure timeout of the nodes, 5 to 60. Default: 5 for each " + NODES_PER_PROCESSOR
-                    + " nodes that share a processor.")
+            description = "The failure timeout of the nodes, 5 to 60. Default: 5 for each " + SESSIONS_PER_PROCESSOR
+                    + " sessions that share a processor. N nodes have about N * N.")
     @Nullable
     Integer failureSeconds;
 
@@ -102,11 +105,11 @@ public final class ChaosScaleCommand implements Callable<Integer> {
         ChaosCommonOptions.between("--nodes", nodes, NODES_MIN, NODES_MAX);
         ChaosCommonOptions.between("--entries", entries, 1, ENTRIES_MAX);
         ChaosCommonOptions.between("--idle-seconds", idleSeconds, 1, 600);
-        int within = Optional.ofNullable(withinSeconds).orElse(60 + 2 * nodes);
-        ChaosCommonOptions.between("--within-seconds", within, 1, 3_600);
         int failure = Optional.ofNullable(failureSeconds)
                 .orElseGet(() -> failureSeconds(nodes, Runtime.getRuntime().availableProcessors()));
         ChaosCommonOptions.between("--failure-seconds", failure, FAILURE_SECONDS, FAILURE_SECONDS_MAX);
+        int within = Optional.ofNullable(withinSeconds).orElse(TIMEOUTS_PER_STEP * failure + 2 * nodes);
+        ChaosCommonOptions.between("--within-seconds", within, 1, 3_600);
         ChaosCommonOptions.needNetwork("scale");
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
@@ -128,8 +131,10 @@ public final class ChaosScaleCommand implements Callable<Integer> {
         }
     }
 
-    /// A node that shares a processor with many others is slower by as much.
+    /// A cut ends half of all sessions at once, and the heal begins them again. That work is shared by the processors.
     static int failureSeconds(int nodes, int processors) {
-        return Math.min(FAILURE_SECONDS * Math.ceilDiv(nodes, NODES_PER_PROCESSOR * processors), FAILURE_SECONDS_MAX);
+        return Math.min(
+                FAILURE_SECONDS * Math.ceilDiv(nodes * nodes, SESSIONS_PER_PROCESSOR * processors),
+                FAILURE_SECONDS_MAX);
     }
 }

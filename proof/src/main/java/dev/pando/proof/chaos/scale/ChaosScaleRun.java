@@ -40,6 +40,8 @@ final class ChaosScaleRun implements AutoCloseable {
     private static final int CONTESTED = 100;
     private static final long REST = ChaosTestbed.seconds(5);
     private static final long LOOK_AGAIN = ChaosTestbed.seconds(1) / 2;
+    /// How long a step is waited for between two lines of progress.
+    private static final long SILENCE = ChaosTestbed.seconds(20);
     private static final long CUT = ChaosTestbed.seconds(10);
 
     private final long seed;
@@ -266,7 +268,11 @@ final class ChaosScaleRun implements AutoCloseable {
     /// @param place the first event of the history that belongs to this step
     private boolean step(String what, long begun, int place, BooleanSupplier holds, Supplier<String> otherwise)
             throws InterruptedException {
-        boolean held = history.await(holds, System.nanoTime() + within.toNanos());
+        long until = System.nanoTime() + within.toNanos();
+        while (until - System.nanoTime() > SILENCE && !history.await(holds, System.nanoTime() + SILENCE)) {
+            testbed.say("not yet after %.0f s: %s; %s".formatted(since(begun), what, otherwise.get()));
+        }
+        boolean held = history.await(holds, until);
         note(what, begun, place);
         if (!held) {
             faults.add("not within " + within.toSeconds() + " s: " + what + "; " + otherwise.get());

@@ -29,7 +29,7 @@ final class ChaosScaleCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"6, 2, 5", "20, 2, 5", "21, 2, 10", "100, 2, 25", "100, 16, 5", "250, 1, 60"})
+    @CsvSource({"6, 2, 5", "28, 2, 5", "29, 2, 10", "50, 2, 20", "100, 2, 60", "100, 32, 5", "250, 1, 60"})
     void nodesThatCrowdAProcessorGetALongerFailureTimeout(int nodes, int processors, int seconds) {
         assertThat(ChaosScaleCommand.failureSeconds(nodes, processors)).isEqualTo(seconds);
     }
