@@ -103,7 +103,8 @@ public final class Bench {
         Effort effort = settings.effort();
         return switch (work.suite()) {
             case LOCAL -> new Job(work, effort);
-            case CLUSTER, REGISTRY -> new Job(work, effort.forSeveral(3));
+            // One caller makes few calls, so it takes longer until they are compiled.
+            case CLUSTER, REGISTRY -> new Job(work, effort.forSeveral(work == Work.RPC1 ? 6 : 3));
             // A start, a loss and a vote pass through more code than anything else here, which the BEAM has compiled.
             case GLOBAL, FAILOVER ->
                 new Job(work, contender == Contender.BEAM ? effort : effort.forSeveral(isStart(work) ? 20 : 10));
