@@ -7,6 +7,10 @@ import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class GroupMembersTest {
@@ -43,6 +47,30 @@ class GroupMembersTest {
             members.forEach(visited::add);
             assertThat(visited).isEqualTo(expected);
             assertThat(members.nodes()).containsExactly(A, B, C);
+        }
+    }
+
+    @Test
+    void addingReplacingAndRemovingNodesAgreesWithASortedMap() {
+        SplittableRandom random = new SplittableRandom(1);
+        Map<NodeName, List<Pid>> model = new TreeMap<>();
+        GroupMembers members = GroupMembers.none(1);
+
+        for (int step = 0; step < 1_000; step++) {
+            NodeName node = NodeName.of("node" + random.nextInt(20));
+            long[] serials = LongStream.rangeClosed(1, random.nextInt(3)).toArray();
+            members = members.with(onNode(node, serials));
+            model.put(
+                    node,
+                    LongStream.of(serials).mapToObj(serial -> pid(node, serial)).toList());
+
+            assertThat(members)
+                    .hasSize(model.values().stream().mapToInt(List::size).sum());
+            assertThat(members)
+                    .isEqualTo(model.values().stream().flatMap(List::stream).toList());
+            for (Map.Entry<NodeName, List<Pid>> entry : model.entrySet()) {
+                assertThat(members.only(entry.getKey())).isEqualTo(entry.getValue());
+            }
         }
     }
 
