@@ -103,7 +103,7 @@ public final class Bench {
         Effort effort = settings.effort();
         return switch (work.suite()) {
             case LOCAL -> new Job(work, effort);
-            // One caller makes few calls, so it takes longer until they are compiled.
+            // One caller makes few calls, so the JVM compiles their code later.
             case CLUSTER, REGISTRY -> new Job(work, effort.forSeveral(work == Work.RPC1 ? 6 : 3));
             // A start, a loss and a vote pass through more code than anything else here, which the BEAM has compiled.
             case GLOBAL, FAILOVER ->

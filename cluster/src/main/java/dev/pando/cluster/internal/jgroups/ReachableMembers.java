@@ -26,7 +26,7 @@ final class ReachableMembers {
     /// The number of unanswered questions of each silent member. Those who have left the view since are among them.
     private final Map<Address, Integer> silent = new LinkedHashMap<>();
     /// A copy of the keys of [#silent], so that the messages of all other members pass without the lock.
-    private volatile Set<Address> awaited = new HashSet<>();
+    private volatile Set<Address> silentCopy = new HashSet<>();
 
     /// @param renew replaces the connection to a member
     ReachableMembers(Consumer<Address> renew) {
@@ -51,7 +51,7 @@ final class ReachableMembers {
         while (silent.size() > Math.max(SILENT_MAX, members.size())) {
             silent.remove(silent.keySet().iterator().next());
         }
-        awaited = new HashSet<>(silent.keySet());
+        silentCopy = new HashSet<>(silent.keySet());
     }
 
     /// These members were asked whether they live, and have not answered.
@@ -67,10 +67,10 @@ final class ReachableMembers {
 
     /// A message has come.
     void heard(Address from) {
-        if (awaited.contains(from)) {
+        if (silentCopy.contains(from)) {
             synchronized (this) {
                 silent.remove(from);
-                awaited = new HashSet<>(silent.keySet());
+                silentCopy = new HashSet<>(silent.keySet());
                 tellIfChanged();
             }
         }

@@ -44,7 +44,7 @@ final class SocketDetector extends FD_SOCK2 {
     private final RefusalListener reporter;
     private final SuspectVerifier verifier;
     private final Object established = new Object();
-    /// The suspicions that [#doubt] is going to look at. Each has an object of its own.
+    /// The suspects that [#doubt] will check. The value tells one suspicion of a member from a later one.
     private final Map<Address, Object> suspicions = new ConcurrentHashMap<>();
 
     SocketDetector(RefusalListener reporter, SuspectVerifier verifier) {
@@ -63,7 +63,7 @@ final class SocketDetector extends FD_SOCK2 {
         if (suspects != null) {
             verifier.suspectedBySocket(suspects);
             super.suspect(suspects);
-            // Afterwards, and before in unsuspect: when the two overlap, no suspicion is left without a doubt.
+            // This comes last here and first in unsuspect, so a race of the two leaves no suspicion unchecked.
             suspects.forEach(this::doubtLater);
         }
     }
@@ -109,8 +109,8 @@ final class SocketDetector extends FD_SOCK2 {
         pingable_mbrs.set(living);
     }
 
-    /// JGroups also tells all members of each late heartbeat that has come after all. On an overloaded machine that
-    /// makes more heartbeats late, and the messages grow with the cube of the members.
+    /// Broadcasts only for members that this detector suspects. JGroups also broadcasts after each late heartbeat.
+    /// On an overloaded machine those broadcasts delay further heartbeats.
     @Override
     protected void broadcastUnuspectMessage(Address member) {
         if (suspected_mbrs.contains(member)) {

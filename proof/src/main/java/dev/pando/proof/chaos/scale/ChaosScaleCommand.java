@@ -71,8 +71,9 @@ public final class ChaosScaleCommand implements Callable<Integer> {
     @Option(
             names = "--failure-seconds",
             paramLabel = "S",
-            description = "The failure timeout of the nodes, 5 to 60. Default: 5 for each " + SESSIONS_PER_PROCESSOR
-                    + " sessions that share a processor. N nodes have about N * N.")
+            description =
+                    "The failure timeout of the nodes, 5 to 60. The default grows with the nodes per processor: on two"
+                            + " processors it is 5 up to 28 nodes, and 60 for 100.")
     @Nullable
     Integer failureSeconds;
 

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 /// A network of namespaces of this machine: one for each node, and one that holds the bridge between them, so that
 /// nothing of it is seen outside. Linux only, and for root.
 ///
-/// Each node knows the hardware addresses of the others, and never asks for them. A direction is cut by giving the
-/// sender its own address for the receiver. The bridge drops such frames, as a wire that is cut, and neither side is
-/// told. Frames for an address that nobody has would be copied to all nodes instead.
+/// Each node knows the hardware addresses of the others, and never asks for them. To cut a direction, the sender
+/// is told that the receiver has the sender's own address. The bridge drops such frames, and neither side notices.
+/// An unknown address would not do, because the bridge would copy those frames to all nodes.
 public final class ChaosNetwork implements AutoCloseable {
 
     private static final String PREFIX = "pando-";
