@@ -17,11 +17,13 @@ import dev.pando.core.BackOff;
 import dev.pando.core.Behaviour;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Dest;
+import dev.pando.core.Durability;
 import dev.pando.core.DynamicSupervisor;
 import dev.pando.core.Protocols;
 import dev.pando.core.Step;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisor;
+import dev.pando.core.wire.Feature;
 import dev.pando.donations.CsvMapping;
 import dev.pando.donations.DonationRouter;
 import dev.pando.donations.DonationWorker;
@@ -33,6 +35,7 @@ import dev.pando.horde.ReplicatedEntries;
 import dev.pando.horde.SupervisorOptions;
 import dev.pando.kubernetes.Kubernetes;
 import dev.pando.observer.MonitorConfig;
+import dev.pando.sql.BatchConfig;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -47,9 +50,11 @@ final class Growing {
             Application.class,
             BackOff.class,
             ChildSpec.class,
+            Durability.class,
             DynamicSupervisor.class,
             Protocols.class,
             Supervisor.class,
+            BatchConfig.class,
             ClusterConfig.class,
             DnsPoll.class,
             Gossip.class,
@@ -77,6 +82,7 @@ final class Growing {
             Step.class,
             Strategy.class,
             Supervisor.Message.class,
+            Feature.class,
             Kubernetes.IpLookupMode.class,
             Kubernetes.Mode.class,
             Redistribution.class,
