@@ -44,6 +44,9 @@ final class DurableState<S> {
     private final StateStore store;
     private final Token token;
     private final ReplyCache answers;
+    private final StateCodec<S> codec;
+    private final PendingCommit commit;
+    private final List<StateStore.Effect> effects = new ArrayList<>(0);
     private Optional<byte[]> stored;
     private @Nullable S state;
 
@@ -75,6 +78,8 @@ final class DurableState<S> {
         this.durability = durability;
         this.store = store;
         this.token = opened.token();
+        this.codec = new StateCodec<>(server, self.node);
+        this.commit = new PendingCommit(store);
         this.answers = new ReplyCache(durability.answersMax());
         this.stored = opened.content().state();
         opened.content().answers().forEach(this::recall);
@@ -138,14 +143,13 @@ final class DurableState<S> {
     }
 
     /// Makes the state with which the server begins.
-    @SuppressWarnings("unchecked") // whether the type fits is seen when the state is used
     S begin() throws Exception {
         S first;
         if (stored.isPresent()) {
-            first = server.restore((S) self.node.decode(stored.get()));
+            first = server.restore(codec.read(stored.get()));
         } else {
             // A state that cannot be stored fails here, and one that is changed in place at its first change.
-            first = (S) self.node.decode(self.node.encode(server.init()));
+            first = codec.copy(server.init());
         }
         stored = Optional.empty();
         state = first;
@@ -196,6 +200,10 @@ final class DurableState<S> {
 
     // ---- changes
 
+    Optional<PendingCommit> pendingCommit() {
+        return over ? Optional.empty() : Optional.of(commit);
+    }
+
     /// Stores what a callback has changed, if its answer waits for that or the time for casts is up.
     ///
     /// @param request the call at hand
@@ -204,7 +212,7 @@ final class DurableState<S> {
     void settle(S next, @Nullable Request request, boolean answers) {
         S former = state;
         boolean changedBefore = changed;
-        changed |= next != former;
+        changed |= effects.addAll(commit.drain()) | next != former;
         state = next;
         boolean waitsFor = answers || !held.isEmpty() || !given.isEmpty();
         if (given.isEmpty() && !changed) {
@@ -252,13 +260,14 @@ final class DurableState<S> {
         }
         unconfirmed = null;
         changed = false;
+        effects.clear();
         given.clear();
         forgotten.clear();
     }
 
     private boolean tryToWrite(StateStore.Change change, @Nullable Request request, boolean told) {
         try {
-            if (store.write(durability.key(), token, change, durability.timeout())) {
+            if (store.write(durability.key(), token, change, List.copyOf(effects), durability.timeout())) {
                 return true;
             }
         } catch (StateStoreException e) {
@@ -283,7 +292,7 @@ final class DurableState<S> {
         List<StateStore.Answer> content = given.values().stream()
                 .map(answer -> new StateStore.Answer(answer.request().toString(), self.node.encode(answer)))
                 .toList();
-        return new StateStore.Change(self.node.encode(Objects.requireNonNull(state)), content, List.copyOf(forgotten));
+        return new StateStore.Change(codec.write(Objects.requireNonNull(state)), content, List.copyOf(forgotten));
     }
 
     /// Fails the calls that wait, until it is time to try again. Casts and signals stay in the mailbox.
@@ -332,7 +341,7 @@ final class DurableState<S> {
         try {
             self.clearExitRequest();
             StateStore.Change last = unconfirmed == null ? change() : unconfirmed;
-            written = store.write(durability.key(), token, last, durability.timeout());
+            written = store.write(durability.key(), token, last, List.copyOf(effects), durability.timeout());
         } catch (RuntimeException e) {
             log.debug("{} could not store its last changes", self, e);
         }

@@ -252,6 +252,10 @@ final class GenServerLoop<M, S> implements Loop {
         return durable != null && durable.holds(from, value);
     }
 
+    Optional<PendingCommit> pendingCommit() {
+        return durable == null ? Optional.empty() : durable.pendingCommit();
+    }
+
     /// Stores what a durable server has changed last. Its answers leave at once from now on.
     void end() {
         if (durable != null) {

@@ -378,6 +378,12 @@ public final class Node implements AutoCloseable {
     ///
     /// @param repeats how long the request may be sent again in all, from now
     public <R> R callOnce(Ref id, Dest to, Call<R> request, Duration timeout, Duration repeats) {
+        return callOnce(id, to, request, timeout, repeats, AnswerRetention.RECENT);
+    }
+
+    /// As [#callOnce(Ref, Dest, Call, Duration, Duration)], and says how long the server keeps the answer.
+    public <R> R callOnce(
+            Ref id, Dest to, Call<R> request, Duration timeout, Duration repeats, AnswerRetention retention) {
         return calls.call(Self.orNull(), to, request, timeout, new Request.Repeatable(id, deadline(repeats)));
     }
 

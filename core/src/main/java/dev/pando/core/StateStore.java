@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /// Where durable servers keep their states. `SqlStateStore` of `pando-sql` implements it for production.
 ///
-/// A state has one writer: whoever has opened it with the highest token. Both methods block the calling process,
+/// A state has one writer: whoever has opened it with the highest token. All methods block the calling thread,
 /// and many processes call them at the same time.
 public interface StateStore {
 
@@ -21,6 +21,52 @@ public interface StateStore {
     /// @return `false` if the state was opened with a higher token meanwhile, and nothing was stored
     /// @throws StateStoreException if the store does not answer in time, or refuses the change
     boolean write(String key, Token token, Change change, Duration timeout);
+
+    /// As [#write(String, Token, Change, Duration)], with effects in the same transaction. When the same change comes
+    /// again, its effects are applied once.
+    ///
+    /// @param effects in the order in which the server has added them to its [PendingCommit]
+    /// @throws StateStoreException also if the store does not know an effect
+    default boolean write(String key, Token token, Change change, List<Effect> effects, Duration timeout) {
+        if (!effects.isEmpty()) {
+            throw new StateStoreException(getClass().getName() + " cannot commit " + effects.getFirst(), false, null);
+        }
+        return write(key, token, change, timeout);
+    }
+
+    /// Whether the state has not been opened with a higher token, so that its writer has the latest state. A store
+    /// should answer without a write; the default opens the state again.
+    ///
+    /// @param token with which the state was opened
+    /// @throws StateStoreException if the store does not answer in time
+    default boolean isCurrent(String key, Token token, Duration timeout) {
+        return open(key, token, timeout) instanceof Opening.Opened;
+    }
+
+    /// One page of the keys that have a state, in the store's order.
+    ///
+    /// @param prefix with which the keys begin; empty for all
+    /// @param after the last key of the previous page; empty for the first page
+    /// @param max how many keys the page has at most. A shorter page is the last one
+    /// @throws StateStoreException if the store does not answer in time
+    /// @throws UnsupportedOperationException by default
+    default List<String> keys(String prefix, String after, int max, Duration timeout) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot list its states");
+    }
+
+    /// Deletes a state with its answers, and fences its writer: a server that still runs exits at its next change,
+    /// and the next one begins with `init`.
+    ///
+    /// @return whether there was a state
+    /// @throws StateStoreException if the store does not answer in time. The state may be deleted all the same
+    /// @throws UnsupportedOperationException by default
+    default boolean delete(String key, Duration timeout) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot delete states");
+    }
+
+    /// Something that a store commits together with a state, such as a timer that is set. Each store says which
+    /// effects it knows.
+    interface Effect {}
 
     /// The outcome of [#open].
     sealed interface Opening {

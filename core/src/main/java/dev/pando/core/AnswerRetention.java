@@ -1,0 +1,20 @@
+package dev.pando.core;
+
+/// How long a server keeps its answer to a request with an id. See
+/// [Node#callOnce(Ref, Dest, Call, java.time.Duration, java.time.Duration, AnswerRetention)].
+///
+/// In each case the server keeps the answer until the caller has received it or the caller's deadline has passed.
+public enum AnswerRetention {
+    /// No longer than that. For a caller that makes the id itself and never repeats an answered request, as `Router`
+    /// does. A [DurableServer] stores nothing for such a request unless it changes the state.
+    UNTIL_RECEIVED,
+
+    /// Also while it is among the server's last 1,000 answers of this kind, or [Durability#answersMax]. For a caller
+    /// that may repeat an answered request. This is the default of [Node#callOnce].
+    RECENT,
+
+    /// Also while it is among the server's last 1,000 answers of this kind, which other callers do not displace. For
+    /// a sender that delivers from a durable queue, as `DurableTimers` does, and repeats its last requests after a
+    /// crash.
+    QUEUED
+}

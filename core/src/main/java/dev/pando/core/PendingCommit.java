@@ -1,0 +1,50 @@
+package dev.pando.core;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The transaction that will store what the running callback of a [DurableServer] changes. For libraries whose
+/// effects must commit with the state, as `DurableTimers` does.
+///
+/// The effects of a callback that throws are dropped. Only the server's own process may use the commit, and only until
+/// the callback returns.
+public final class PendingCommit {
+
+    private final StateStore store;
+    private final List<StateStore.Effect> effects = new ArrayList<>(0);
+
+    PendingCommit(StateStore store) {
+        this.store = store;
+    }
+
+    /// The commit of the calling process. Empty unless that is a durable server in `init`, `restore` or a handler.
+    public static Optional<PendingCommit> current() {
+        LocalProcess self = Self.orNull();
+        return self != null && self.loop() instanceof GenServerLoop<?, ?> server
+                ? server.pendingCommit()
+                : Optional.empty();
+    }
+
+    /// The store that will commit.
+    public StateStore store() {
+        return store;
+    }
+
+    /// Adds an effect that [#store] knows.
+    public void add(StateStore.Effect effect) {
+        effects.add(effect);
+    }
+
+    /// The effects that the running callback has added, in order.
+    public List<StateStore.Effect> effects() {
+        return List.copyOf(effects);
+    }
+
+    /// Removes the effects and returns them.
+    List<StateStore.Effect> drain() {
+        List<StateStore.Effect> all = effects();
+        effects.clear();
+        return all;
+    }
+}
