@@ -128,6 +128,23 @@ public final class Codec {
         WireReader in = new WireReader(frame, from, end, definitions, names);
         try {
             names.learn(in, definitions);
+        } catch (WireException e) {
+            return Optional.empty();
+        }
+        return decodePart(type, part, in);
+    }
+
+    /// Reads some fields of a record in a stand-alone frame. Its other fields may hold types that are not listed.
+    ///
+    /// @param type of the record in the frame
+    /// @param part a listed record of those fields
+    /// @return empty when the frame holds another type, or is damaged
+    public <T extends Record> Optional<T> decodePart(Class<? extends Record> type, Class<T> part, byte[] frame) {
+        return decodePart(type, part, new WireReader(frame, definitions));
+    }
+
+    private <T extends Record> Optional<T> decodePart(Class<? extends Record> type, Class<T> part, WireReader in) {
+        try {
             Definition read = in.definition();
             Optional<T> found = definitions
                     .shape(part)

@@ -9,6 +9,7 @@ import java.lang.ref.WeakReference;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -130,6 +131,24 @@ final class EvolutionTest {
 
         assertThat(next.sendTo(OLD, deepest)).isEqualTo(OLD.make("Order", "a-1", 3));
         assertThatThrownBy(() -> next.codec().encode(tooDeep)).isInstanceOf(WireException.class);
+    }
+
+    record Answer(String id, Payload value) {}
+
+    record AnswerId(String id) {}
+
+    record Unlisted(int number) {}
+
+    @Test
+    void decodePartReadsAStoredRecordWhoseOtherFieldsHoldUnlistedTypes() {
+        Codec writer = Codec.builder().roots(Answer.class, Unlisted.class).build();
+        Codec reader = Codec.builder().roots(Answer.class, AnswerId.class).build();
+        byte[] frame = writer.encode(new Answer("a-1", new Payload(new Unlisted(3))));
+
+        assertThat(reader.decodePart(Answer.class, AnswerId.class, frame)).contains(new AnswerId("a-1"));
+        assertThat(reader.decodePart(Unlisted.class, AnswerId.class, frame)).isEmpty();
+        assertThat(reader.decodePart(Answer.class, AnswerId.class, Arrays.copyOf(frame, frame.length - 1)))
+                .isEmpty();
     }
 
     @Test
