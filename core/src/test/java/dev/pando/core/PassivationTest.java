@@ -189,10 +189,10 @@ final class PassivationTest {
         }
     }
 
-    /// A caller on another node says that it has its answer, unless it is of the first release.
+    /// A caller on another node says that it has its answer, unless it is of release 0.1.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aServerGoesOnUntilACallerOfTheFirstReleaseWouldGiveUp(boolean first) {
+    void aServerGoesOnUntilACallerOfRelease01WouldGiveUp(boolean first) {
         Protocols protocols = Protocols.of(Greeter.class);
         try (Node server = Node.start("server", protocols);
                 Node caller = Node.start("caller", protocols);

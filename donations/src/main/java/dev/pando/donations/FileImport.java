@@ -224,7 +224,7 @@ public final class FileImport {
         }
     }
 
-    /// The first release made ids of the cells as they are written, so the files are read again for these.
+    /// Release 0.1 made ids of the cells as they are written, so the files are read again for these.
     private void findFormer(HashCounts former) {
         var taken = new HashCounts();
         for (DonationFile file : files.values()) {

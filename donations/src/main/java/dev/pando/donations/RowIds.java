@@ -2,7 +2,7 @@ package dev.pando.donations;
 
 import java.util.List;
 
-/// Ids of the first release for the rows of a file that has none: `source:hash-k` for the k-th row with these cells.
+/// Ids of release 0.1 for the rows of a file that has none: `source:hash-k` for the k-th row with these cells.
 ///
 /// They depend on nothing but the source's name and the cells as they are written. Ledgers have them, so [FileImport]
 /// looks them up. New donations get ids by [GiftIds].

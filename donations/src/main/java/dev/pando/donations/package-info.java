@@ -8,7 +8,7 @@
 /// - What the ledger is asked: [DonationQuery] for a [DonationPage], [GroupTotal]s, a [LedgerReport]; an [Adjustment]
 ///   takes back a donation, with an [Adjusting] as the outcome.
 /// - The import of files into a ledger: [FileImport] finds out what is missing there, and [ImportRun] records it.
-/// - The files of the first release: [DonationCsv], [CsvMapping], [CsvRow]; [SampleDonations] makes some up.
+/// - The files of release 0.1: [DonationCsv], [CsvMapping], [CsvRow]; [SampleDonations] makes some up.
 /// - The nodes: [Workers] decides who starts and names the workers, and [DonationProtocols] lists what travels.
 @NullMarked
 package dev.pando.donations;

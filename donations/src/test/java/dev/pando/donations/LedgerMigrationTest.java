@@ -93,13 +93,13 @@ class LedgerMigrationTest {
             }
         }
 
-        /// The statements of the release f25e999, whose nodes may write to the same ledger.
+        /// The statements of release 0.1, whose nodes may write to the same ledger.
         @Test
-        void aNodeOfTheFirstReleaseGoesOnRecordingAfterTheMigration() throws SQLException {
+        void aNodeOfRelease01GoesOnRecordingAfterTheMigration() throws SQLException {
             migrate("2");
-            recordAsTheFirstRelease("d-1");
+            recordAsRelease01("d-1");
             try (Ledger ledger = migrated()) {
-                recordAsTheFirstRelease("d-2");
+                recordAsRelease01("d-2");
 
                 Entry first = Samples.entry(FIVE, "alpha", Samples.token(9));
                 assertThat(ledger.record(Samples.entry(FIVE, "beta", Samples.token(10))))
@@ -114,7 +114,7 @@ class LedgerMigrationTest {
             }
         }
 
-        private void recordAsTheFirstRelease(String id) throws SQLException {
+        private void recordAsRelease01(String id) throws SQLException {
             try (Connection connection = place.connect();
                     Statement statement = connection.createStatement()) {
                 connection.setAutoCommit(false);

@@ -141,13 +141,13 @@ public record SupervisorOptions(
     /// **Only a [dev.pando.core.GenServer] is ended, and only while nothing is under way for it:** no message,
     /// no timer or [dev.pando.core.Self#idleAfter], no call that it answers later, no link or monitor of its
     /// own, no move and no merge. Nor does it end while the answer to a request through
-    /// [Router] has not arrived, and the caller may ask again. Callers on nodes of Pando's first release do not
+    /// [Router] has not arrived, and the caller may ask again. Callers on nodes of Pando 0.1 do not
     /// say whether it has: their requests keep the child until their timeouts are over.
     ///
     /// Whoever keeps the pid of a child gets `NoProcess` for a call after its end, and a cast is lost. Names
     /// and groups do not have the child any more.
     ///
-    /// Nodes of Pando's first release take part in this, and remember each end for 10 minutes. If millions of
+    /// Nodes of Pando 0.1 take part in this, and remember each end for 10 minutes. If millions of
     /// children end, switch passivation on once all nodes have a later release.
     public SupervisorOptions passivateAfter(Duration passivateAfter) {
         return new SupervisorOptions(

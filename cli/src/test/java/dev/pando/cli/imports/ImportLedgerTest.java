@@ -130,9 +130,9 @@ class ImportLedgerTest {
                 .isEqualTo(50);
     }
 
-    /// The first release made ids of the cells as they are written.
+    /// Release 0.1 made ids of the cells as they are written.
     @Test
-    void donationsOfTheFirstReleaseAreKnown() throws IOException {
+    void donationsOfRelease01AreKnown() throws IOException {
         Path file = Files.writeString(folder.resolve("old.csv"), "donor,amount\nAda,\"1,250.00\"\nBen,20\nBen,20\n");
         CsvMapping mapping =
                 CsvMapping.of("import", "donor", "amount", new CsvMapping.Fixed("EUR"), new CsvMapping.Fixed("x"));

@@ -43,7 +43,7 @@ public interface Transport {
         /// As a patient [#send], which waits for room until `Clock.nanos` reaches a deadline and no longer.
         Sent sendBefore(long roomUntilNanos, byte[] signal);
 
-        /// What the peer and this node both understand beyond the first release.
+        /// What the peer and this node both understand beyond release 0.1.
         default Set<Feature> features() {
             return Set.of();
         }

@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// What a node can say and understand beyond the first release, which knew none of this.
+/// What a node can say and understand beyond release 0.1, which knew none of this.
 ///
 /// Nodes tell each other their features when a session begins. Whatever is new on the wire gets a constant here: a
 /// message, a case of a sealed type, a constant of an enum. Mark the new type with [Requires], and ask

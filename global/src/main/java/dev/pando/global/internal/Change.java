@@ -6,7 +6,7 @@ import dev.pando.global.internal.raft.Encoded;
 /// What a command has changed for those who look names up.
 public sealed interface Change {
 
-    /// The wire names of these types begin with this. They stay as the first release had them.
+    /// The wire names of these types begin with this. They stay as release 0.1 had them.
     String RELEASED = "dev.pando.global.Change$";
 
     Encoded key();

@@ -10,7 +10,7 @@ import java.util.List;
 /// What the voters agree on, one after the other: the content of their log.
 public sealed interface Command {
 
-    /// The wire names of these types begin with this. They stay as the first release had them.
+    /// The wire names of these types begin with this. They stay as release 0.1 had them.
     String RELEASED = "dev.pando.global.Order$";
 
     /// Writes and reads commands and the parts of snapshots. Records go by the names of their fields, so that releases

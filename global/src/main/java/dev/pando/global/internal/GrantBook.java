@@ -232,7 +232,7 @@ final class GrantBook {
 
     // ---- snapshots
 
-    /// The wire names of the parts begin with this. They stay as the first release had them.
+    /// The wire names of the parts begin with this. They stay as release 0.1 had them.
     private static final String RELEASED = "dev.pando.global.GrantBook$";
 
     /// A part of a snapshot; a session comes before its grants.

@@ -16,7 +16,7 @@ import java.util.Optional;
 /// The messages of a [RegistryServer]: from callers, from voters, and from itself.
 public sealed interface RegistryMessage {
 
-    /// The wire names of these types begin with this. They stay as the first release had them.
+    /// The wire names of these types begin with this. They stay as release 0.1 had them.
     String RELEASED = "dev.pando.global.KeeperMessage$";
 
     /// Is answered in time, whatever the voters do.

@@ -16,11 +16,11 @@ import java.util.Optional;
 /// The messages of a [VoterServer]: from other voters, from the clients on all nodes, from operators, and from
 /// itself.
 ///
-/// The fields have the names of the first release, as the types do on the wire: a `keeper` is the process of a
+/// The fields have the names of release 0.1, as the types do on the wire: a `keeper` is the process of a
 /// client, and an `order` is a command.
 public sealed interface VoterMessage {
 
-    /// The wire names of these types begin with this. They stay as the first release had them.
+    /// The wire names of these types begin with this. They stay as release 0.1 had them.
     String RELEASED = "dev.pando.global.VoterMessage$";
 
     /// A message that is not answered by a reply.

@@ -13,7 +13,7 @@ record Authority(Path folder, KeyEncoding encoding) {
     enum KeyEncoding {
         /// The default there.
         PKCS1("-traditional"),
-        /// All that the first release can read.
+        /// All that release 0.1 can read.
         PKCS8("");
 
         private final String option;

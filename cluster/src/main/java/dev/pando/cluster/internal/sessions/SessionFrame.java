@@ -9,7 +9,7 @@ import java.util.Set;
 
 /// What two members say to each other about their session.
 ///
-/// The first release reads these frames and skips fields that it does not know. A new kind of frame needs a
+/// Release 0.1 reads these frames and skips fields that it does not know. A new kind of frame needs a
 /// [Feature], a new field has to be a collection or an `Optional`.
 public sealed interface SessionFrame {
 
@@ -17,7 +17,7 @@ public sealed interface SessionFrame {
     ///
     /// @param wanted whether a user has asked for the session
     /// @param features the names of each [Feature] of the sender; as text, since unknown constants of an enum are
-    ///     refused. The first release tells none
+    ///     refused. Release 0.1 tells none
     @WireName("dev.pando.cluster.SessionFrame$Hello")
     record Hello(
             int version,

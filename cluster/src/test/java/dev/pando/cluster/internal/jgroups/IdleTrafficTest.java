@@ -46,7 +46,7 @@ final class IdleTrafficTest {
                 .toList();
     }
 
-    /// Members of the first release expect a heartbeat of each member every 5 seconds.
+    /// Members of release 0.1 expect a heartbeat of each member every 5 seconds.
     @ParameterizedTest
     @CsvSource({"2, 0", "2, 1", "30, 0", "30, 5"})
     void nobodyIsMissedWhileAllAreThere(int size, int former) {
@@ -92,7 +92,7 @@ final class IdleTrafficTest {
         });
     }
 
-    /// With members of the first release on one side, or on both.
+    /// With members of release 0.1 on one side, or on both.
     @ParameterizedTest
     @CsvSource({"2, 1, 0", "20, 10, 0", "20, 10, 10", "20, 10, 15", "40, 20, 0", "40, 1, 0", "40, 39, 1"})
     void theFirstMembersOfTwoGroupsFindEachOther(int size, int one, int former) {

@@ -46,7 +46,7 @@ final class VirtualGroup {
         this(size, 0);
     }
 
-    /// @param former how many members have JGroups' own protocols, as in the first release: the first ones
+    /// @param former how many members have JGroups' own protocols, as in release 0.1: the first ones
     VirtualGroup(int size, int former) {
         for (int i = 0; i < size; i++) {
             Wire wire = new Wire(i);

@@ -12,13 +12,13 @@ import java.util.Optional;
 /// The records of a voter's log on its disk, in the order in which they were written.
 public sealed interface JournalRecord {
 
-    /// The wire names of these types begin with this. They stay as the first release had them.
+    /// The wire names of these types begin with this. They stay as release 0.1 had them.
     String RELEASED = "dev.pando.global.Kept$";
 
     /// Records go by the names of their fields, so that releases may differ in them.
     Codec CODEC = Codec.builder().roots(JournalRecord.class).build();
 
-    /// The registry that a log belongs to. Logs of the first release do not say it.
+    /// The registry that a log belongs to. Logs of release 0.1 do not say it.
     @WireName(RELEASED + "Home")
     record Home(String cluster, String registry) {
         @Override

@@ -9,7 +9,7 @@ import java.util.Optional;
 /// The names are those of the Raft paper. `query` and `flow` are numbers that an answer gives back.
 public sealed interface RaftFrame {
 
-    /// The wire names of these types begin with this. They stay as the first release had them.
+    /// The wire names of these types begin with this. They stay as release 0.1 had them.
     String RELEASED = "dev.pando.global.RaftFrame$";
 
     /// Somewhat more than the name of a voter has.

@@ -162,7 +162,7 @@ public final class RaftJournal implements RaftStore, Closeable {
         }
     }
 
-    /// A log of the first release does not say which registry it is of. The first registry with the same voters
+    /// A log of release 0.1 does not say which registry it is of. The first registry with the same voters
     /// adopts it.
     private void requireHome(NodeName voter, List<NodeName> configured) throws IOException {
         Optional<JournalRecord.Home> written =

@@ -339,8 +339,8 @@ class RaftJournalTest {
         assertThat(sheet.content).isSameAs(before);
     }
 
-    /// A log as the first release writes it: it does not say which registry it is of.
-    private static Sheet firstRelease(JournalRecord... all) {
+    /// A log as release 0.1 writes it: it does not say which registry it is of.
+    private static Sheet ofRelease01(JournalRecord... all) {
         List<byte[]> contents = Stream.of(all).map(JournalRecord.CODEC::encode).toList();
         int header = Integer.BYTES + Integer.BYTES + Long.BYTES;
         int size =
@@ -358,8 +358,8 @@ class RaftJournalTest {
         return new Sheet(out.array());
     }
 
-    private static Sheet firstRelease() {
-        return firstRelease(
+    private static Sheet ofRelease01() {
+        return ofRelease01(
                 new JournalRecord.Owner(RaftVoter.founder(VOTER), true, Optional.empty()),
                 new JournalRecord.Founders(GROUP),
                 new JournalRecord.Term(1, Optional.empty()),
@@ -388,8 +388,8 @@ class RaftJournalTest {
     }
 
     @Test
-    void aLogOfTheFirstReleaseBelongsToWhoeverOpensItFirstWithTheSameVoters() throws IOException {
-        Sheet log = firstRelease();
+    void aLogOfRelease01BelongsToWhoeverOpensItFirstWithTheSameVoters() throws IOException {
+        Sheet log = ofRelease01();
 
         assertThatThrownBy(() -> open(log, HOME, VOTER))
                 .hasMessageContaining("a registry with the voters [alpha@localhost, beta@localhost]")
@@ -402,12 +402,12 @@ class RaftJournalTest {
     }
 
     @Test
-    void aLogOfTheFirstReleaseIsAlsoKnownByTheVotersThatHaveTakenThePlaceOfTheFirstOnes() throws IOException {
+    void aLogOfRelease01IsAlsoKnownByTheVotersThatHaveTakenThePlaceOfTheFirstOnes() throws IOException {
         NodeName third = NodeName.of("gamma");
         List<RaftVoter> now = List.of(RaftVoter.founder(VOTER), new RaftVoter(third, 3));
         Operation regroup =
                 new Operation.ChangeMembers(now, now, new RaftVoter(third, 3), "ADD_OR_PROMOTE_TO_FOLLOWER");
-        Sheet log = firstRelease(
+        Sheet log = ofRelease01(
                 new JournalRecord.Owner(RaftVoter.founder(VOTER), true, Optional.empty()),
                 new JournalRecord.Founders(GROUP),
                 new JournalRecord.Term(1, Optional.empty()),

@@ -201,7 +201,7 @@ final class Merges {
         Payload key = new Payload(merge.id());
         Optional<Entry> known = replica.get(key);
         if (merge.receipt().isEmpty()) {
-            // The first release sends a state once and forgets it.
+            // Release 0.1 sends a state once and forgets it.
             known.ifPresent(entry -> hold(entry, node.newRef(), merge.exported(), List.of()));
             return;
         }

@@ -22,7 +22,7 @@ import java.util.Optional;
 /// The messages of a distributed supervisor's server: from callers, from the supervisor's servers on other
 /// nodes, which are called peers here, and from itself, by timer.
 ///
-/// Nodes of the first release know most of them by other names, which [WireName] gives.
+/// Nodes of release 0.1 know most of them by other names, which [WireName] gives.
 public sealed interface SupervisorProtocol {
 
     /// A caller on this node asks for a child, which may run on any node.
@@ -134,7 +134,7 @@ public sealed interface SupervisorProtocol {
     /// @param former the child's record under the claim of the sender
     /// @param from the sender
     /// @param merged other states that were merged into the one that goes along, see [Merge]
-    /// @param cause why; the first release does not say
+    /// @param cause why; release 0.1 does not say
     @WireName("dev.pando.horde.SupervisorProtocol$Adopt")
     record Adopt(
             Entry former, Optional<Inheritance> inheritance, Pid from, List<Ref> merged, Optional<Arrival.Cause> cause)
@@ -148,13 +148,13 @@ public sealed interface SupervisorProtocol {
 
     /// Answers `Adopt`: the child does not run here.
     ///
-    /// @param tried whether the sender tried to start it; always `false` from the first release
+    /// @param tried whether the sender tried to start it; always `false` from release 0.1
     @WireName("dev.pando.horde.SupervisorProtocol$NotAdopted")
     record NotAdopted(String id, Token former, ExitReason reason, boolean tried) implements SupervisorProtocol, Cast {}
 
     /// The state of a copy that has lost to another one after a partition, to be merged into that one.
     ///
-    /// @param receipt empty if the sender or the receiver is of the first release, which confirms nothing
+    /// @param receipt empty if the sender or the receiver is of release 0.1, which confirms nothing
     @WireName("dev.pando.horde.SupervisorProtocol$Merge")
     record Merge(String id, Exported exported, Optional<Receipt> receipt) implements SupervisorProtocol, Cast {}
 

@@ -42,7 +42,7 @@ sealed interface Tombstone {
     /// A node has given up its own claim. The claims of other nodes stand.
     ///
     /// @param passivated whether the child had nothing to do. Nodes need not remember that for long: news that
-    ///     bring the child back only start one that ends again. The first release remembers it as any other.
+    ///     bring the child back only start one that ends again. Release 0.1 remembers it as any other.
     @WireName("dev.pando.horde.Tombstone$Withdrawn")
     record Withdrawn(Payload key, Token at, boolean passivated) implements Tombstone {
 

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
                 + " started, called and terminated on all sides; and looks after each fault whether each child lives"
                 + " once, where every node finds it, and has lost no call that it has answered. Linux only, and for"
                 + " root.",
-            "A seed below 1,000,000 draws the faults that the first release had, and gives the same plan as there.",
+            "A seed below 1,000,000 draws the faults that release 0.1 had, and gives the same plan as there.",
             "Exits with 0 when there was no wrong state, with 1 when there was one, with 2 when this machine cannot do"
                     + " it."
         })

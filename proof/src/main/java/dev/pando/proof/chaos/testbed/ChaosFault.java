@@ -43,7 +43,7 @@ public enum ChaosFault {
     /// Handlers compute on all processors of one node.
     BUSY(3, ChaosPlan.NODES_MAX);
 
-    /// From this seed on `chaos horde` draws all kinds; below it, those that the first release had.
+    /// From this seed on `chaos horde` draws all kinds; below it, those that release 0.1 had.
     static final long FIRST_SEED_OF_ALL = 1_000_000;
 
     final int nodesMin;
@@ -59,7 +59,7 @@ public enum ChaosFault {
         return allAmong(nodes).stream().filter(fault -> !fault.isForChildren()).toList();
     }
 
-    /// What `chaos horde` draws from a seed. Whoever has kept one from the first release gets the same plan again.
+    /// What `chaos horde` draws from a seed. Whoever has kept one from release 0.1 gets the same plan again.
     static List<ChaosFault> ofSeed(long seed, int nodes) {
         return seed < FIRST_SEED_OF_ALL ? among(nodes) : allAmong(nodes);
     }

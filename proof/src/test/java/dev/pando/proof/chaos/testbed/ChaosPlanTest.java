@@ -22,7 +22,7 @@ final class ChaosPlanTest {
                 .isNotEqualTo(ChaosPlan.of(8, 20, ALL, MAX).cycles());
     }
 
-    /// These are the plans of the first release.
+    /// These are the plans of release 0.1.
     @Test
     void aSeedThatSomebodyHasKeptGivesTheSamePlanAgain() {
         assertThat(ofSeed(7, 6, 4))
