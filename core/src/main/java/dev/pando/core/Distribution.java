@@ -263,12 +263,14 @@ final class Distribution implements Transport.Inbound {
         }
     }
 
-    /// Tells of an end. A reason that cannot travel is told as text: nobody may be left waiting for it.
+    /// Tells of an end. A reason that cannot travel is told as text: nobody may be left waiting for it. A shutdown
+    /// loses its value instead, so that the receiver never takes it for a failure.
     void tell(NodeName to, ExitReason reason, Function<ExitReason, RemoteSignal> signal) {
+        boolean plain = reason.isShutdown() && !understands(to, Feature.SHUTDOWN_VALUES);
         try {
-            send(to, signal.apply(reason), false);
+            send(to, signal.apply(plain ? ExitReason.shutdown() : reason), false);
         } catch (WireException e) {
-            send(to, signal.apply(asText(reason, e)), false);
+            send(to, signal.apply(reason.isShutdown() ? ExitReason.shutdown() : asText(reason, e)), false);
         }
     }
 

@@ -6,7 +6,9 @@ import dev.pando.core.wire.WireNames;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /// Why a process ended, or why a call has no answer.
 public sealed interface ExitReason {
@@ -19,25 +21,46 @@ public sealed interface ExitReason {
         return new Shutdown();
     }
 
+    /// A deliberate stop that says why, as OTP's `{shutdown, Term}`. Like [Shutdown] it ends linked processes, is not
+    /// logged as a crash, and does not restart a transient child.
+    ///
+    /// ```java
+    /// ExitReason reason = ExitReason.shutdown("session expired");
+    /// IO.println(reason.isShutdown() + ", " + reason.shutdownValue());
+    /// ```
+    ///
+    /// The result is an [Other] that holds the pair of [Shutdown] and the value; test for it with [#isShutdown].
+    /// Links, monitors and callers on another node get a plain [Shutdown] if the value is not serializable, or if
+    /// that node runs a release before 0.3.
+    static ExitReason shutdown(Object value) {
+        return Other.of(List.of(shutdown(), Objects.requireNonNull(value, "value")));
+    }
+
     static ExitReason killed() {
         return new Killed();
     }
 
-    /// Whether this counts as a failure: not [Normal], [Shutdown], [NameConflict] or [Moved]. A [NotStarted] is what
-    /// its own reason is.
+    /// Whether this is [Shutdown], or a shutdown with a value.
+    default boolean isShutdown() {
+        return this instanceof Shutdown || shutdownValue().isPresent();
+    }
+
+    /// The value that was given to [#shutdown(Object)]; empty for all other reasons.
+    default Optional<Object> shutdownValue() {
+        return this instanceof Other(Payload(List<?> pair)) && pair.size() == 2 && pair.getFirst() instanceof Shutdown
+                ? Optional.ofNullable(pair.getLast())
+                : Optional.empty();
+    }
+
+    /// Whether this counts as a failure: not [Normal], a shutdown with or without a value, [NameConflict] or [Moved].
+    /// A [NotStarted] is what its own reason is.
     default boolean abnormal() {
         return switch (this) {
             case Normal _, Shutdown _, NameConflict _, Moved _ -> false;
             case NotStarted(String _, ExitReason why) -> why.abnormal();
-            case Killed _,
-                    NoProcess _,
-                    NoConnection _,
-                    Timeout _,
-                    NoQuorum _,
-                    NotAccepted _,
-                    Overloaded _,
-                    Crash _,
-                    Other _ -> true;
+            case Killed _, NoProcess _, NoConnection _, Timeout _, NoQuorum _, NotAccepted _, Overloaded _, Crash _ ->
+                true;
+            case Other _ -> !isShutdown();
         };
     }
 
@@ -60,7 +83,10 @@ public sealed interface ExitReason {
             case NotStarted(String child, ExitReason why) -> "child '" + child + "' did not start: " + why.describe();
             case Crash(String type, String message, String _) ->
                 type + (message.isEmpty() ? "" : ": " + LogText.line(message));
-            case Other(Payload reason) -> LogText.line(reason.value());
+            case Other(Payload reason) ->
+                shutdownValue()
+                        .map(value -> "it was shut down: " + LogText.line(value))
+                        .orElseGet(() -> LogText.line(reason.value()));
         };
     }
 
@@ -137,6 +163,13 @@ public sealed interface ExitReason {
     record Other(Payload reason) implements ExitReason {
         public static Other of(Object reason) {
             return new Other(new Payload(reason));
+        }
+
+        @Override
+        public String toString() {
+            return shutdownValue()
+                    .map(value -> "Shutdown[" + value + "]")
+                    .orElseGet(() -> "Other[reason=" + reason + "]");
         }
     }
 }

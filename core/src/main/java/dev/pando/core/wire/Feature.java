@@ -30,6 +30,9 @@ public enum Feature {
     /// The node understands what the consoles of a cluster ask each other, whether it runs one or not.
     CONSOLE,
 
+    /// The node does not count a shutdown reason with a value as a failure.
+    SHUTDOWN_VALUES,
+
     /// The node reads why a durable server has not stored a change.
     DURABLE_STATE,
 

@@ -121,11 +121,8 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
                     ExitReason.NameConflict _,
                     ExitReason.NoQuorum _,
                     ExitReason.Overloaded _ -> true;
-            case ExitReason.Normal _,
-                    ExitReason.NotAccepted _,
-                    ExitReason.NotStarted _,
-                    ExitReason.Crash _,
-                    ExitReason.Other _ -> false;
+            case ExitReason.Normal _, ExitReason.NotAccepted _, ExitReason.NotStarted _, ExitReason.Crash _ -> false;
+            case ExitReason.Other _ -> reason.isShutdown();
         };
     }
 }

@@ -1,0 +1,92 @@
+package dev.pando.core;
+
+import static dev.pando.core.Steps.LIMIT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.core.wire.Feature;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/// A shutdown reason with a value, as OTP's `{shutdown, Term}`.
+final class ShutdownValueTest {
+
+    private static final ExitReason EXPIRED = ExitReason.shutdown("expired");
+
+    private record Unlisted() {}
+
+    @Test
+    void itIsAShutdownAndNoFailure() {
+        assertThat(EXPIRED.isShutdown()).isTrue();
+        assertThat(EXPIRED.abnormal()).isFalse();
+        assertThat(EXPIRED.shutdownValue()).contains("expired");
+        assertThat(EXPIRED).hasToString("Shutdown[expired]").isNotEqualTo(ExitReason.shutdown());
+        assertThat(EXPIRED.describe()).isEqualTo("it was shut down: expired");
+        assertThat(new ExitReason.NotStarted("child", EXPIRED).abnormal()).isFalse();
+        assertThat(ExitReason.shutdown().shutdownValue()).isEmpty();
+        assertThat(ExitReason.Other.of(List.of("shutdown", "expired")).abnormal())
+                .isTrue();
+    }
+
+    @Test
+    void itIsNotLoggedAndRestartsOnlyAPermanentChild() {
+        try (Node node = Node.start("shutdown-value");
+                Logged logged = new Logged()) {
+            Pliable server = new Pliable();
+            Name name = new Name("transient");
+            Pid supervisor = node.start(Supervisor.of(
+                    Strategy.ONE_FOR_ONE,
+                    ChildSpec.of("a", server).restart(Restart.TRANSIENT).name(name)));
+            Pid child = node.whereis(name).orElseThrow();
+
+            Steps.run(node, () -> {
+                Ref monitor = Self.monitor(child);
+                Self.cast(child, new Pliable.Tell((_, state) -> Step.stop(EXPIRED, state)));
+                assertThat(Steps.end(monitor)).isEqualTo(EXPIRED);
+            });
+
+            assertThat(node.call(supervisor, new Supervisor.CountChildren(), LIMIT)
+                            .active())
+                    .isZero();
+            assertThat(server.terminated).containsExactly(new Pliable.Terminated(EXPIRED, 0));
+            assertThat(logged.of(child)).isEmpty();
+            assertThat(node.crashes()).isEmpty();
+            assertThat(Restart.PERMANENT.after(EXPIRED)).isTrue();
+        }
+    }
+
+    @Test
+    void anotherNodeGetsTheValue() {
+        assertThat(seenByAnotherNode(EXPIRED, Feature.all())).isEqualTo(EXPIRED);
+    }
+
+    @Test
+    void anOlderNodeGetsAPlainShutdown() {
+        Set<Feature> older = EnumSet.complementOf(EnumSet.of(Feature.SHUTDOWN_VALUES));
+
+        assertThat(seenByAnotherNode(EXPIRED, older)).isEqualTo(ExitReason.shutdown());
+    }
+
+    @Test
+    void aValueThatIsNotSerializableLeavesAPlainShutdown() {
+        assertThat(seenByAnotherNode(ExitReason.shutdown(new Unlisted()), Feature.all()))
+                .isEqualTo(ExitReason.shutdown());
+    }
+
+    private static ExitReason seenByAnotherNode(ExitReason reason, Set<Feature> features) {
+        try (Node one = Node.start("one");
+                Node other = Node.start("other");
+                Network _ = Network.of(features, one, other)) {
+            Pid ending = one.spawn(() -> {
+                Self.receive(String.class);
+                throw Self.exit(reason);
+            });
+            return Steps.get(other, () -> {
+                Ref monitor = Self.monitor(ending);
+                Self.send(ending, "end");
+                return Steps.end(monitor);
+            });
+        }
+    }
+}
