@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -65,20 +66,28 @@ final class RealNodes<A> extends TestCluster<A> {
             ending = Thread.ofVirtual().start(this::end);
         }
 
+        /// Closes the node while the test goes on. The others hear it until it has left.
+        void shutDown() {
+            ending = Thread.ofVirtual().start(() -> {
+                end();
+                off = true;
+            });
+        }
+
         void end() {
             node.close();
             // A cluster that was killed has left its engine behind.
             engines.forEach(Engine::close);
         }
 
-        /// Waits until what [#crash] began is done, if it did.
+        /// Waits until what [#crash] or [#shutDown] began is done, if it did.
         ///
         /// @throws SimulationFailure when it is not within a minute
         void awaitEnd() {
             try {
                 if (ending != null && !ending.join(END)) {
                     throw new SimulationFailure(node.name() + " has not closed its sockets " + END
-                            + " after its crash; it is in:\n"
+                            + " after its end; it is in:\n"
                             + Stream.of(ending.getStackTrace())
                                     .map(String::valueOf)
                                     .collect(Collectors.joining("\n")));
@@ -107,7 +116,7 @@ final class RealNodes<A> extends TestCluster<A> {
         super(setup);
         this.seed = seed;
         this.chance = new RandomStreams(seed);
-        this.ports = FreePorts.take(count);
+        this.ports = new CopyOnWriteArrayList<>(FreePorts.take(count));
     }
 
     /// Starts so many nodes and returns when all have booted and see each other.
@@ -125,6 +134,9 @@ final class RealNodes<A> extends TestCluster<A> {
         Run before = runs.get(name);
         if (before != null) {
             before.awaitEnd();
+        }
+        if (index(name) == ports.size()) {
+            ports.addAll(FreePorts.take(1));
         }
         Node node = Node.start(name, setup.protocols(), setup.resources());
         Run run = new Run(node);
@@ -229,6 +241,12 @@ final class RealNodes<A> extends TestCluster<A> {
     void kill(String name) {
         note(name, "crashes", "");
         run(name).crash();
+    }
+
+    @Override
+    void beginShutDown(Member<A> member) {
+        note(member.name(), "shuts down", "");
+        run(member.name()).shutDown();
     }
 
     private Run run(String name) {

@@ -105,6 +105,11 @@ public final class SimulatedNodes<A> extends TestCluster<A> {
     }
 
     @Override
+    void beginShutDown(Member<A> member) {
+        simulation.beginShutDown(member.name(), member.node());
+    }
+
+    @Override
     boolean isDown(String name) {
         return simulation.isDown(name);
     }

@@ -221,7 +221,21 @@ public final class Simulation implements AutoCloseable {
         network.crashed(machine);
     }
 
-    /// Whether a machine has crashed and nothing was started on it since.
+    /// Closes a node on its machine, and then switches the machine off.
+    void beginShutDown(String name, Node node) {
+        note(name, "shuts down", "");
+        Machine machine = known(name);
+        machine.start("shutdown", () -> {
+            node.close();
+            after(Duration.ZERO, () -> {
+                note(name, "is down", "");
+                machine.crash();
+                network.crashed(machine);
+            });
+        });
+    }
+
+    /// Whether a machine has crashed or shut down, and nothing was started on it since.
     public boolean isDown(String name) {
         return known(name).isCrashed();
     }

@@ -34,11 +34,15 @@ import org.jspecify.annotations.Nullable;
 public abstract sealed class TestCluster<A> implements AutoCloseable permits SimulatedNodes, RealNodes {
 
     private static final Duration BOOT = Duration.ofSeconds(60);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofMinutes(5);
     private static final int LAST_EVENTS = 60;
 
     private final Setup<A> setup;
     private final Map<String, Member<A>> members = new LinkedHashMap<>();
     private final Set<String> crashed = new LinkedHashSet<>();
+    /// Shut down on purpose, which is no fault: [#heal] leaves them alone.
+    private final Set<String> stopped = new LinkedHashSet<>();
+
     private @Nullable SimulationFailure told;
 
     /// One start of a node.
@@ -136,7 +140,10 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
 
     abstract void kill(String name);
 
-    /// Whether one that is to crash has done so.
+    /// Begins to close a node, which is down afterwards.
+    abstract void beginShutDown(Member<A> member);
+
+    /// Whether a node that is to crash or shut down has done so.
     abstract boolean isDown(String name);
 
     /// What can be drawn.
@@ -197,6 +204,7 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
         Member<A> member = new Member<>(name, node, cluster(node));
         members.put(name, member);
         crashed.remove(name);
+        stopped.remove(name);
         node.spawn(() -> member.boot(setup));
     }
 
@@ -230,6 +238,44 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
         }
     }
 
+    /// Starts one more node, with the next free name, and lets time pass until it has booted. The others may see it a
+    /// little later; [#converge] waits for that. Partitions that exist already do not apply to it.
+    ///
+    /// @throws SimulationFailure when its boot fails, or takes more than a minute
+    public final Member<A> addNode() {
+        String name = "n" + (members.size() + 1);
+        begin(name);
+        Member<A> added = member(name);
+        if (!until(() -> added.isSettled() || crashed.contains(name), BOOT)) {
+            throw failure(name + " has not booted within " + BOOT, null);
+        }
+        if (added.hasFailed() && !crashed.contains(name)) {
+            throw failure(name + " has not booted: " + added.failure, added.failure);
+        }
+        return added;
+    }
+
+    /// Shuts a node down gracefully by [Node#close], and lets time pass until it is down. Its processes stop in
+    /// reverse order of their starts, and it leaves the cluster last.
+    ///
+    /// The node is no longer among [#alive] from the beginning of the shutdown. It stays down until [#restart];
+    /// [#heal] does not start it. Nothing happens if it is shut down already, and a crashed node just stays down.
+    ///
+    /// @throws SimulationFailure when it is not down within five minutes
+    public final void shutDown(String name) {
+        Member<A> member = member(name);
+        if (stopped.add(name) && !crashed.remove(name)) {
+            beginShutDown(member);
+        }
+        if (!until(() -> isDown(name), SHUTDOWN_TIMEOUT)) {
+            throw failure(name + " has not shut down within " + SHUTDOWN_TIMEOUT, null);
+        }
+    }
+
+    private boolean isAlive(String name) {
+        return !crashed.contains(name) && !stopped.contains(name);
+    }
+
     private void closeAfter(Throwable thrown) {
         try {
             close();
@@ -247,11 +293,9 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
         return List.copyOf(members.keySet());
     }
 
-    /// The nodes that have not crashed, in order of their names.
+    /// The nodes that have neither crashed nor shut down, in order of their names.
     public final List<Member<A>> alive() {
-        return members.values().stream()
-                .filter(member -> !crashed.contains(member.name))
-                .toList();
+        return members.values().stream().filter(member -> isAlive(member.name)).toList();
     }
 
     /// The last start of a node.
@@ -261,7 +305,7 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
                         new IllegalArgumentException("no node is called " + name + "; there are " + members.keySet()));
     }
 
-    /// Whether all nodes that have not crashed have booted and see each other.
+    /// Whether all nodes that are [#alive] have booted and see each other.
     public final boolean isWhole() {
         List<Member<A>> alive = alive();
         return alive.stream()
@@ -281,15 +325,15 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
     /// does not heed its interrupt goes on, cut off from the others.
     public final void crash(String name) {
         member(name);
-        if (crashed.add(name)) {
+        if (stopped.contains(name) ? !isDown(name) : crashed.add(name)) {
             kill(name);
         }
     }
 
-    /// Starts a node anew that has crashed; its boot runs while time goes on.
+    /// Starts a node anew that has crashed or shut down; its boot runs while time goes on.
     public final void restart(String name) {
-        if (!crashed.contains(name)) {
-            throw new IllegalArgumentException(name + " has not crashed; it cannot be started again");
+        if (!crashed.contains(name) && !(stopped.contains(name) && isDown(name))) {
+            throw new IllegalArgumentException(name + " has not crashed or shut down; it cannot be started again");
         }
         begin(name);
     }
@@ -309,7 +353,12 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
     ///
     /// @return the nodes that have crashed on the way
     public final Set<String> faults(int count, Duration window) {
-        FaultPlan plan = FaultPlan.draw(chance("faults"), kinds(), names(), count, window);
+        List<String> targets =
+                names().stream().filter(name -> !stopped.contains(name)).toList();
+        if (count > 0 && targets.size() < 2) {
+            throw new IllegalStateException("drawn faults need two nodes that are not shut down; there are " + targets);
+        }
+        FaultPlan plan = FaultPlan.draw(chance("faults"), kinds(), targets, count, window);
         Set<String> down = new LinkedHashSet<>();
         for (FaultPlan.Fault fault : plan.faults()) {
             after(fault.at(), () -> inject(fault, down));
@@ -327,7 +376,7 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
             case FLAP -> flap(fault);
             case SLOW -> simulation().slow(first, other, Duration.ofMillis(fault.amount()));
             case PAUSE -> {
-                if (!crashed.contains(first)) {
+                if (isAlive(first)) {
                     simulation().pause(first, fault.lasts());
                 }
             }

@@ -82,6 +82,27 @@ final class RealNodesIT {
     }
 
     @Test
+    void aNodeIsAddedAndAnotherShutsDownGracefully() {
+        Stops stops = new Stops(new ConcurrentLinkedQueue<>());
+        try (RealNodes<String> nodes = echoes(1, stops)) {
+            assertThat(nodes.addNode().app()).isEqualTo("n2");
+            nodes.converge(BOUND, Verdict::sound);
+            assertThat(ask(nodes, "n1", "n2", 7)).isEqualTo(7);
+
+            nodes.shutDown("n1");
+
+            assertThat(stops.nodes()).containsExactly("n1");
+            nodes.converge(BOUND, Verdict::sound);
+            assertThat(nodes.member("n2").cluster().nodes()).isEmpty();
+
+            nodes.restart("n1");
+
+            nodes.converge(BOUND, Verdict::sound);
+            assertThat(ask(nodes, "n2", "n1", 8)).isEqualTo(8);
+        }
+    }
+
+    @Test
     void aPartitionIsNoticedOnBothSidesAndHeals() {
         try (RealNodes<String> nodes = echoes(3)) {
             assertThat(ask(nodes, "n1", "n2", 7)).isEqualTo(7);
