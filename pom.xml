@@ -283,7 +283,7 @@
         <artifactId>flyway-database-postgresql</artifactId>
         <version>${flyway.version}</version>
       </dependency>
-      <!-- Donations: a ledger on PostgreSQL. -->
+      <!-- Donations: a ledger on PostgreSQL. SQL: turns named statements off, for PgBouncer. -->
       <dependency>
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>

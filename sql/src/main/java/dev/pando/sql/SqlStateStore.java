@@ -10,6 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
@@ -113,7 +114,13 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
 
     @Override
     public boolean write(String key, Token token, Change change, Duration timeout) {
-        return ask(new StateRequest.Write(key, token, change), timeout) instanceof Outcome.Written;
+        return write(key, token, change, List.of(), timeout);
+    }
+
+    @Override
+    public boolean write(String key, Token token, Change change, List<Effect> effects, Duration timeout) {
+        return ask(new StateRequest.Write(key, token, change, List.copyOf(effects)), timeout)
+                instanceof Outcome.Written;
     }
 
     private Outcome ask(StateRequest request, Duration timeout) {

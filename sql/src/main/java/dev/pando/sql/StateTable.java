@@ -35,7 +35,8 @@ record StateTable(TokenFence fence) implements FencedTable<StateRequest, Outcome
     public List<Outcome> write(Connection connection, List<StateRequest> requests) throws SQLException {
         List<Write> writes = only(Write.class, requests);
         if (!writes.isEmpty()) {
-            write(connection, writes, Dialect.of(connection));
+            TimerEffects.apply(connection, writes);
+            write(connection, writes, Upserts.of(connection));
         }
         Map<String, Opening.Opened> opened = read(
                 connection, only(Open.class, requests).stream().map(Open::key).toList());
@@ -101,7 +102,7 @@ record StateTable(TokenFence fence) implements FencedTable<StateRequest, Outcome
     // ---- writing
 
     /// How a database replaces a row, or inserts it if there is none.
-    private enum Dialect {
+    private enum Upserts {
         POSTGRES(
                 "insert into durable_state (state_key, state, written_at) values (?, ?, current_timestamp)"
                         + " on conflict (state_key) do update set state = excluded.state,"
@@ -116,17 +117,17 @@ record StateTable(TokenFence fence) implements FencedTable<StateRequest, Outcome
         final String state;
         final String answer;
 
-        Dialect(String state, String answer) {
+        Upserts(String state, String answer) {
             this.state = state;
             this.answer = answer;
         }
 
-        static Dialect of(Connection connection) throws SQLException {
+        static Upserts of(Connection connection) throws SQLException {
             return connection.getMetaData().getDatabaseProductName().equals("PostgreSQL") ? POSTGRES : OTHER;
         }
     }
 
-    private static void write(Connection connection, List<Write> writes, Dialect dialect) throws SQLException {
+    private static void write(Connection connection, List<Write> writes, Upserts dialect) throws SQLException {
         try (PreparedStatement change = connection.prepareStatement(dialect.state)) {
             for (Write write : writes) {
                 change.setString(1, write.key());
@@ -143,7 +144,7 @@ record StateTable(TokenFence fence) implements FencedTable<StateRequest, Outcome
         }
     }
 
-    private static void writeAnswers(Connection connection, List<Write> writes, Dialect dialect) throws SQLException {
+    private static void writeAnswers(Connection connection, List<Write> writes, Upserts dialect) throws SQLException {
         try (PreparedStatement insert = connection.prepareStatement(dialect.answer)) {
             for (Write write : writes) {
                 for (StateStore.Answer answer : write.change().answers()) {
