@@ -118,8 +118,16 @@ public sealed interface ExitReason {
         }
     }
 
-    /// The receiver's mailbox is full, see [Behaviour#mailboxMax]; nothing was done.
-    record Overloaded(String receiver, int mailboxMax) implements ExitReason {}
+    /// The receiver cannot take the request now; nothing was done, and a later try may succeed.
+    ///
+    /// @param mailboxMax the limit of its full mailbox, see [Behaviour#mailboxMax]; 0 if there is another cause,
+    ///     which `receiver` then describes
+    record Overloaded(String receiver, int mailboxMax) implements ExitReason {
+        @Override
+        public String toString() {
+            return mailboxMax > 0 ? "Overloaded[receiver=" + receiver + ", mailboxMax=" + mailboxMax + "]" : receiver;
+        }
+    }
 
     /// Another process holds the key; this one lost it when two parts of the cluster met.
     record NameConflict(Payload key, Pid winner) implements ExitReason {}

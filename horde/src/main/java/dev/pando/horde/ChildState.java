@@ -6,13 +6,13 @@ public enum ChildState {
     STARTING,
     /// It handles messages.
     RUNNING,
-    /// Its start failed. Its node tries again later.
+    /// Its start failed, or it backs off before a restart. Its node starts it later.
     PENDING,
     /// It is moving to another node. If its state moves, too, messages to it wait.
     HANDING_OVER,
     /// It was terminated and is about to end.
     STOPPING,
-    /// It failed too often in a short time, and is not started again.
+    /// It crashed too often in a short time. After a pause, the next request for it starts it again.
     CRASHED,
     /// Its node sees too few voters to run it, see [Quorum].
     SUSPENDED,

@@ -72,10 +72,12 @@ import org.slf4j.LoggerFactory;
 ///
 /// - The loss of its node counts as a failure. So a temporary child ends with its node, unless it can move with
 ///   its state.
-/// - Failures are counted for each child apart. By default, more than 3 in 5 seconds leave it in state `CRASHED`,
-///   on its node.
-/// - A restart that fails in `init` does not count. It is tried again for as long as it takes, with growing
-///   pauses.
+/// - Crashes are counted for each child. By default, more than 3 in 5 seconds pause the child, in state `CRASHED`:
+///   for 2 seconds, and for up to 10 if that repeats. The first [#startOrGet] after the pause starts it again.
+/// - An exit with an external cause is no crash: a lost name, lease, quorum or connection, an unavailable store, a
+///   replaced durable state, a kill, or a call that failed with `Timeout`, `NoProcess` or `Overloaded`. Neither is a
+///   restart that fails in `init`. The supervisor retries these without limit, with a back-off of up to 10 seconds,
+///   or about 1 second while a caller waits.
 /// - A child whose `init` exits with `Normal` at a restart has nothing left to do, and is forgotten.
 public final class DistributedSupervisor implements Supervisable {
 
@@ -173,8 +175,8 @@ public final class DistributedSupervisor implements Supervisable {
     /// two nodes have its record, unless this one is alone.
     ///
     /// @throws ExitException if the child could not be started: with the reason for which its `init` failed, with
-    ///     `NoQuorum`, or with `Timeout`. After a `Timeout` the child may have been started. It is safe to ask
-    ///     again.
+    ///     `NoQuorum`, with `Timeout`, or with `Overloaded` while it is paused because it crashed too often. After
+    ///     a `Timeout` the child may have been started. It is safe to ask again.
     /// @throws dev.pando.core.wire.WireException if the spec cannot be sent, or is too large
     public Start startOrGet(ChildSpec spec) {
         return startOrGet(spec, Node.CALL);

@@ -13,8 +13,8 @@ import java.time.Duration;
 ///
 /// @param placement chooses the node of a child
 /// @param takeOvers decides whether a child of a lost node may be started on another one
-/// @param restarts how often one child may fail within `period`. After one more failure it is left alone, in state
-///     [ChildState#CRASHED].
+/// @param restarts how often one child may crash within `period`. After one more crash it is paused, in state
+///     [ChildState#CRASHED], and then starts again on demand.
 /// @param backOff how long a failed child waits in state [ChildState#PENDING] before it is started again; counted for
 ///     each child apart
 /// @param redistribution whether running children move when nodes join or leave
@@ -87,7 +87,7 @@ public record SupervisorOptions(
                 placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter);
     }
 
-    /// Leaves a child alone when it has failed more than `restarts` times within the period.
+    /// Pauses a child when it has crashed more than `restarts` times within the period, see [DistributedSupervisor].
     public SupervisorOptions intensity(int restarts, Duration period) {
         return new SupervisorOptions(
                 placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter);

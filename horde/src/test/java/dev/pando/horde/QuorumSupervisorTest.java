@@ -201,7 +201,7 @@ class QuorumSupervisorTest {
     }
 
     @Test
-    void aChildThatWasLeftAloneIsNotStartedAgainAfterACut() {
+    void aPartitionAloneDoesNotStartACrashedChild() {
         try (Herd herd = new Herd(3, Worker.class, Poison.class)) {
             List<DistributedSupervisor> supervisors = on(herd);
             Pid first = supervisors.getFirst().startOrGet(Poison.spec("poison")).pid();

@@ -169,7 +169,7 @@ class RestartTest {
     }
 
     @Test
-    void aChildThatFailsTooOftenIsLeftAloneAndDoesNotTravel() {
+    void aChildThatFailsTooOftenIsPausedAndStaysOnItsNode() {
         try (Herd herd = new Herd(3, Worker.class, Poison.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             List<Pid> healthy = Supervisors.start(supervisors, 30);
@@ -182,17 +182,13 @@ class RestartTest {
             assertThat(herd.census.births("poison"))
                     .hasSize(4)
                     .allMatch(birth -> birth.pid().node().equals(first.node()));
-            assertThatThrownBy(() -> supervisors.getFirst().startOrGet(Poison.spec("poison")))
-                    .isInstanceOfSatisfying(
-                            ExitException.class,
-                            e -> assertThat(e.reason()).isEqualTo(ExitReason.Other.of("crashed too often")));
             assertThat(Supervisors.pids(supervisors.getFirst(), 30)).isEqualTo(healthy);
             assertThat(healthy).allMatch(herd::isAlive);
         }
     }
 
     @Test
-    void aChildThatWasLeftAloneStaysSoWhenItsNodeIsLost() {
+    void aCrashedChildStartsOnlyOnDemandAfterFailover() {
         try (Herd herd = new Herd(3, Worker.class, Poison.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             Pid first = supervisors.getFirst().startOrGet(Poison.spec("poison")).pid();
@@ -210,20 +206,17 @@ class RestartTest {
                                 assertThat(child.state()).isEqualTo(ChildState.CRASHED);
                                 assertThat(child.owner()).isNotEqualTo(first.node());
                             })));
-            for (DistributedSupervisor survivor : survivors) {
-                assertThatThrownBy(() -> survivor.startOrGet(Poison.spec("poison")))
-                        .hasMessageContaining("crashed too often");
-            }
             assertThat(herd.census.births("poison"))
                     .as("on the node that is lost")
                     .hasSize(4);
+            assertThat(survivors.getFirst().startOrGet(Poison.spec("poison"))).isInstanceOf(Start.Started.class);
             assertThat(survivors.getFirst().terminate("poison", Supervisors.LIMIT))
                     .isTrue();
         }
     }
 
     @Test
-    void aChildThatWasLeftAloneCanBeTerminatedAndStartedAnew() {
+    void aCrashedChildCanBeTerminatedAndStartedAnew() {
         try (Herd herd = new Herd(2, Worker.class, Poison.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             supervisors.getFirst().startOrGet(Poison.spec("x"));
@@ -255,7 +248,7 @@ class RestartTest {
     }
 
     @Test
-    void aChildThatFailsAgainAndAgainIsLeftAloneAfterItsWaits() {
+    void aChildThatFailsAgainAndAgainIsPausedAfterItsWaits() {
         try (Herd herd = new Herd(2, Worker.class, Poison.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(
                     herd,

@@ -36,6 +36,9 @@ public enum Feature {
     /// The node reads why a durable server has not stored a change.
     DURABLE_STATE,
 
+    /// A distributed supervisor starts a child that crashed too often again on demand.
+    PAUSED_CHILDREN,
+
     /// A message may have the context of a distributed trace beside it.
     TRACES;
 

@@ -18,7 +18,7 @@ import java.util.Optional;
 /// @param version stamp of the owner's last change; orders the changes under one claim
 /// @param pid absent while the child is not meant to run
 /// @param crashed whether the child failed too often, under this claim or that of its last owner, which is
-///     lost: no node starts it again
+///     lost: it starts only on demand
 /// @param handedOver why the last owner handed the child over, if it did and is no node of release 0.1
 @WireName("dev.pando.horde.Entry")
 record Entry(

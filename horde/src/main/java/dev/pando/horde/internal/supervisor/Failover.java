@@ -72,6 +72,11 @@ final class Failover {
         return true;
     }
 
+    /// Whether this node may run children.
+    boolean hasQuorum() {
+        return guard.map(QuorumGuard::isMet).orElse(true);
+    }
+
     private boolean mayClaim(Optional<Entry> lost) {
         return guard.map(one -> one.isMet()
                         && lost.filter(entry -> !one.mayTakeOver(entry)).isEmpty())
@@ -83,14 +88,11 @@ final class Failover {
     void takeOver(Entry orphan) {
         Payload key = orphan.key();
         Entry claimed = records.get(key).orElseThrow();
-        if (orphan.crashed()) {
-            // It does not fail its way through the nodes.
-            records.change(claimed, ChildState.CRASHED, Optional.empty());
-        } else if (takeOvers.isPresent()) {
+        if (takeOvers.isPresent()) {
             takeOvers.get().ask(orphan, records.change(claimed, ChildState.PENDING, Optional.empty()));
             startIfApproved(key);
         } else {
-            children.launch(key);
+            children.startTakenOver(orphan);
         }
     }
 
@@ -152,7 +154,7 @@ final class Failover {
                 open.drop(key);
             } else if (guard.orElseThrow().isApproved(takeOver)) {
                 open.drop(key);
-                children.launch(key);
+                children.startTakenOver(takeOver.orphan());
             }
         });
     }

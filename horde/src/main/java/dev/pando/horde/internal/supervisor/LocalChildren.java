@@ -29,8 +29,12 @@ import org.slf4j.event.Level;
 /// the server's process.
 final class LocalChildren {
 
+    /// How long a child backs off at most after a failed start or an external cause, while a caller waits for it.
+    private static final Duration DELAY_ON_DEMAND = Duration.ofSeconds(1);
+
     private final Node node;
     private final SupervisorOptions options;
+    private final PausedChildren paused;
     private final RecordStore records;
     private final PendingStarts pending;
     private final Merges merges;
@@ -55,11 +59,17 @@ final class LocalChildren {
         List<Ref> merged = List.of();
         /// Whether it has run before, here or on another node.
         boolean hasRun;
+        /// The earlier retry that a waiting caller may ask for.
+        @Nullable
+        EarlyRetry earlyRetry;
 
         Local(SupervisorOptions options) {
             restarts = new RestartHistory(options);
         }
     }
+
+    /// @param version of the record while the child backs off
+    private record EarlyRetry(long version, long nanos) {}
 
     LocalChildren(
             Node node,
@@ -70,6 +80,7 @@ final class LocalChildren {
             Adoptions adoptions,
             Moves moves,
             IdleChildren idle,
+            PausedChildren paused,
             GroupedLog news) {
         this.node = node;
         this.options = options;
@@ -79,6 +90,7 @@ final class LocalChildren {
         this.adoptions = adoptions;
         this.moves = moves;
         this.idle = idle;
+        this.paused = paused;
         this.news = news;
     }
 
@@ -88,6 +100,7 @@ final class LocalChildren {
 
     private @Nullable Local forget(Payload key) {
         adoptions.forget(key);
+        paused.forget(key);
         return locals.remove(key);
     }
 
@@ -106,7 +119,34 @@ final class LocalChildren {
 
     /// Has a server wait for a child that does not run yet.
     void await(Payload key, Pid requester) {
-        local(key).requesters.add(requester);
+        Local local = local(key);
+        local.requesters.add(requester);
+        EarlyRetry early = local.earlyRetry;
+        if (early != null) {
+            local.earlyRetry = null;
+            Self.sendAfter(
+                    Duration.ofNanos(Math.max(0, early.nanos() - now())),
+                    new SupervisorProtocol.Retry((String) key.value(), early.version()));
+        }
+    }
+
+    /// Starts a child that crashed too often, or refuses the request if the child is still paused.
+    void startCrashed(Entry entry, Pid requester) {
+        paused.refusal(entry.key()).ifPresentOrElse(reason -> pending.refuse(requester, entry.id(), reason), () -> {
+            awaitStart(entry.key(), requester);
+            launch(entry.key());
+        });
+    }
+
+    /// Starts a child that this node has taken over. One that crashed too often starts only on demand, so that it
+    /// does not crash its way through the nodes.
+    void startTakenOver(Entry orphan) {
+        Payload key = orphan.key();
+        if (orphan.crashed() && local(key).requesters.isEmpty()) {
+            paused.awaitDemand(records.get(key).orElseThrow(), Duration.ZERO);
+        } else {
+            launch(key);
+        }
     }
 
     /// As [#await], for the server that has the child started.
@@ -142,6 +182,8 @@ final class LocalChildren {
         Entry entry = records.get(key).orElseThrow();
         try {
             Local local = local(key);
+            local.earlyRetry = null;
+            paused.forget(key);
             Optional<Inheritance> inheritance = local.inheritance;
             local.inheritance = Optional.empty();
             Pid pid = Self.launch(
@@ -253,7 +295,7 @@ final class LocalChildren {
 
     /// A child has ended because it had nothing to do. It starts again when somebody asks for it, and at once if a
     /// state that a copy has left waits for it.
-    private void passivated(Entry entry) {
+    void passivated(Entry entry) {
         if (merges.isWaiting(entry.key())) {
             launch(entry.key());
         } else {
@@ -270,12 +312,14 @@ final class LocalChildren {
             case RUNNING, HANDING_OVER, PENDING, CRASHED, SUSPENDED, LOST_OWNER -> {
                 if (reason instanceof ExitReason.NameConflict) {
                     lostAName(entry, reason);
+                } else if (RestartHistory.isExternal(reason) && !entry.isTemporary()) {
+                    retryAfter(local(key).restarts.delayAfterExternalExit(now()), entry, reason);
                 } else if (!entry.spec().restart().after(reason)) {
                     // Its work is done and cannot be lost any more.
                     records.waiveAck(entry);
                     end(key);
                 } else if (local(key).restarts.failed(now())) {
-                    leaveAlone(entry, reason);
+                    paused.pause(entry, local(key).restarts.pause(now()), reason);
                 } else {
                     restart(entry, reason);
                 }
@@ -291,19 +335,6 @@ final class LocalChildren {
         } else {
             postpone(entry, reason);
         }
-    }
-
-    private void leaveAlone(Entry entry, ExitReason reason) {
-        news.add(
-                Level.ERROR,
-                "no longer starts",
-                entry.id(),
-                "more than " + options.restarts() + " failures within "
-                        + options.period().toSeconds() + " s, the last one: " + reason.describe()
-                        + ". Terminate it and start it again when the cause is gone");
-        // Nobody is to run it any more, so there is nothing that could be lost.
-        records.waiveAck(entry);
-        records.change(entry, ChildState.CRASHED, Optional.empty());
     }
 
     /// A first start that fails is the caller's business; any later one is tried again, since a
@@ -334,18 +365,31 @@ final class LocalChildren {
     }
 
     private void postpone(Entry entry, ExitReason reason) {
-        launchLater(entry, local(entry.key()).restarts.pauseAfterFailedStart(), reason);
+        retryAfter(local(entry.key()).restarts.delayAfterFailedStart(), entry, reason);
+    }
+
+    /// Starts a child again without counting a crash. The cause may be gone long before the delay is over, so a
+    /// waiting caller shortens the delay.
+    private void retryAfter(Duration delay, Entry entry, ExitReason reason) {
+        if (delay.isZero()) {
+            launch(entry.key());
+            return;
+        }
+        Local local = local(entry.key());
+        Entry waiting = launchLater(entry, delay, reason);
+        local.earlyRetry = new EarlyRetry(waiting.version(), now() + DELAY_ON_DEMAND.toNanos());
     }
 
     private void restart(Entry entry, ExitReason reason) {
         if (options.backOff().isNone()) {
             launch(entry.key());
         } else {
-            launchLater(entry, local(entry.key()).restarts.pauseAfterFailure(now()), reason);
+            launchLater(entry, local(entry.key()).restarts.delayAfterCrash(now()), reason);
         }
     }
 
-    private void launchLater(Entry entry, Duration delay, ExitReason reason) {
+    /// @return the record while the child waits
+    private Entry launchLater(Entry entry, Duration delay, ExitReason reason) {
         Entry waiting = records.change(entry, ChildState.PENDING, Optional.empty());
         long jitter = node.host().entropy().random().nextLong(delay.toNanos() / 4 + 1);
         // Its name is held by a copy of it: one of the two is about to end.
@@ -356,6 +400,7 @@ final class LocalChildren {
                 reason.describe());
         Self.sendAfter(delay.plusNanos(jitter), new SupervisorProtocol.Retry(entry.id(), waiting.version()));
         moves.wantIfLeaving(waiting);
+        return waiting;
     }
 
     void retry(String id, long version) {

@@ -109,8 +109,7 @@ final class Merges {
             return;
         }
         Optional<Entry> now = replica.get(key);
-        boolean leftAlone = now.filter(Entry::crashed).isPresent();
-        states.removeIf(one -> leftAlone || replica.hasEnded(key, one.copy.claim()));
+        states.removeIf(one -> replica.hasEnded(key, one.copy.claim()));
         now.filter(entry -> entry.state() == ChildState.RUNNING)
                 .ifPresent(running -> states.removeIf(one -> pass(one, running)));
         if (states.isEmpty()) {
@@ -169,8 +168,8 @@ final class Merges {
     /// Passes on what can be passed on now, and gives up what has waited for too long; to be called every
     /// second.
     ///
-    /// @return children that are to be started again: they had nothing to do, and ended before the state of a copy
-    ///     has come
+    /// @return children that are to be started again: they were passivated, or crashed too often, before the state of
+    ///     a copy arrived
     List<ChildSpec> tick() {
         long now = node.host().clock().nanos();
         for (Map.Entry<Payload, List<Held>> each : List.copyOf(held.entrySet())) {
@@ -186,7 +185,7 @@ final class Merges {
             settle(key);
         }
         return held.entrySet().stream()
-                .filter(each -> replica.get(each.getKey()).isEmpty())
+                .filter(each -> replica.get(each.getKey()).map(Entry::crashed).orElse(true))
                 .map(each -> each.getValue().getFirst().copy)
                 .filter(copy -> !copy.isTemporary())
                 .map(Entry::spec)

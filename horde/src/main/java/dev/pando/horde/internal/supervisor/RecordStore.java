@@ -141,6 +141,17 @@ final class RecordStore {
         remove(new Tombstone.Withdrawn(key, peers.token(key), true));
     }
 
+    /// Withdraws another node's claim in its name. The tombstone covers no later claim, and is the same whichever
+    /// node makes it.
+    Tombstone withdrawFor(Entry theirs) {
+        Token claim = theirs.claim().token();
+        Tombstone withdrawn =
+                new Tombstone.Withdrawn(theirs.key(), new Token(claim.stamp() + 1, claim.node(), claim.incarnation()));
+        peers.removed(withdrawn);
+        flushLater();
+        return withdrawn;
+    }
+
     private Tombstone remove(Tombstone tombstone) {
         Payload key = tombstone.key();
         get(key).ifPresent(this::forgetAck);

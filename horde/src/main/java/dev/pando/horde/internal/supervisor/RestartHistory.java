@@ -1,15 +1,22 @@
 package dev.pando.horde.internal.supervisor;
 
 import dev.pando.core.BackOff;
+import dev.pando.core.ExitReason;
+import dev.pando.core.StateNotStored;
+import dev.pando.core.StateStoreException;
 import dev.pando.horde.SupervisorOptions;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/// The failures of one child: whether there are too many, and how long the child waits before its next start.
+/// The exits of one child: which of them count as crashes, whether there are too many, and how long the child waits
+/// before its next start. A pure state machine; the caller passes the time.
 final class RestartHistory {
 
-    /// Between starts that fail.
+    /// How long a child that crashed too often is paused. The maximum is short, because valid requests wait as long.
+    static final BackOff PAUSE = new BackOff(Duration.ofSeconds(2), Duration.ofSeconds(10));
+
+    /// Between failed starts, and between exits with an external cause.
     private static final BackOff RETRY = new BackOff(Duration.ofMillis(100), Duration.ofSeconds(10));
 
     private final SupervisorOptions options;
@@ -19,10 +26,36 @@ final class RestartHistory {
     /// Failures before the last one, none of which came after it had run for long.
     private int inARow = -1;
 
+    private int externalExits;
+    private int pauses;
     private long startedNanos;
+    private long pauseEndNanos;
 
     RestartHistory(SupervisorOptions options) {
         this.options = options;
+    }
+
+    /// Whether the cause of an exit lies outside of the child: in the network, a store, a registry or another
+    /// process. Such an exit uses up no restarts.
+    static boolean isExternal(ExitReason reason) {
+        return switch (reason) {
+            // A registry kills the holders of names when their lease has expired.
+            case ExitReason.Killed _,
+                    ExitReason.NameConflict _,
+                    ExitReason.NoQuorum _,
+                    ExitReason.NoConnection _,
+                    ExitReason.NoProcess _,
+                    ExitReason.Timeout _,
+                    ExitReason.Overloaded _,
+                    ExitReason.Moved _ -> true;
+            case ExitReason.Normal _, ExitReason.Shutdown _, ExitReason.NotAccepted _ -> false;
+            case ExitReason.NotStarted notStarted -> isExternal(notStarted.reason());
+            case ExitReason.Crash crash -> crash.type().equals(StateStoreException.class.getName());
+            case ExitReason.Other _ ->
+                StateNotStored.in(reason)
+                        .filter(why -> why.outcome() != StateNotStored.Outcome.REFUSED)
+                        .isPresent();
+        };
     }
 
     void started(long nowNanos) {
@@ -30,7 +63,7 @@ final class RestartHistory {
         startedNanos = nowNanos;
     }
 
-    /// Counts a failure.
+    /// Counts a crash.
     ///
     /// @return whether it is one more than the options allow
     boolean failed(long nowNanos) {
@@ -41,14 +74,34 @@ final class RestartHistory {
         return failuresNanos.size() > options.restarts();
     }
 
-    /// How long to wait after a start that has failed.
-    Duration pauseAfterFailedStart() {
+    /// Begins a pause, after which the child has all its restarts again.
+    ///
+    /// @return its length, which doubles if the last pause ended recently
+    Duration pause(long nowNanos) {
+        if (nowNanos - pauseEndNanos > PAUSE.max().toNanos()) {
+            pauses = 0;
+        }
+        Duration pause = PAUSE.delay(pauses++);
+        pauseEndNanos = nowNanos + pause.toNanos();
+        failuresNanos.clear();
+        return pause;
+    }
+
+    Duration delayAfterFailedStart() {
         return RETRY.delay(failedStarts++);
     }
 
-    /// How long to wait after a failure of a child that ran. The row of failures begins anew when it has run
-    /// for longer than the longest pause.
-    Duration pauseAfterFailure(long nowNanos) {
+    /// Zero after the first such exit, and growing while the child runs only briefly between them.
+    Duration delayAfterExternalExit(long nowNanos) {
+        if (nowNanos - startedNanos > RETRY.max().toNanos()) {
+            externalExits = 0;
+        }
+        int before = externalExits++;
+        return before == 0 ? Duration.ZERO : RETRY.delay(before - 1);
+    }
+
+    /// The configured back-off. It starts from its minimum again when the child has run for longer than its maximum.
+    Duration delayAfterCrash(long nowNanos) {
         BackOff backOff = options.backOff();
         inARow = nowNanos - startedNanos > backOff.max().toNanos() ? 0 : inARow + 1;
         return backOff.delay(inARow);

@@ -49,6 +49,7 @@ public record Server(
                 case NodeUp up -> state.nodeUp(up);
                 case HandOver.Suspended suspended -> state.suspended(suspended);
                 case IdleChildren.Due _ -> state.lookForIdle();
+                case PausedChildren.Expired expired -> state.expired(expired);
                 case Passivation.Answer answer -> state.answered(answer);
                 case Notice _ -> {}
             }

@@ -1,7 +1,6 @@
 package dev.pando.horde.internal.supervisor;
 
 import dev.pando.core.ChildSpec;
-import dev.pando.core.ExitReason;
 import dev.pando.core.From;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
@@ -20,7 +19,6 @@ import java.util.Optional;
 final class StartRouter {
 
     private static final int HOPS_MAX = 3;
-    private static final ExitReason CRASHED = ExitReason.Other.of("crashed too often");
 
     private final NodeName self;
     private final RecordStore records;
@@ -82,8 +80,8 @@ final class StartRouter {
             pending.answer(requester, entry, false);
         } else if (!records.isMine(entry)) {
             passToOwner(entry, requester, hops);
-        } else if (entry.state() == ChildState.CRASHED) {
-            pending.refuse(requester, entry.id(), CRASHED);
+        } else if (entry.state() == ChildState.CRASHED && failover.hasQuorum()) {
+            children.startCrashed(entry, requester);
         } else {
             children.await(entry.key(), requester);
         }
@@ -109,11 +107,6 @@ final class StartRouter {
         Payload key = new Payload(spec.id());
         Optional<Entry> orphan = records.get(key);
         if (!failover.claim(spec)) {
-            return;
-        }
-        if (orphan.filter(Entry::crashed).isPresent()) {
-            failover.takeOver(orphan.get());
-            pending.refuse(requester, spec.id(), CRASHED);
             return;
         }
         children.awaitStart(key, requester);

@@ -60,6 +60,7 @@ final class SupervisorState implements Moves.Context {
     private final GroupedLog news;
     private final Placer placer;
     private final IdleChildren idle;
+    private final PausedChildren paused;
     private final Merges merges;
     private final ConflictLosers losers;
     private final Moves moves;
@@ -89,12 +90,14 @@ final class SupervisorState implements Moves.Context {
                 log, node, node.host().clock(), "child", "children", "of supervisor '" + supervisor + "'");
         this.placer = new Placer(cluster, options, peers, replica, news);
         this.idle = new IdleChildren(node, records, options.passivateAfter());
+        this.paused = new PausedChildren(node, options, records, news);
         this.merges = new Merges(node, replica, peers, idle, news);
         this.losers = new ConflictLosers(node, merges, options.handOver(), news);
         this.moves = new Moves(node, this, options.handOver(), news);
         this.rebalancer = new Rebalancer(options.redistribution(), moves, records, peers, placer);
         this.adoptions = new Adoptions(node, records, replica, peers, placer);
-        this.children = new LocalChildren(node, options, records, pending, merges, adoptions, moves, idle, news);
+        this.children =
+                new LocalChildren(node, options, records, pending, merges, adoptions, moves, idle, paused, news);
         this.failover = new Failover(
                 node,
                 records,
@@ -133,7 +136,8 @@ final class SupervisorState implements Moves.Context {
             case SupervisorProtocol.Place(ChildSpec spec, Pid requester, int hops) ->
                 router.route(spec, requester, hops);
             case SupervisorProtocol.Placed(Entry entry, boolean started) -> placed(entry, started);
-            case SupervisorProtocol.NotPlaced(String id, ExitReason reason) -> pending.refuse(id, reason);
+            case SupervisorProtocol.NotPlaced(String id, ExitReason reason) ->
+                pending.refuse(id, paused.retriable(id, reason));
             case SupervisorProtocol.AskAgain(String id) -> router.askAgain(id);
             case SupervisorProtocol.Leave leave -> {
                 rebalancer.stop();
@@ -288,6 +292,17 @@ final class SupervisorState implements Moves.Context {
     void answered(Passivation.Answer answer) {
         idle.answered(answer);
         children.key(answer.server()).ifPresent(merges::settle);
+    }
+
+    /// Drops the record of a crashed child, see [PausedChildren].
+    void expired(PausedChildren.Expired expired) {
+        paused.record(expired).ifPresent(entry -> {
+            if (!records.isMine(entry)) {
+                hear(records.withdrawFor(entry));
+            } else if (!merges.isWaiting(entry.key())) {
+                children.passivated(entry);
+            }
+        });
     }
 
     /// Stops all children of this node.
@@ -461,7 +476,19 @@ final class SupervisorState implements Moves.Context {
                     .filter(before -> records.isMine(before) && !records.isMine(entry))
                     .ifPresent(mine -> giveUp(mine, entry));
             children.settle(entry);
+            paused.heard(entry);
         });
+        records.mine(told.key())
+                .filter(mine -> !told.yields() && records.isContested(mine.key()))
+                .ifPresent(mine -> won(mine, told));
+    }
+
+    /// This node's claim of a child has won against that of another node.
+    private void won(Entry mine, Entry loser) {
+        if (mine.state() == ChildState.CRASHED && !loser.crashed() && failover.hasQuorum()) {
+            // A running copy ends in favour of this one.
+            children.launch(mine.key());
+        }
     }
 
     /// Another node's claim of a child has won.

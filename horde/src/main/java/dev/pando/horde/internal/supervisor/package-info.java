@@ -15,6 +15,7 @@
 /// The life of a child:
 /// - [StartRouter], [PendingStarts], [ForwardedRequests]: take a request for a child to its node
 /// - [LocalChildren], [RestartHistory]: start, restart and stop the children of this node
+/// - [PausedChildren]: children that crashed too often, and start again on demand
 /// - [IdleChildren]: ends children that have nothing to do
 /// - [Failover]: takes over the children of lost nodes
 /// - [Moves], [Adoptions]: hand children over to other nodes, and take theirs

@@ -1,0 +1,120 @@
+package dev.pando.horde.internal.supervisor;
+
+import dev.pando.core.ExitReason;
+import dev.pando.core.Node;
+import dev.pando.core.Notice;
+import dev.pando.core.Self;
+import dev.pando.core.wire.Feature;
+import dev.pando.core.wire.Payload;
+import dev.pando.horde.ChildState;
+import dev.pando.horde.SupervisorOptions;
+import dev.pando.horde.internal.GroupedLog;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.event.Level;
+
+/// Children that crashed too often. Confined to the server's process.
+///
+/// Such a child is in state `CRASHED`. During its pause, requests for it fail with `Overloaded`, which the routers
+/// of all releases retry. The first request after the pause starts it. Only the owner knows of the pause, so the
+/// pause ends when another node takes the child over.
+///
+/// A node of 0.2 never starts a crashed child again. Later nodes withdraw its claim after a pause, so that the next
+/// request from any node finds no record and starts the child.
+final class PausedChildren {
+
+    /// How a node of 0.2 refuses a request for a crashed child.
+    private static final ExitReason CRASHED_FOR_GOOD = ExitReason.Other.of("crashed too often");
+
+    /// Time to drop the record of a crashed child, unless it has changed since.
+    record Expired(Payload key, long version) implements Notice {}
+
+    private record Pause(long endNanos, ExitReason refusal) {}
+
+    private final Node node;
+    private final SupervisorOptions options;
+    private final RecordStore records;
+    private final GroupedLog news;
+    private final Map<Payload, Pause> pauses = new LinkedHashMap<>();
+
+    PausedChildren(Node node, SupervisorOptions options, RecordStore records, GroupedLog news) {
+        this.node = node;
+        this.options = options;
+        this.records = records;
+        this.news = news;
+    }
+
+    /// Pauses a child of this node.
+    void pause(Entry entry, Duration length, ExitReason cause) {
+        String text = "crashed " + GroupedLog.count(options.restarts() + 1, "time", "times") + " in "
+                + text(options.period()) + " and is paused until " + after(length) + "; last cause: "
+                + cause.describe();
+        news.add(Level.ERROR, "pauses", entry.id(), "it " + text);
+        pauses.put(entry.key(), new Pause(node.host().clock().nanos() + length.toNanos(), refusal(entry.id(), text)));
+        // No node has to run it, so the loss of its record would lose nothing.
+        records.waiveAck(entry);
+        awaitDemand(entry, length);
+    }
+
+    /// Leaves a child of this node stopped until a caller asks for it. With passivation, its record expires like
+    /// that of an idle child.
+    void awaitDemand(Entry entry, Duration pause) {
+        Entry crashed = records.change(entry, ChildState.CRASHED, Optional.empty());
+        Duration idle = options.passivateAfter();
+        if (idle.isPositive() && idle.compareTo(Node.FOREVER) < 0) {
+            Self.sendAfter(pause.plus(idle), new Expired(crashed.key(), crashed.version()));
+        }
+    }
+
+    /// Why a crashed child of this node may not start yet; empty after its pause.
+    Optional<ExitReason> refusal(Payload key) {
+        return Optional.ofNullable(pauses.get(key))
+                .filter(pause -> node.host().clock().nanos() - pause.endNanos() < 0)
+                .map(Pause::refusal);
+    }
+
+    void forget(Payload key) {
+        pauses.remove(key);
+    }
+
+    /// Takes note of another node's record.
+    void heard(Entry entry) {
+        if (entry.state() == ChildState.CRASHED
+                && !node.understands(entry.claim().owner(), Feature.PAUSED_CHILDREN)) {
+            Self.sendAfter(RestartHistory.PAUSE.min(), new Expired(entry.key(), entry.version()));
+        }
+    }
+
+    /// The record that has expired; empty if the child has been started, or has changed its node.
+    Optional<Entry> record(Expired expired) {
+        return records.get(expired.key())
+                .filter(entry -> entry.state() == ChildState.CRASHED && entry.version() == expired.version());
+    }
+
+    /// Turns the final refusal of a node of 0.2 into one that callers retry.
+    ExitReason retriable(String id, ExitReason refusal) {
+        return refusal.equals(CRASHED_FOR_GOOD)
+                ? refusal(
+                        id,
+                        "crashed too often and is paused until " + after(RestartHistory.PAUSE.min())
+                                + "; the cause is in the log of its node, which runs Pando 0.2 or earlier")
+                : refusal;
+    }
+
+    private static ExitReason refusal(String id, String text) {
+        return new ExitReason.Overloaded("child '" + id + "' " + text, 0);
+    }
+
+    /// Rounded up to a second.
+    private Instant after(Duration time) {
+        return node.host().clock().now().plus(time).plusMillis(999).truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    private static String text(Duration time) {
+        return time.toMillisPart() == 0 ? time.toSeconds() + " s" : time.toMillis() + " ms";
+    }
+}
