@@ -97,15 +97,18 @@ public final class PostgresServer implements AutoCloseable {
         return "jdbc:postgresql://127.0.0.1:" + port + "/" + database;
     }
 
-    /// PostgreSQL refuses to run as root; in a user namespace of its own it is somebody else.
+    /// PostgreSQL and PgBouncer refuse to run as root; in a user namespace of their own they are somebody else.
+    static List<String> unprivileged(List<String> command) {
+        return System.getProperty("user.name").equals("root")
+                ? Stream.concat(Stream.of("unshare", "-U"), command.stream()).toList()
+                : command;
+    }
+
     private Process run(String program, String... options) throws IOException {
         List<String> command = new ArrayList<>();
-        if (System.getProperty("user.name").equals("root")) {
-            command.addAll(List.of("unshare", "-U"));
-        }
         command.add(programs.resolve(program).toString());
         command.addAll(List.of(options));
-        return new ProcessBuilder(command)
+        return new ProcessBuilder(unprivileged(command))
                 .redirectErrorStream(true)
                 .redirectOutput(Redirect.appendTo(log().toFile()))
                 .start();
