@@ -15,7 +15,7 @@
 
   <properties>
     <pando.module>dev.pando.compat</pando.module>
-    <!-- A library of japicmp names jars in its manifest that Maven keeps elsewhere. -->
+    <!-- The manifests of cron-utils and of a library of japicmp name jars that Maven keeps elsewhere. -->
     <pando.lint>-Xlint:all,-path</pando.lint>
     <!-- Tests only. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
@@ -83,5 +83,44 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Release 0.2 reads cron expressions with it. -->
+    <dependency>
+      <groupId>com.cronutils</groupId>
+      <artifactId>cron-utils</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <!-- PostgreSQL, for stored data and for two releases on one database. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>postgres</id>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>${project.basedir}/../build/postgres</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -2,8 +2,10 @@ package dev.pando.compat.cluster;
 
 import dev.pando.cluster.Cluster;
 import dev.pando.core.Node;
+import dev.pando.donations.Ledger;
 import dev.pando.global.GlobalRegistry;
 import dev.pando.horde.HordeRegistry;
+import dev.pando.sql.SqlStateStore;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -16,13 +18,30 @@ import java.util.stream.Stream;
 
 /// Where a JVM takes the modules from that an upgrade replaces.
 enum Build {
-    /// The first release, from the jars among the resources.
-    F25E999,
+    /// Release 0.1, from the jars among the resources.
+    RELEASE_01("f25e999", Node.class, Cluster.class, HordeRegistry.class, GlobalRegistry.class),
+    /// Release 0.2, from the jars among the resources.
+    RELEASE_02(
+            "00ae678",
+            Node.class,
+            Cluster.class,
+            HordeRegistry.class,
+            GlobalRegistry.class,
+            SqlStateStore.class,
+            Ledger.class),
     /// What this test was compiled against.
-    TODAY;
+    TODAY("");
 
-    private static final List<Class<?>> REPLACED =
-            List.of(Node.class, Cluster.class, HordeRegistry.class, GlobalRegistry.class);
+    private final String commit;
+
+    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+    private final List<Class<?>> modules;
+
+    /// @param modules a class of each module that the release's jars replace
+    Build(String commit, Class<?>... modules) {
+        this.commit = commit;
+        this.modules = List.of(modules);
+    }
 
     /// The class path of a JVM with this build; the test's own classes and third-party libraries are always the same.
     String classPath() throws IOException {
@@ -30,10 +49,10 @@ enum Build {
         if (this == TODAY) {
             return today;
         }
-        List<Path> replaced = REPLACED.stream().map(Build::origin).toList();
+        List<Path> replaced = modules.stream().map(Build::origin).toList();
         Stream<String> others =
                 Stream.of(today.split(File.pathSeparator)).filter(entry -> !replaced.contains(Path.of(entry)));
-        try (Stream<Path> jars = Files.list(resource("/f25e999/lib"))) {
+        try (Stream<Path> jars = Files.list(resource("/" + commit + "/lib"))) {
             return Stream.concat(jars.map(Path::toString).filter(jar -> jar.endsWith(".jar")), others)
                     .collect(Collectors.joining(File.pathSeparator));
         }

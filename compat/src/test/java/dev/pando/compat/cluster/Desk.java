@@ -1,5 +1,6 @@
 package dev.pando.compat.cluster;
 
+import dev.pando.compat.Waits;
 import dev.pando.core.Call;
 import dev.pando.core.ExitException;
 import dev.pando.core.GenServer;

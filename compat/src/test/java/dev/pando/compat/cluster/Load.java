@@ -2,6 +2,7 @@ package dev.pando.compat.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pando.compat.Waits;
 import dev.pando.core.ExitException;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;

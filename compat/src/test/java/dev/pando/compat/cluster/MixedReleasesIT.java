@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.Cookie;
+import dev.pando.compat.Waits;
 import dev.pando.core.ExitException;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +28,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/// Nodes of the first release and of this build in one cluster, replaced one after the other while they work. Each is a
-/// JVM of its own; this one is a node of today's build.
+/// Nodes of releases 0.1 and 0.2 and of this build in one cluster, replaced one after the other while they work.
+/// Each is a JVM of its own; this one is a node of today's build.
 class MixedReleasesIT {
 
     private static final int MORE = 100;
@@ -38,24 +42,25 @@ class MixedReleasesIT {
     private Path folder;
 
     @Test
-    void aNodeIsUpgradedAndGoesBack() throws Exception {
+    void aNodeIsUpgradedAndGoesBackBesideNodesOfBothReleases() throws Exception {
         try (Cluster cluster = new Cluster(folder)) {
-            cluster.begin();
+            cluster.begin(List.of(Build.RELEASE_02, Build.RELEASE_02, Build.RELEASE_01));
             cluster.replace(Shop.MEMBERS.getFirst(), Build.TODAY);
-            cluster.replace(Shop.MEMBERS.getFirst(), Build.F25E999);
+            cluster.replace(Shop.MEMBERS.getFirst(), Build.RELEASE_02);
             cluster.end();
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @EnumSource(names = {"RELEASE_01", "RELEASE_02"})
     @Tag("thorough")
-    void allNodesAreUpgradedAndGoBackAgainAndAgain() throws Exception {
+    void allNodesAreUpgradedAndGoBackAgainAndAgain(Build release) throws Exception {
         try (Cluster cluster = new Cluster(folder)) {
-            cluster.begin();
+            cluster.begin(Collections.nCopies(Shop.MEMBERS.size(), release));
             for (int round = 0; round < ROUNDS; round++) {
                 cluster.upgradeAll();
                 for (String name : Shop.MEMBERS.reversed()) {
-                    cluster.replace(name, Build.F25E999);
+                    cluster.replace(name, release);
                 }
             }
             cluster.end();
@@ -89,9 +94,10 @@ class MixedReleasesIT {
             book = node.start(new Till.Book(), Till.Book.NAME);
         }
 
-        void begin() throws IOException {
+        /// @param first the build of each member
+        void begin(List<Build> first) throws IOException {
             for (String name : Shop.MEMBERS) {
-                start(name, Build.F25E999);
+                start(name, first.get(Shop.MEMBERS.indexOf(name)));
             }
             node.start(shop.tree());
             assertThat(shop.grants().register(Desk.HELD, book, "book", Waits.LIMIT))
@@ -160,7 +166,7 @@ class MixedReleasesIT {
                 NodeName member = NodeName.of(name);
                 assertThat(node.understands(member, Feature.NEGOTIATION))
                         .as("%s, which is %s, tells its features", name, build)
-                        .isEqualTo(build == Build.TODAY);
+                        .isEqualTo(build != Build.RELEASE_01);
                 assertThat(node.call(Bell.NAME.on(member), new Bell.Renamed.Press("you"), Waits.LIMIT)
                                 .text())
                         .isEqualTo("for you");

@@ -7,6 +7,7 @@ import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.Groups;
 import dev.pando.core.Node;
 import dev.pando.core.Protocols;
+import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.WireType;
 import dev.pando.global.GlobalConfig;
 import dev.pando.global.GlobalRegistry;
@@ -16,35 +17,49 @@ import dev.pando.horde.HordeRegistry;
 import dev.pando.horde.Placement;
 import dev.pando.observer.console.Console;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// What nodes of this build say to each other, compared with what the first release understands.
+/// What nodes of this build say to each other, compared with what releases 0.1 and 0.2 understand.
 final class ReleasedTypesTest {
 
-    /// New types that need no feature, since they are only in fields that the first release skips.
-    private static final List<String> IN_NEW_FIELDS = List.of("dev.pando.horde.Arrival$Cause");
+    private static final String RELEASE_01 = "f25e999";
+    private static final String RELEASE_02 = "00ae678";
 
-    private final List<WireType> released = released();
+    private static final Set<Feature> FEATURES_OF_02 = Set.of(
+            Feature.NEGOTIATION,
+            Feature.FORCED_REMOVAL_OF_VOTERS,
+            Feature.MERGE_RECEIPTS,
+            Feature.RECEIPTS,
+            Feature.SUPERSEDED,
+            Feature.CONSOLE,
+            Feature.DURABLE_STATE,
+            Feature.TRACES);
+
+    /// Types since 0.2 that need no feature, since they are only in fields that both releases skip.
+    private static final List<String> IN_NEW_FIELDS = List.of();
+
     private final List<WireType> today = today();
 
-    private static List<WireType> released() {
-        try {
-            Path file = Path.of(Objects.requireNonNull(ReleasedTypesTest.class.getResource("/wire/f25e999.txt"))
-                    .toURI());
-            return Files.readAllLines(file).stream()
-                    .filter(line -> !line.startsWith("#"))
-                    .map(line -> List.of(line.split(" ")))
-                    .map(words -> new WireType(words.getFirst(), words.subList(1, words.size()), Optional.empty()))
-                    .toList();
-        } catch (IOException | URISyntaxException e) {
-            throw new IllegalStateException(e);
-        }
+    private static List<WireType> released(String commit) throws IOException {
+        return Files.readAllLines(Path.of("src", "test", "resources", "wire", commit + ".txt")).stream()
+                .filter(line -> !line.startsWith("#"))
+                .map(ReleasedTypesTest::type)
+                .toList();
+    }
+
+    private static WireType type(String line) {
+        List<String> parts = List.of(line.split(" @", -1));
+        List<String> words = List.of(parts.getFirst().split(" ", -1));
+        return new WireType(
+                words.getFirst(),
+                words.subList(1, words.size()),
+                parts.stream().skip(1).findFirst().map(Feature::valueOf));
     }
 
     private static List<WireType> today() {
@@ -64,25 +79,32 @@ final class ReleasedTypesTest {
         return later.name().equals(former.name()) && later.members().containsAll(former.members());
     }
 
-    @Test
-    void whatWasReleasedKeepsItsNameAndItsFields() {
+    @ParameterizedTest
+    @ValueSource(strings = {RELEASE_01, RELEASE_02})
+    void aReleasedTypeKeepsItsNameItsFieldsAndItsFeature(String commit) throws IOException {
+        List<WireType> released = released(commit);
+
         assertThat(released).hasSizeGreaterThan(200);
         assertThat(released)
                 .filteredOn(former -> today.stream()
                         .noneMatch(type ->
-                                continues(type, former) && type.required().isEmpty()))
+                                continues(type, former) && type.required().equals(former.required())))
                 .as("released types that are missing: give a type that was renamed or moved its former name by"
-                        + " @WireName, and keep its fields")
+                        + " @WireName, and keep its fields and its @Requires")
                 .isEmpty();
     }
 
     @Test
-    void whatIsNewRequiresAFeature() {
+    void aNewTypeRequiresAFeatureThatRelease02Lacks() throws IOException {
+        List<WireType> released = released(RELEASE_02);
+
         assertThat(today)
                 .filteredOn(type -> released.stream().noneMatch(former -> continues(type, former)))
-                .filteredOn(type -> type.required().isEmpty() && !IN_NEW_FIELDS.contains(type.name()))
-                .as("new types: mark them with @Requires, and ask Node.understands before sending them; see"
-                        + " adr/0026-features-of-a-peer.md")
+                .filteredOn(
+                        type -> type.required().map(FEATURES_OF_02::contains).orElse(true))
+                .filteredOn(type -> !IN_NEW_FIELDS.contains(type.name()))
+                .as("new types: mark them with @Requires and a new Feature, and ask Node.understands before sending"
+                        + " them; see adr/0026-features-of-a-peer.md")
                 .isEmpty();
     }
 }

@@ -1,30 +1,71 @@
 package dev.pando.compat.data;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.postgres.PostgresServer;
+import dev.pando.postgres.SharedPostgres;
+import dev.pando.tools.Tools;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 
-/// Folders that the release has written.
+/// Folders and dumps that a release has written. Their names begin with the release's commit.
 final class StoredData {
 
-    private static final Path FOLDERS = Path.of("src", "test", "resources", "f25e999");
+    private static final Path RESOURCES = Path.of("src", "test", "resources");
 
     private StoredData() {}
 
-    /// Copies one of them, since opening it changes it.
+    /// Copies a folder, since opening it changes it. Files that end in `.gz` are unpacked.
     static Path copy(String name, Path target) throws IOException {
-        Path source = FOLDERS.resolve(name);
+        Path source = RESOURCES.resolve(name);
         try (Stream<Path> paths = Files.walk(source)) {
             for (Path path : (Iterable<Path>) paths::iterator) {
-                Path copy = target.resolve(source.relativize(path).toString());
+                String relative = source.relativize(path).toString();
                 if (Files.isDirectory(path)) {
-                    Files.createDirectories(copy);
+                    Files.createDirectories(target.resolve(relative));
+                } else if (relative.endsWith(".gz")) {
+                    try (InputStream unpacked = new GZIPInputStream(Files.newInputStream(path))) {
+                        Files.copy(unpacked, target.resolve(relative.replaceFirst("\\.gz$", "")));
+                    }
                 } else {
-                    Files.copy(path, copy);
+                    Files.copy(path, target.resolve(relative));
                 }
             }
         }
         return target;
+    }
+
+    /// Restores a dump into a new PostgreSQL database, and returns its JDBC URL.
+    ///
+    /// @param folder for the log of `psql`
+    static String restore(String dump, Path folder) throws IOException, InterruptedException, SQLException {
+        Tools.need(PostgresServer.programs().isPresent(), PostgresServer.MISSING);
+        String url = SharedPostgres.newDatabase();
+        Path log = folder.resolve("psql.log");
+        // The PATH may have links to the server's programs only.
+        Path initdb = PostgresServer.programs().orElseThrow().resolve("initdb");
+        Process psql = new ProcessBuilder(
+                        initdb.toRealPath().resolveSibling("psql").toString(),
+                        "--no-psqlrc",
+                        "--set=ON_ERROR_STOP=1",
+                        "--file=" + RESOURCES.resolve(dump),
+                        "--username=" + PostgresServer.USER,
+                        "--dbname=" + url.substring("jdbc:".length()))
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            boolean restored = psql.waitFor(1, TimeUnit.MINUTES) && psql.exitValue() == 0;
+            assertThat(restored).as(Files.readString(log)).isTrue();
+        } finally {
+            psql.destroyForcibly();
+        }
+        return url;
     }
 }

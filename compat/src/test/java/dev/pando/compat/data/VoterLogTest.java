@@ -19,7 +19,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The log of a registry's only voter.
+/// The log of a registry's only voter, written by release 0.1.
 final class VoterLogTest {
 
     /// How many entries it has.
@@ -29,7 +29,7 @@ final class VoterLogTest {
 
     @Test
     void goesOnWithHigherTokens(@TempDir Path folder) throws IOException {
-        GlobalConfig config = GlobalConfig.voters("alpha").directory(StoredData.copy("global", folder));
+        GlobalConfig config = GlobalConfig.voters("alpha").directory(StoredData.copy("f25e999/global", folder));
         int port = FreePorts.take(1).getFirst();
         try (Node node = Node.start("alpha")) {
             Cluster cluster = Cluster.join(

@@ -1,4 +1,4 @@
-/// Programs as users of the release `f25e999` wrote them. What the others may add, these do not use.
+/// Programs as users of release 0.1 wrote them. What the others may add, these do not use.
 @NullMarked
 package dev.pando.compat.programs;
 

@@ -1,18 +1,18 @@
-package dev.pando.compat.cluster;
+package dev.pando.compat;
 
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /// Waits for what no event announces, such as the moment when all nodes agree.
-final class Waits {
+public final class Waits {
 
     /// A JVM that starts on a busy machine may need most of it.
-    static final Duration LIMIT = Duration.ofMinutes(3);
+    public static final Duration LIMIT = Duration.ofMinutes(3);
 
     private static final long PAUSE_NANOS = 20_000_000;
 
-    static void until(String what, BooleanSupplier holds) {
+    public static void until(String what, BooleanSupplier holds) {
         long deadline = System.nanoTime() + LIMIT.toNanos();
         while (!holds.getAsBoolean()) {
             if (System.nanoTime() - deadline >= 0) {

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The ledger of 300 donations that the release's demonstration has left.
-final class LedgerDataTest {
+/// The ledger of 300 donations that the demonstration of release 0.1 has left.
+final class Ledger01DataTest {
 
     private static final int DONATIONS = 300;
     private static final String SOURCE = "sample";
@@ -44,7 +44,7 @@ final class LedgerDataTest {
 
     @BeforeAll
     static void open(@TempDir Path folder) throws IOException {
-        server = LedgerServer.at(StoredData.copy("ledger", folder.resolve("ledger")));
+        server = LedgerServer.at(StoredData.copy("f25e999/ledger", folder.resolve("ledger")));
         ledger = Ledger.open(server.config().timeout(LIMIT));
     }
 
