@@ -16,5 +16,22 @@ public enum AnswerRetention {
     /// Also while it is among the server's last 1,000 answers of this kind, which other callers do not displace. For
     /// a sender that delivers from a durable queue, as `DurableTimers` does, and repeats its last requests after a
     /// crash.
-    QUEUED
+    QUEUED;
+
+    /// What stands for it on the wire and in stored answers. Release 0.2 sends none, which reads as 0.
+    int code() {
+        return switch (this) {
+            case RECENT -> 0;
+            case UNTIL_RECEIVED -> 1;
+            case QUEUED -> 2;
+        };
+    }
+
+    static AnswerRetention ofCode(int code) {
+        return switch (code) {
+            case 1 -> UNTIL_RECEIVED;
+            case 2 -> QUEUED;
+            default -> RECENT;
+        };
+    }
 }

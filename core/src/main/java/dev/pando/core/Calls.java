@@ -37,9 +37,15 @@ final class Calls {
     /// Calls whose answer comes by a ref.
     private final ConcurrentHashMap<Ref, ReplySlot> slots = new ConcurrentHashMap<>();
 
+    private final OpenCalls open = new OpenCalls();
+
     Calls(Node node, Distribution distribution) {
         this.node = node;
         this.distribution = distribution;
+    }
+
+    OpenCalls open() {
+        return open;
     }
 
     // ---- the caller
@@ -130,9 +136,10 @@ final class Calls {
         return new MultiReply<>(replies, failures);
     }
 
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the server's step was checked by its compiler
+    // The compiler has checked the server's step, and only a `Call<Void>` gets null.
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals", "NullAway"})
     private static <R> R answer(Object outcome) {
-        return (R) outcome;
+        return outcome instanceof NoValue ? null : (R) outcome;
     }
 
     /// Sends a request. The slot that it returns gets the outcome in any case.
@@ -221,7 +228,8 @@ final class Calls {
                 repeatable == null
                         ? 0
                         : Math.max(
-                                0, repeatable.untilNanos() - node.host().clock().nanos()));
+                                0, repeatable.untilNanos() - node.host().clock().nanos()),
+                repeatable == null ? 0 : repeatable.retention().code());
     }
 
     /// Sends what is answered under its ref, and waits for the answer.
@@ -381,13 +389,14 @@ final class Calls {
     boolean complete(Ref ref, Object outcome) {
         ReplySlot slot = slots.remove(ref);
         if (slot == null) {
+            OpenCall call = open.get(ref);
+            if (call != null) {
+                call.offer(outcome);
+            }
             return false;
         }
         boolean first = slot.complete(outcome, node.host().scheduler());
         if (slot instanceof Request request) {
-            if (first) {
-                request.received();
-            }
             request.release();
         }
         return first;
@@ -451,7 +460,7 @@ final class Calls {
 
     /// Answers a call that a server has left open, from anywhere.
     <R> void reply(From<R> from, R value) {
-        answer(from.ref(), value);
+        answer(from.ref(), NoValue.of(value));
         if (node.isOurs(from.server())) {
             distribution.release(from.ref());
         } else {
@@ -496,8 +505,11 @@ final class Calls {
     /// Fails a call whose server has ended. A normal end is not told as it is: for the caller the
     /// lack of an answer is a failure, and must not pass for a normal end of its own.
     void failByEnd(Request request, LocalProcess server, ExitReason reason) {
-        boolean normal = reason instanceof ExitReason.Normal;
-        fail(request, normal ? new ExitReason.NoProcess(server.pid.toString()) : reason);
+        // The body of a killed server may still run, so nobody else may look at its loop.
+        ExitReason told = !(reason instanceof ExitReason.Killed) && server.loop() instanceof GenServerLoop<?, ?> loop
+                ? loop.unanswered(request, reason)
+                : reason;
+        fail(request, told instanceof ExitReason.Normal ? new ExitReason.NoProcess(server.pid.toString()) : told);
     }
 
     private void failByEnd(Request request, LocalProcess server) {
@@ -516,6 +528,9 @@ final class Calls {
 
     /// The return address of a call, for an answer by whoever holds it.
     <R> From<R> from(LocalProcess server, Request request) {
+        if (server.loop() instanceof GenServerLoop<?, ?> loop && loop.leaveOpen(request) instanceof OpenCall call) {
+            return new From<>(call.address, server.pid);
+        }
         Ref ref = request.ref();
         if (ref == null) {
             ref = node.newRef();

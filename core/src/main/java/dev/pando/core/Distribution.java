@@ -357,7 +357,8 @@ final class Distribution implements Transport.Inbound {
                 deadline,
                 request.chain(),
                 request.id()
-                        .map(id -> new Request.Repeatable(id, repeatedUntil))
+                        .map(id ->
+                                new Request.Repeatable(id, repeatedUntil, AnswerRetention.ofCode(request.retention())))
                         .orElse(null));
         served.put(request.ref(), call);
         if (server.isFull()) {

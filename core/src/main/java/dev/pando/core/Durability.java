@@ -12,7 +12,7 @@ import java.util.Optional;
 /// @param key of the state in the [StateStore]; 1 to 300 characters
 /// @param castsWithin how long a change by a cast or a signal may wait for the next one, so that both are stored
 ///     at once. A crash loses the changes of this time. An answer never leaves before them
-/// @param answersMax how many answers to requests with an id are kept, the last ones
+/// @param answersMax how many of the last answers of [Node#callOnce] are kept although their callers have them
 /// @param timeout how long one try to reach the store takes. Callers that wait longer learn why there is no
 ///     answer
 /// @param name claimed before the state is read; the server ends as `Normal` if another process holds it

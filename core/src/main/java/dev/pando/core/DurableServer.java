@@ -28,18 +28,20 @@ import java.util.List;
 /// The node needs a [StateStore] among its [Resources], such as `SqlStateStore` of `pando-sql`, and the server
 /// among its [Protocols].
 ///
-/// - **What was answered is stored**, also when the answer goes through a [From]. An answer that changes nothing
-///   comes from memory.
-/// - **A request of [Node#callOnce] is carried out once**, also when the server crashes and the request is sent
-///   again. Its answer is stored together with the change.
-/// - **One process at a time can change the state.** A server that starts shuts out its predecessor, wherever
-///   that runs. The predecessor exits at its next change, without an answer.
-/// - **While the store is away** the server keeps its state and goes on trying. Calls fail with [StateNotStored],
+/// - **One commit.** The state that a callback returns, its answers, and the durable timers that it sets or cancels are
+///   one transaction. So is the state from [#init] or [#restore]. No answer leaves before the commit, also if another
+///   process gives it through a [From].
+/// - **A request with an id is handled once**, also when the server crashes and the request is sent again: see
+///   [Node#callOnce] and `Router`. Its answer is never older than a confirmed change. A plain call that changes nothing
+///   is answered from memory.
+/// - **One process at a time can change the state.** A server that starts fences its predecessor, wherever that runs.
+///   The predecessor exits at its next change, without an answer.
+/// - **While the store is unavailable** the server keeps its state and retries. Calls fail with [StateNotStored],
 ///   which says whether the request was handled.
 ///
-/// The state is a record, a sealed interface or a JDK value. It must be immutable: a callback changes it by
-/// returning another one, and nothing is stored if it returns the same object. Messages to other processes leave
-/// at once, not after the change is stored.
+/// The state is a record, a sealed interface, a collection or a JDK value. Treat it as immutable: the collections of a
+/// state that was read cannot be changed. The server serializes the state after each callback, and stores it if the
+/// bytes differ. Messages to other processes leave at once, not after the commit.
 ///
 /// A durable server needs no [Handoff]: when it moves, it reads its state on the other node.
 ///

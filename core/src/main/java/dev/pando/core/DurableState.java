@@ -1,366 +1,411 @@
 package dev.pando.core;
 
 import dev.pando.core.StateNotStored.Outcome;
-import dev.pando.core.StateStore.Opening;
-import dev.pando.core.wire.Payload;
+import dev.pando.core.wire.WireException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Stores the state of one [DurableServer] before its answers leave.
+/// Commits what the callbacks of one [DurableServer] have done, before their answers leave.
 ///
 /// Only the server's own process uses it.
 final class DurableState<S> {
 
+    /*
+     * Problem.   A callback changes the state, answers callers and sets timers, and then it or its node may fail.
+     * Approach.  All that a callback does is staged. When it returns, `settle` encodes the state, commits it with the
+     *            staged answers and effects, and releases the answers. When it throws, the stage is dropped. States are
+     *            compared as bytes, so a change in place counts, and an equal copy does not.
+     * Invariant. An answer leaves only when all changes before it are stored. `state` and `effects` hold only what
+     *            callbacks have done that returned.
+     */
+
     private static final Logger log = LoggerFactory.getLogger(GenServer.class);
 
-    /// How long the server waits before it tries again to store a change.
-    private static final Duration RETRY = Duration.ofMillis(200);
-
-    /// How long callers may ask again for answers that a former process has given: those do not say so
-    /// themselves.
-    private static final Duration INHERITED = Duration.ofMinutes(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
 
     /// The changes by casts have waited for as long as they may.
     record Due() {}
 
-    /// An answer through a [From] that waits until the change is stored.
-    private record Held<R>(From<R> from, R value) {
-        void send(Node node) {
-            node.calls().reply(from, value);
-        }
-    }
+    /// One transaction.
+    ///
+    /// @param entries whose answers it stores
+    private record Write(StateStore.Change change, List<StateStore.Effect> effects, List<ReplyCache.Entry> entries) {}
 
     private final DurableServer<?, S> server;
     private final LocalProcess self;
     private final Durability durability;
-    private final StateStore store;
-    private final Token token;
-    private final ReplyCache answers;
+    private final StoreSession session;
     private final StateCodec<S> codec;
-    private final PendingCommit commit;
+    private final Answers answers;
+
+    // Of the callbacks that have returned.
+    private byte[] state = {};
     private final List<StateStore.Effect> effects = new ArrayList<>(0);
-    private Optional<byte[]> stored;
-    private @Nullable S state;
+    private boolean dirty;
 
-    /// Whether the state has changed since it was stored.
-    private boolean changed;
+    // Of the callback at hand.
+    private final PendingCommit commit;
+    private final Set<ReplyCache.Entry> touched = new LinkedHashSet<>(2);
+    private final List<Runnable> held = new ArrayList<>(0);
 
-    /// Whether a [Due] is on its way.
-    private boolean due;
+    /// Open requests that have not changed the state. Each later change may be theirs, so the next write stores them.
+    private final Set<ReplyCache.Entry> openUnstored = new LinkedHashSet<>(2);
 
-    /// Whether answers leave at once, because nothing is stored any more.
-    private boolean over;
+    /// The ids of stored answers that the next write deletes.
+    private final Set<String> forgotten = new LinkedHashSet<>(2);
 
-    private final List<Held<?>> held = new ArrayList<>(0);
+    /// The calls that a former process has left open, by their addresses. Only callbacks can answer them: the answer
+    /// of another process may stem from a change that the former one did not store.
+    private final Map<Ref, OpenCall> inherited = new LinkedHashMap<>(2);
 
-    /// Requests with an id that are answered later, by the addresses of their answers.
-    private final Map<Ref, Request.Repeatable> open = new LinkedHashMap<>(2);
+    private @Nullable Write unconfirmed;
+    private boolean dueIsSet;
+    private Phase phase = Phase.STARTING;
 
-    // What the next change has to store besides the state.
-    private final Map<Ref, StoredAnswer> given = new LinkedHashMap<>(2);
-    private final List<String> forgotten = new ArrayList<>(0);
+    private enum Phase {
+        STARTING,
+        RUNNING,
+        /// All is stored, and `terminate` may answer callers.
+        ENDED,
+        /// Changes may be lost, so no answer leaves any more.
+        ABORTED
+    }
 
-    /// What the store has not confirmed yet.
-    private StateStore.@Nullable Change unconfirmed;
-
-    private DurableState(
-            DurableServer<?, S> server, LocalProcess self, Durability durability, StateStore store, Opened opened) {
+    DurableState(DurableServer<?, S> server, LocalProcess self, Durability durability, StoreSession session) {
         this.server = server;
         this.self = self;
         this.durability = durability;
-        this.store = store;
-        this.token = opened.token();
+        this.session = session;
         this.codec = new StateCodec<>(server, self.node);
-        this.commit = new PendingCommit(store);
-        this.answers = new ReplyCache(durability.answersMax());
-        this.stored = opened.content().state();
-        opened.content().answers().forEach(this::recall);
+        this.answers = Answers.durable(self, durability.answersMax(), this::forget);
+        this.commit = new PendingCommit(self.node.resources().get(StateStore.class));
     }
 
-    private record Opened(Token token, Opening.Opened content) {}
+    Answers answers() {
+        return answers;
+    }
+
+    Optional<PendingCommit> pendingCommit() {
+        return isOver() ? Optional.empty() : Optional.of(commit);
+    }
+
+    private boolean isOver() {
+        return phase == Phase.ENDED || phase == Phase.ABORTED;
+    }
 
     // ---- the start
 
-    /// Claims the server's name, if it has one, and reads what is stored.
-    static <S> DurableState<S> open(DurableServer<?, S> server, LocalProcess self) throws Exception {
-        if (server instanceof Handoff<?, ?>) {
-            throw new IllegalArgumentException(
-                    server.getClass().getName() + " is a DurableServer and a Handoff: remove Handoff, since its state"
-                            + " is read again wherever it starts");
+    /// Makes the state with which the server begins, and stores it if it is new.
+    S begin(StateStore.Opening.Opened stored) throws Exception {
+        stored.answers().forEach(this::recall);
+        S first;
+        if (stored.state().isPresent()) {
+            S read = codec.read(stored.state().get());
+            state = encode(read);
+            first = server.restore(read);
+        } else {
+            first = codec.copy(server.init());
         }
-        Durability durability = server.durability();
-        StateStore store = self.node.resources().get(StateStore.class);
-        return new DurableState<>(server, self, durability, store, read(durability, store, self));
-    }
-
-    /// Without a name the last one to start gets the state, however far the clocks of two nodes are apart.
-    private static Opened read(Durability durability, StateStore store, LocalProcess self) {
-        Optional<Token> claimed = durability.name().map(name -> claim(name, self));
-        Token token = claimed.orElseGet(self.node::nextToken);
-        try {
-            while (true) {
-                switch (store.open(durability.key(), token, durability.timeout())) {
-                    case Opening.Opened content -> {
-                        return new Opened(token, content);
-                    }
-                    case Opening.Refused(Token highest)
-                    when claimed.isPresent() ->
-                        throw failure(durability, Outcome.REPLACED, token + " was followed by " + highest);
-                    case Opening.Refused(Token highest) -> token = self.node.nextTokenAfter(highest.stamp());
-                }
-            }
-        } catch (StateStoreException e) {
-            self.check();
-            throw failure(durability, Outcome.NOT_HANDLED, detail(e));
-        }
-    }
-
-    private static Token claim(Via name, LocalProcess self) {
-        return switch (name.registry().register(name.key(), self.pid)) {
-            case Registration.Registered(Token token) -> token;
-            case Registration.Taken(Pid holder) when holder.equals(self.pid) -> self.token(name);
-            case Registration.Taken _ -> throw new ExitException(ExitReason.normal());
-        };
+        settle(first, null, true);
+        phase = Phase.RUNNING;
+        return first;
     }
 
     private void recall(byte[] content) {
-        StoredAnswer answer = (StoredAnswer) self.node.decode(content);
-        var request = new Request.Repeatable(answer.request(), self.node.deadline(INHERITED));
-        if (answer.answer().isPresent()) {
-            answers.put(request, answer.answer().get().value());
-        } else {
-            answers.leftOpen(request);
-            answer.address().ifPresent(address -> open.put(address, request));
+        var encoded = new StoredAnswer.Encoded(content);
+        StoredAnswer.Header header = encoded.header(self.node);
+        Object answer = encoded;
+        if (header.address().isPresent()) {
+            OpenCall call = new OpenCall(self, header.address().get(), header.request(), true);
+            inherited.put(call.address, call);
+            answer = call;
+        }
+        ReplyCache.Entry entry = answers.add(header.inherited(self.node), answer);
+        entry.stored = true;
+        if (answers.entry(entry.id()) == null) {
+            // It had expired, and left before it was marked.
+            forget(entry);
         }
     }
 
-    /// Makes the state with which the server begins.
-    S begin() throws Exception {
-        S first;
-        if (stored.isPresent()) {
-            first = server.restore(codec.read(stored.get()));
-        } else {
-            // A state that cannot be stored fails here, and one that is changed in place at its first change.
-            first = codec.copy(server.init());
+    private void forget(ReplyCache.Entry entry) {
+        if (entry.stored) {
+            forgotten.add(entry.id().toString());
         }
-        stored = Optional.empty();
-        state = first;
-        settle(first, null, false);
-        return first;
+        if (entry.answer instanceof OpenCall call) {
+            inherited.remove(call.address);
+        }
+        touched.remove(entry);
+        openUnstored.remove(entry);
     }
 
     // ---- answers
 
-    ReplyCache answers() {
-        return answers;
-    }
-
-    /// Notes the answer to a request with an id, which is stored with the next change.
-    void remember(Request.Repeatable request, Object answer) {
-        answers.put(request, answer).map(Ref::toString).ifPresent(forgotten::add);
-        given.put(request.id(), new StoredAnswer(request.id(), Optional.of(new Payload(answer)), Optional.empty()));
-    }
-
-    /// Notes that a request with an id is handled, and answered later.
-    void leaveOpen(Request request, Request.Repeatable repeatable) {
-        if (!given.containsKey(repeatable.id())) {
-            answers.leftOpen(repeatable).map(Ref::toString).ifPresent(forgotten::add);
-            Ref address = request.ref();
-            given.put(
-                    repeatable.id(), new StoredAnswer(repeatable.id(), Optional.empty(), Optional.ofNullable(address)));
-            if (address != null) {
-                open.put(address, repeatable);
-            }
+    /// Takes an answer that a callback gives through a [From]. It leaves after the commit.
+    <R> void hold(From<R> from, R value) {
+        OpenCall call = inherited.get(from.ref());
+        if (call == null) {
+            call = self.node.calls().open().get(from.ref());
         }
-    }
-
-    /// Keeps an answer that a callback gives through a [From] until the change is stored; `false` if it can
-    /// leave.
-    <R> boolean holds(From<R> from, R value) {
-        if (over) {
-            return false;
+        if (call != null && call.server == self) {
+            hold(call, NoValue.of(value));
+        } else {
+            held.add(() -> self.node.calls().reply(from, value));
         }
-        held.add(new Held<>(from, value));
-        Request current = self.current();
-        Request.Repeatable request =
-                current != null && from.ref().equals(current.ref()) ? current.repeatable() : open.remove(from.ref());
-        if (request != null) {
-            remember(request, value);
-        }
-        return true;
-    }
-
-    // ---- changes
-
-    Optional<PendingCommit> pendingCommit() {
-        return over ? Optional.empty() : Optional.of(commit);
-    }
-
-    /// Stores what a callback has changed, if its answer waits for that or the time for casts is up.
-    ///
-    /// @param request the call at hand
-    /// @param answers whether the callback has answered it
-    @SuppressWarnings("ReferenceEquality") // a state is immutable, and comparing two may take long
-    void settle(S next, @Nullable Request request, boolean answers) {
-        S former = state;
-        boolean changedBefore = changed;
-        changed |= effects.addAll(commit.drain()) | next != former;
-        state = next;
-        boolean waitsFor = answers || !held.isEmpty() || !given.isEmpty();
-        if (given.isEmpty() && !changed) {
+        if (phase == Phase.ENDED) {
             release();
-        } else if (waitsFor || durability.castsWithin().isZero()) {
-            try {
-                write(request);
-            } catch (RuntimeException e) {
-                if (unconfirmed == null) {
-                    // What was changed before this callback can still be stored.
-                    state = former;
-                    changed = changedBefore;
-                }
-                throw e;
-            }
-            release();
-        } else if (!due) {
-            due = true;
-            ProcessTimer.own(self, durability.castsWithin(), new Due());
         }
     }
 
-    void due() {
-        due = false;
-        if (changed) {
-            write(null);
+    /// Takes an answer to one of this server's open calls.
+    void hold(OpenCall call, Object answer) {
+        if (phase != Phase.ABORTED && call.decide(answer)) {
+            held.add(call::release);
+            touch(call.id);
+        }
+    }
+
+    private void touch(@Nullable Ref id) {
+        ReplyCache.Entry entry = answers.entry(id);
+        if (entry != null) {
+            touched.add(entry);
         }
     }
 
     private void release() {
         if (!held.isEmpty()) {
-            List<Held<?>> ready = List.copyOf(held);
+            List<Runnable> ready = List.copyOf(held);
             held.clear();
-            ready.forEach(answer -> answer.send(self.node));
+            ready.forEach(Runnable::run);
         }
     }
 
-    /// Returns when the change is stored. While the store is away, callers are told so.
-    private void write(@Nullable Request request) {
-        StateStore.Change change = change();
-        unconfirmed = change;
-        boolean told = request == null;
-        while (!tryToWrite(change, request, told)) {
-            told = true;
+    // ---- commits
+
+    /// Commits what a callback has done, unless only casts have changed the state and their time is not up.
+    ///
+    /// @param request the call at hand
+    /// @param answering whether an answer leaves after this
+    void settle(S next, @Nullable Request request, boolean answering) {
+        byte[] encoded = encode(next);
+        List<StateStore.Effect> added = commit.drain();
+        boolean changes = !added.isEmpty() || !Arrays.equals(encoded, state);
+        touch(request == null ? null : request.id());
+        boolean awaited = answering || !held.isEmpty() || !touched.isEmpty();
+        if (changes && !awaited && durability.castsWithin().isPositive()) {
+            state = encoded;
+            effects.addAll(added);
+            dirty = true;
+            setDue();
+            return;
         }
-        unconfirmed = null;
-        changed = false;
-        effects.clear();
-        given.clear();
-        forgotten.clear();
+        List<ReplyCache.Entry> toStore = answersToStore(changes);
+        if (changes || !toStore.isEmpty() || (dirty && awaited)) {
+            persist(write(encoded, added, toStore), request);
+        } else if (!touched.isEmpty()) {
+            // A request with an id never gets the state of a process that was replaced.
+            persist(null, request);
+        }
+        touched.clear();
+        release();
     }
 
-    private boolean tryToWrite(StateStore.Change change, @Nullable Request request, boolean told) {
+    private byte[] encode(S next) {
         try {
-            if (store.write(durability.key(), token, change, List.copyOf(effects), durability.timeout())) {
-                return true;
-            }
-        } catch (StateStoreException e) {
-            self.check();
-            if (!e.isTemporary()) {
-                unconfirmed = null;
-                throw failure(durability, Outcome.REFUSED, detail(e));
-            }
-            if (request != null && !told) {
-                self.node.calls().fail(request, why(durability, Outcome.NOT_CONFIRMED, detail(e)));
-            }
-            refuseCalls(why(durability, Outcome.NOT_HANDLED, detail(e)));
-            return false;
+            return codec.write(next);
+        } catch (WireException e) {
+            throw new ExitException(session.reason(Outcome.REFUSED, String.valueOf(e.getMessage())));
         }
-        unconfirmed = null;
-        changed = false;
-        over = true;
-        throw failure(durability, Outcome.REPLACED, "");
     }
 
-    private StateStore.Change change() {
-        List<StateStore.Answer> content = given.values().stream()
-                .map(answer -> new StateStore.Answer(answer.request().toString(), self.node.encode(answer)))
-                .toList();
-        return new StateStore.Change(codec.write(Objects.requireNonNull(state)), content, List.copyOf(forgotten));
+    private static <T> List<T> concat(List<T> first, List<T> second) {
+        List<T> both = new ArrayList<>(first);
+        both.addAll(second);
+        return List.copyOf(both);
     }
 
-    /// Fails the calls that wait, until it is time to try again. Casts and signals stay in the mailbox.
+    /// A request that changes nothing can be handled again after a crash, unless its caller counts on the same answer.
+    private List<ReplyCache.Entry> answersToStore(boolean changes) {
+        List<ReplyCache.Entry> toStore = new ArrayList<>(touched.size());
+        for (ReplyCache.Entry entry : touched) {
+            boolean wasUnstored = openUnstored.remove(entry);
+            if (changes
+                    || entry.stored
+                    || (wasUnstored && dirty)
+                    || entry.request.retention() != AnswerRetention.UNTIL_RECEIVED) {
+                toStore.add(entry);
+            } else if (entry.isOpen()) {
+                openUnstored.add(entry);
+            }
+        }
+        return toStore;
+    }
+
+    private Write write(byte[] encoded, List<StateStore.Effect> added, List<ReplyCache.Entry> toStore) {
+        List<ReplyCache.Entry> entries = concat(List.copyOf(openUnstored), toStore);
+        List<StateStore.Answer> content = new ArrayList<>(entries.size());
+        for (ReplyCache.Entry entry : entries) {
+            String id = entry.id().toString();
+            forgotten.remove(id);
+            content.add(new StateStore.Answer(id, StoredAnswer.encode(entry, self.node)));
+        }
+        return new Write(
+                new StateStore.Change(encoded, content, List.copyOf(forgotten)), concat(effects, added), entries);
+    }
+
+    private void setDue() {
+        if (!dueIsSet) {
+            dueIsSet = true;
+            ProcessTimer.own(self, durability.castsWithin(), new Due());
+        }
+    }
+
+    void due() {
+        dueIsSet = false;
+        if (dirty) {
+            persist(write(state, List.of(), List.of()), null);
+        }
+    }
+
+    /// Returns when the store has confirmed a write, or without one the token. While the store is unavailable, calls
+    /// fail, and casts and signals stay in the mailbox.
+    private void persist(@Nullable Write write, @Nullable Request request) {
+        for (Optional<String> outage = attempt(write); outage.isPresent(); outage = attempt(write)) {
+            if (phase == Phase.STARTING) {
+                phase = Phase.ABORTED;
+                throw new ExitException(session.reason(Outcome.NOT_HANDLED, outage.get()));
+            }
+            if (request != null) {
+                Outcome outcome = write == null ? Outcome.NOT_HANDLED : Outcome.NOT_CONFIRMED;
+                self.node.calls().fail(request, session.reason(outcome, outage.get()));
+            }
+            refuseCalls(outage.get());
+        }
+    }
+
+    private Optional<String> attempt(@Nullable Write write) {
+        if (write == null) {
+            return session.verify();
+        }
+        write.entries().forEach(entry -> entry.stored = true);
+        unconfirmed = write;
+        Optional<String> outage;
+        try {
+            outage = session.write(write.change(), write.effects());
+        } catch (ExitException e) {
+            if (self.exitRequest().isEmpty()) {
+                // The store has refused it. Changes before this callback can still be stored.
+                unconfirmed = null;
+                write.entries().forEach(entry -> entry.stored = false);
+            }
+            throw e;
+        }
+        if (outage.isEmpty()) {
+            unconfirmed = null;
+            state = write.change().state();
+            effects.clear();
+            dirty = false;
+            openUnstored.clear();
+            forgotten.clear();
+        }
+        return outage;
+    }
+
+    /// Fails the calls that come until it is time to try again.
     ///
     /// @throws ExitException when the server is told to stop
-    private void refuseCalls(ExitReason reason) {
-        long until = self.node.deadline(RETRY);
+    private void refuseCalls(String outage) {
+        long until = self.node.deadline(RETRY_INTERVAL);
         for (Object item = self.takeUntil(this::isUrgent, until);
                 item != null;
                 item = self.takeUntil(this::isUrgent, until)) {
-            switch (item) {
-                case Request waiting -> self.node.calls().fail(waiting, reason);
-                case StopRequest(ExitReason told) -> throw new ExitException(told);
-                case Exit(Pid _, ExitReason told) -> throw new ExitException(told);
+            switch (TimerMessage.unwrap(item)) {
+                case Request waiting -> {
+                    Outcome outcome = isStored(waiting) ? Outcome.NOT_CONFIRMED : Outcome.NOT_HANDLED;
+                    self.node.calls().fail(waiting, session.reason(outcome, outage));
+                }
+                case StopRequest(ExitReason reason) -> throw new ExitException(reason);
+                case Exit(Pid _, ExitReason reason) -> throw new ExitException(reason);
                 default -> throw new IllegalStateException(item + " is not urgent");
             }
         }
     }
 
     private boolean isUrgent(Object item) {
-        return item instanceof Request
-                || item instanceof StopRequest
-                || (item instanceof Exit(Pid from, ExitReason _) && self.isParent(from));
+        return switch (TimerMessage.unwrap(item)) {
+            case Request _, StopRequest _ -> true;
+            case Exit exit -> self.isParent(exit.from());
+            default -> false;
+        };
+    }
+
+    /// Whether the store has, or may have, a record of an earlier try of the request.
+    boolean isStored(Request request) {
+        ReplyCache.Entry entry = answers.entry(request.id());
+        return entry != null && entry.stored;
+    }
+
+    /// Why a request that is stored gets no answer from this process.
+    ExitReason unanswered(ExitReason end) {
+        return session.reason(Outcome.NOT_CONFIRMED, "its server has ended before the answer: " + end.describe());
     }
 
     // ---- the end
 
-    /// Stores what is not stored yet. What a failed callback has answered is dropped.
-    void end() {
-        if (over) {
+    /// Stores what is not stored yet, in one try.
+    ///
+    /// @param orderly whether no callback has failed. Otherwise the answers that have not left are dropped
+    void end(boolean orderly) {
+        if (isOver()) {
             return;
         }
-        over = true;
         if (unconfirmed == null) {
             held.clear();
-            given.clear();
-            forgotten.clear();
+            touched.clear();
+            if (orderly) {
+                takeAnswersFromMailbox();
+            }
         }
-        if (unconfirmed != null || changed) {
-            writeLast();
+        boolean stored = !session.isFenced() && writeLast();
+        phase = stored ? Phase.ENDED : Phase.ABORTED;
+        if (stored) {
+            release();
         }
     }
 
-    private void writeLast() {
-        boolean written = false;
+    private void takeAnswersFromMailbox() {
+        while (self.mailbox.poll(OpenCall.Answered.class::isInstance) instanceof OpenCall.Answered answered) {
+            hold(answered.call(), answered.answer());
+        }
+    }
+
+    private boolean writeLast() {
+        if (unconfirmed == null && !dirty && touched.isEmpty()) {
+            return true;
+        }
+        String failure;
         try {
             self.clearExitRequest();
-            StateStore.Change last = unconfirmed == null ? change() : unconfirmed;
-            written = store.write(durability.key(), token, last, List.copyOf(effects), durability.timeout());
+            Write last = unconfirmed != null ? unconfirmed : write(state, List.of(), answersToStore(dirty));
+            Optional<String> outage = attempt(last);
+            if (outage.isEmpty()) {
+                return true;
+            }
+            failure = outage.get();
         } catch (RuntimeException e) {
-            log.debug("{} could not store its last changes", self, e);
+            failure = String.valueOf(e.getMessage());
         }
-        if (written) {
-            release();
-        } else {
-            log.warn("{} has ended, and its last changes to '{}' are lost", self, durability.key());
-        }
-    }
-
-    private static ExitException failure(Durability durability, Outcome outcome, String detail) {
-        return new ExitException(why(durability, outcome, detail));
-    }
-
-    private static ExitReason why(Durability durability, Outcome outcome, String detail) {
-        return new StateNotStored(durability.key(), outcome, detail).reason();
-    }
-
-    private static String detail(StateStoreException e) {
-        return Objects.requireNonNullElse(e.getMessage(), "");
+        log.warn("{} has ended, and its last changes to '{}' may be lost: {}", self, durability.key(), failure);
+        return false;
     }
 }

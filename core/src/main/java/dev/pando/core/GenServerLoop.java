@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -17,17 +16,18 @@ import org.slf4j.LoggerFactory;
 final class GenServerLoop<M, S> implements Loop {
 
     private static final Logger log = LoggerFactory.getLogger(GenServer.class);
-    /// How long callers may ask again for answers that another process has given: those do not say so themselves.
-    private static final Duration INHERITED = Duration.ofMinutes(1);
 
     private final GenServer<M, S> server;
     private final Class<M> protocol;
     private final LocalProcess self;
     private final @Nullable Handoff<S, Object> handoff;
     private @Nullable S state;
-    private @Nullable ReplyCache answers;
+    private @Nullable Answers answers;
     private @Nullable DurableState<S> durable;
     private @Nullable Suspension suspension;
+
+    /// The id of the request whose handler has run last.
+    private @Nullable Ref lastId;
 
     @SuppressWarnings("unchecked") // whether the types fit is seen when the state is
     GenServerLoop(GenServer<M, S> server, Class<M> protocol, LocalProcess self) {
@@ -40,10 +40,7 @@ final class GenServerLoop<M, S> implements Loop {
     @Override
     public void begin() throws Exception {
         if (server instanceof DurableServer<M, S> lasting) {
-            DurableState<S> opened = DurableState.open(lasting, self);
-            durable = opened;
-            answers = opened.answers();
-            state = opened.begin();
+            state = begin(lasting);
             self.ready();
             return;
         }
@@ -53,6 +50,21 @@ final class GenServerLoop<M, S> implements Loop {
             handle(new StateLost(reason));
         }
         self.ready();
+    }
+
+    private S begin(DurableServer<M, S> lasting) throws Exception {
+        if (handoff != null) {
+            throw new IllegalArgumentException(
+                    server.getClass().getName() + " is a DurableServer and a Handoff: remove Handoff, since its state"
+                            + " is read again wherever it starts");
+        }
+        Durability durability = lasting.durability();
+        StoreSession.Opened opened =
+                StoreSession.open(durability, self.node.resources().get(StateStore.class), self);
+        DurableState<S> made = new DurableState<>(lasting, self, durability, opened.session());
+        durable = made;
+        answers = made.answers();
+        return made.begin(opened.content());
     }
 
     @Override
@@ -68,6 +80,7 @@ final class GenServerLoop<M, S> implements Loop {
             stop = step(item, before);
         } catch (Throwable thrown) {
             if (self.exitRequest().isEmpty()) {
+                end(false);
                 terminate(Node.reasonOf(thrown), before);
             }
             throw thrown;
@@ -100,6 +113,12 @@ final class GenServerLoop<M, S> implements Loop {
                 durable.due();
                 yield null;
             }
+            case OpenCall.Answered(OpenCall call, Object answer)
+            when durable != null -> {
+                durable.hold(call, answer);
+                durable.settle(before, null, false);
+                yield null;
+            }
             // Belongs to `init`, which may have called `idleAfter`.
             case StateLost lost -> answered(server.handleInfo(lost, before), null);
             case Signal signal -> {
@@ -122,43 +141,34 @@ final class GenServerLoop<M, S> implements Loop {
             self.node.calls().reply(request, Objects.requireNonNullElse(before, "null"));
             return null;
         }
-        if (!protocol.isInstance(request.message())) {
-            self.node.calls().fail(request, notAccepted(request.message()));
-            return null;
+        if (request.message() instanceof ConfirmedCast cast) {
+            Object message = cast.message().value();
+            return admits(request, message, !(message instanceof Call<?>))
+                    ? answered(cast.confirming(server.handle(accepted(message), before)), request)
+                    : null;
         }
-        if (isAnswered(request)) {
-            return null;
-        }
-        self.handling(request);
-        self.callbackBegins();
-        return answered(server.handle(accepted(request.message()), before), request);
+        return admits(request, request.message(), true)
+                ? answered(server.handle(accepted(request.message()), before), request)
+                : null;
     }
 
-    /// Whether a request with an id has been handled before; whoever asks again gets the same
-    /// answer.
-    private boolean isAnswered(Request request) {
-        Request.Repeatable repeatable = request.repeatable();
-        if (repeatable == null || answers == null) {
+    /// Whether the handler is to run for a request. Otherwise the request has been dealt with.
+    private boolean admits(Request request, Object message, boolean isOfItsKind) {
+        if (!isOfItsKind || !protocol.isInstance(message)) {
+            self.node.calls().fail(request, notAccepted(message));
             return false;
         }
-        Optional<ReplyCache.Outcome> before = answers.to(repeatable.id());
-        before.ifPresent(outcome -> {
-            Object answer = outcome.answer();
-            if (answer != null) {
-                // The caller confirms the answer to its last try.
-                answers().put(repeatable, answer);
-                self.node.calls().reply(request, answer);
-            } else {
-                ExitReason reason =
-                        ExitReason.Other.of("request " + repeatable.id() + " is answered to who asked first");
-                self.node.calls().fail(request, reason);
-            }
-        });
-        return before.isPresent();
+        if (answers != null && !answers.admits(request)) {
+            return false;
+        }
+        lastId = request.id();
+        self.handling(request);
+        self.callbackBegins();
+        return true;
     }
 
-    private ReplyCache answers() {
-        ReplyCache made = answers == null ? new ReplyCache() : answers;
+    private Answers answers() {
+        Answers made = answers == null ? Answers.inMemory(self) : answers;
         answers = made;
         return made;
     }
@@ -188,25 +198,19 @@ final class GenServerLoop<M, S> implements Loop {
         return switch (step) {
             case Step.Reply<S> reply -> {
                 Request answered = answerable(reply, request);
-                remember(answered, reply.value());
+                decide(answered, reply.value());
                 settle(reply.state(), answered, true);
-                self.node.calls().reply(answered, reply.value());
+                send(answered, reply.value());
                 state = reply.state();
                 yield null;
             }
             case Step.Stop<S> stop -> {
-                stop.reply().ifPresent(reply -> {
-                    Request answered = answerable(reply, request);
-                    if (durable != null) {
-                        remember(answered, reply.value());
-                    }
-                });
+                stop.reply().ifPresent(reply -> decide(answerable(reply, request), reply.value()));
                 settle(stop.state(), request, true);
                 yield stop;
             }
             case Step.NoReply<S>(S next) -> {
-                if (request != null) {
-                    leaveOpen(request);
+                if (request != null && leaveOpen(request) == null) {
                     self.node.calls().keep(self, request);
                 }
                 settle(next, request, false);
@@ -216,51 +220,73 @@ final class GenServerLoop<M, S> implements Loop {
         };
     }
 
-    private void remember(Request answered, Object answer) {
-        Request.Repeatable repeatable = answered.repeatable();
-        if (repeatable == null) {
-            return;
-        }
-        if (durable != null) {
-            durable.remember(repeatable, answer);
-        } else {
-            answers().put(repeatable, answer);
+    /// Whether the answer to a request goes by way of [Answers]. Most go straight to their callers.
+    private boolean isTracked(Request request) {
+        return request.repeatable() != null || durable != null;
+    }
+
+    private void decide(Request request, Object answer) {
+        if (isTracked(request)) {
+            answers().decide(request, answer);
         }
     }
 
-    private void leaveOpen(Request request) {
-        Request.Repeatable repeatable = request.repeatable();
-        if (repeatable == null) {
-            return;
-        }
-        if (durable != null) {
-            durable.leaveOpen(request, repeatable);
+    private void send(Request request, Object answer) {
+        if (isTracked(request)) {
+            answers().send(request, answer);
         } else {
-            answers().leftOpen(repeatable);
+            self.node.calls().reply(request, answer);
         }
+    }
+
+    /// Leaves the request at hand open; null if its answer can go straight to the caller.
+    @Nullable
+    OpenCall leaveOpen(Request request) {
+        return isTracked(request) ? answers().open(request) : null;
     }
 
     /// Stores the state of a durable server before its answer leaves.
-    private void settle(S next, @Nullable Request request, boolean answers) {
+    private void settle(S next, @Nullable Request request, boolean answering) {
         if (durable != null) {
-            durable.settle(next, request, answers);
+            durable.settle(next, request, answering);
         }
     }
 
     /// Whether an answer through a [From] waits until the change is stored.
     <R> boolean holds(From<R> from, R value) {
-        return durable != null && durable.holds(from, value);
+        if (durable != null) {
+            durable.hold(from, value);
+        }
+        return durable != null;
     }
 
     Optional<PendingCommit> pendingCommit() {
         return durable == null ? Optional.empty() : durable.pendingCommit();
     }
 
-    /// Stores what a durable server has changed last. Its answers leave at once from now on.
-    void end() {
+    /// Stores what a durable server has changed last.
+    ///
+    /// @param orderly whether no callback has failed
+    void end(boolean orderly) {
         if (durable != null) {
-            durable.end();
+            durable.end(orderly);
         }
+    }
+
+    /// What the caller of an unanswered request learns after the server has ended.
+    ///
+    /// As in OTP, that is the server's reason. But a router must not give up on a request because of another one,
+    /// so it learns that it can try again.
+    ExitReason unanswered(Request request, ExitReason end) {
+        Request.Repeatable repeatable = request.repeatable();
+        if (repeatable == null || repeatable.retention() == AnswerRetention.RECENT || end instanceof ExitReason.Moved) {
+            return end;
+        }
+        if (durable != null && durable.isStored(request)) {
+            return durable.unanswered(end);
+        }
+        boolean begun = repeatable.id().equals(lastId) || (answers != null && answers.entry(repeatable.id()) != null);
+        return begun ? end : new ExitReason.NoProcess(self.pid.toString());
     }
 
     @SuppressWarnings("ReferenceEquality") // an equal request may be waiting behind this one
@@ -280,7 +306,7 @@ final class GenServerLoop<M, S> implements Loop {
             terminate(stop.reason(), stop.state());
         } finally {
             if (reply.isPresent() && item instanceof Request request) {
-                self.node.calls().reply(request, reply.get().value());
+                send(request, reply.get().value());
             }
         }
         throw new ExitException(stop.reason());
@@ -295,9 +321,7 @@ final class GenServerLoop<M, S> implements Loop {
     private Step.@Nullable Stop<S> passivate(Passivation.Order order, S last) {
         boolean ends = self.mailbox.takenCount() == order.handled() + 1
                 && !self.awaitsSomething()
-                && (answers == null
-                        || durable != null
-                        || !answers.isNeeded(self.node.host().clock().nanos()));
+                && (answers == null || !(durable != null ? answers.areOwed() : answers.areNeeded()));
         self.node.send(order.asking(), new Passivation.Answer(self.pid, ends));
         return ends ? stopping(ExitReason.normal(), last) : null;
     }
@@ -332,7 +356,7 @@ final class GenServerLoop<M, S> implements Loop {
     }
 
     private S restore(Exported exported) throws Exception {
-        answers().restore(exported.answers(), self.node.deadline(INHERITED));
+        answers().restore(exported.answers());
         return requireNonNull(handoff).restore(exported.state().value(), exported.version());
     }
 
@@ -355,7 +379,7 @@ final class GenServerLoop<M, S> implements Loop {
         if (handoff == null) {
             return new HandOver.Outcome.Refused(ExitReason.NotAccepted.of(server.getClass(), Handoff.class));
         }
-        if (self.hasOpen()) {
+        if (self.hasOpen() || (answers != null && answers.areOwed())) {
             return new HandOver.Outcome.Refused(new ExitReason.Overloaded(self + " has calls open", 0));
         }
         try {
@@ -375,7 +399,7 @@ final class GenServerLoop<M, S> implements Loop {
         }
         try {
             S merged = handoff.merge(state, other.state().value(), other.version());
-            answers().restore(other.answers(), self.node.deadline(INHERITED));
+            answers().restore(other.answers());
             return merged;
         } catch (Exception | Error e) {
             log.error("{} could not merge the state of another copy of it, which is lost", self, e);
@@ -467,7 +491,7 @@ final class GenServerLoop<M, S> implements Loop {
 
     private void terminate(ExitReason reason, S state) throws Exception {
         self.clearExitRequest();
-        end();
+        end(true);
         server.terminate(reason, state);
     }
 }

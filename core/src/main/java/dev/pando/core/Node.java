@@ -5,6 +5,7 @@ import dev.pando.core.internal.ProcessTable;
 import dev.pando.core.internal.ReplySlot;
 import dev.pando.core.spi.Host;
 import dev.pando.core.spi.Transport;
+import dev.pando.core.wire.Codec;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireType;
@@ -363,12 +364,13 @@ public final class Node implements AutoCloseable {
     /// not known: under the same id a server that has answered it gives the same answer again, and
     /// does not handle it a second time.
     ///
-    /// A server knows the latest thousand of its answers, and takes them along when it moves, see
-    /// [Handoff]. They end with it: what a request does elsewhere needs the id for an idempotency
-    /// key, see [Self#requestId]. One that the server answers after `handle` has returned is not
-    /// handled twice either, but only who asked first is answered.
+    /// A server keeps its last 1,000 answers, and each older one until its caller has it or has timed out
+    /// ([AnswerRetention#RECENT]). It takes them along when it moves, see [Handoff]. They end with it unless it is
+    /// a [DurableServer]: what a request does elsewhere needs the id for an idempotency key, see [Self#requestId].
+    /// If the server has left the request open, a repeated one waits for the same answer.
     ///
-    /// @param id from [#newRef]
+    /// @param id from [#newRef] or [Ref#ofKey]
+    /// @throws ExitException also with `Overloaded` while the server keeps 100,000 answers that have not arrived
     public <R> R callOnce(Ref id, Dest to, Call<R> request, Duration timeout) {
         return callOnce(id, to, request, timeout, timeout);
     }
@@ -384,7 +386,25 @@ public final class Node implements AutoCloseable {
     /// As [#callOnce(Ref, Dest, Call, Duration, Duration)], and says how long the server keeps the answer.
     public <R> R callOnce(
             Ref id, Dest to, Call<R> request, Duration timeout, Duration repeats, AnswerRetention retention) {
-        return calls.call(Self.orNull(), to, request, timeout, new Request.Repeatable(id, deadline(repeats)));
+        return calls.call(
+                Self.orNull(), to, request, timeout, new Request.Repeatable(id, deadline(repeats), retention));
+    }
+
+    /// Sends a cast with an id, and waits until the server has handled it. Under the same id it can be sent again, as
+    /// with [#callOnce(Ref, Dest, Call, Duration, Duration, AnswerRetention)] and [AnswerRetention#UNTIL_RECEIVED].
+    ///
+    /// A node of release 0.2 or older cannot confirm a cast. It gets an ordinary one, and this returns at once.
+    ///
+    /// @throws ExitException as a call does
+    public void castOnce(Ref id, Pid to, Cast message, Duration timeout, Duration repeats) {
+        try {
+            callOnce(id, to, new ConfirmedCast(payload(message)), timeout, repeats, AnswerRetention.UNTIL_RECEIVED);
+        } catch (ExitException e) {
+            if (!(e.reason() instanceof ExitReason.NotAccepted) || understands(to.node(), Feature.CONFIRMED_CASTS)) {
+                throw e;
+            }
+            cast(to, message);
+        }
     }
 
     /// Puts an item of the runtime's own into the mailbox of a server of this node, if it lives.
@@ -550,6 +570,10 @@ public final class Node implements AutoCloseable {
     /// Whether the log may tell of one more message that was dropped.
     boolean mayLogDropped() {
         return distribution.mayLog();
+    }
+
+    Codec codec() {
+        return distribution.codec();
     }
 
     Calls calls() {

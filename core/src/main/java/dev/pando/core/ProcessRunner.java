@@ -54,7 +54,7 @@ final class ProcessRunner {
         } catch (Throwable thrown) {
             reason = exitReason(process, thrown);
             if (process.loop() instanceof GenServerLoop<?, ?> server) {
-                server.end();
+                server.end(false);
             }
         }
         process.finished();

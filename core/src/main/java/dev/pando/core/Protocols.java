@@ -58,7 +58,11 @@ public record Protocols(List<Class<?>> types, List<ValueCodec<?>> values) {
                 .union(Behaviour.class)
                 .follow(Call.class, 0);
         // Listed afterwards, so that all other types keep their numbers on the wire.
-        return add(builder).build().extended().roots(Traced.Sent.class).build();
+        return add(builder)
+                .build()
+                .extended()
+                .roots(Traced.Sent.class, StoredAnswer.Header.class, NoValue.class, ConfirmedCast.class)
+                .build();
     }
 
     Codec addTo(Codec codec) {

@@ -17,9 +17,17 @@ sealed interface RemoteSignal {
     /// @param budgetNanos how long the caller waits
     /// @param chain who waits for it, see [dev.pando.core.Request]
     /// @param id names the request however often it is sent
-    /// @param repeatNanos how long it may be sent again; 0 without an id, or from the first release
+    /// @param repeatNanos how long it may be sent again; 0 without an id, or from release 0.1
+    /// @param retention see [AnswerRetention#code]
     record Request(
-            Ref ref, Address to, Payload message, long budgetNanos, List<Pid> chain, Optional<Ref> id, long repeatNanos)
+            Ref ref,
+            Address to,
+            Payload message,
+            long budgetNanos,
+            List<Pid> chain,
+            Optional<Ref> id,
+            long repeatNanos,
+            int retention)
             implements RemoteSignal {}
 
     /// What is read of a [Send] whose message is not spoken here.

@@ -1,77 +1,142 @@
 package dev.pando.core;
 
-import dev.pando.core.wire.Payload;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the last replies of a server to requests with an id, so that a repeated request is not handled twice.
+/// Keeps a server's answers to requests with an id, so that a repeated request is not handled twice.
 ///
-/// Only the server's own process uses it.
+/// Only the server's own process changes it.
 final class ReplyCache {
 
-    private static final int MAX = 1000;
-    /// Stands for the reply to a request that the server will answer later.
-    private static final Object OPEN = new Object();
+    /*
+     * Problem.   A cache of the last N answers forgets an answer whose caller still retries, as soon as N other
+     *            requests overtake the retry. The request is then handled twice.
+     * Approach.  An entry first stays in the window of its retention, if that has one. Then it is expiring: a sweep
+     *            removes it once its caller has the answer or cannot ask any more. When too many entries cannot be
+     *            removed, the cache is full, and the server refuses new requests.
+     * Invariant. No entry is removed while its request may come again.
+     */
 
-    private final Map<Ref, Known> known = new LinkedHashMap<>(2);
-    private final int max;
+    /// The default size of a window.
+    static final int WINDOW = 1_000;
 
-    ReplyCache() {
-        this(MAX);
-    }
+    /// How many entries outside of the windows make the cache full.
+    static final int EXPIRING_MAX = 100_000;
 
-    /// @param max how many replies are kept
-    ReplyCache(int max) {
-        this.max = max;
-    }
+    /// A try that was sent just before its caller's deadline arrives after it.
+    private static final long TRANSIT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private record Known(Request.Repeatable request, Object answer) {}
+    /// Up to this many expiring entries, each new entry causes a sweep. Above it, each doubling does.
+    private static final int SWEEP_ALWAYS_MAX = 16;
 
-    /// The reply to a request; empty when the request is new.
-    Optional<Outcome> to(Ref request) {
-        Known answered = known.get(request);
-        return Optional.ofNullable(answered)
-                .map(Known::answer)
-                .map(answer -> new Outcome(answer == OPEN ? null : answer));
-    }
+    private static final long FULL_SWEEP_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /// @param answer null when the server has left the request open, so that the reply is not known
-    record Outcome(@Nullable Object answer) {}
+    /// What is known of one request.
+    static final class Entry {
 
-    /// Keeps a reply, and returns the request whose reply had to make room.
-    Optional<Ref> put(Request.Repeatable request, Object answer) {
-        known.put(request.id(), new Known(request, answer));
-        if (known.size() <= max) {
-            return Optional.empty();
+        /// The last try. Its caller confirms the answer.
+        Request.Repeatable request;
+
+        /// The answer itself, an [OpenCall], or a [StoredAnswer.Encoded].
+        Object answer;
+
+        /// Whether a durable server has given it to its store.
+        boolean stored;
+
+        private Entry(Request.Repeatable request, Object answer) {
+            this.request = request;
+            this.answer = answer;
         }
-        Ref oldest = known.keySet().iterator().next();
-        known.remove(oldest);
-        return Optional.of(oldest);
+
+        Ref id() {
+            return request.id();
+        }
+
+        boolean isOpen() {
+            return answer instanceof OpenCall call && call.outcome() == null;
+        }
     }
 
-    /// As [#put], without a reply yet.
-    Optional<Ref> leftOpen(Request.Repeatable request) {
-        return put(request, OPEN);
+    private final int recentMax;
+    private final Consumer<Entry> removed;
+    private final Map<Ref, Entry> entries = new LinkedHashMap<>(2);
+    private final List<Entry> expiring = new ArrayList<>(0);
+    private @Nullable Map<AnswerRetention, Deque<Entry>> windows;
+    private int sweepAtSize;
+    private long sweptNanos;
+
+    /// @param recentMax the size of the window of [AnswerRetention#RECENT]
+    /// @param removed gets each entry that is removed
+    ReplyCache(int recentMax, Consumer<Entry> removed) {
+        this.recentMax = recentMax;
+        this.removed = removed;
     }
 
-    /// Whether a request may come again that is answered here.
-    boolean isNeeded(long nowNanos) {
-        return known.values().stream().anyMatch(one -> one.request().mayComeAgain(nowNanos));
+    @Nullable
+    Entry get(Ref id) {
+        return entries.get(id);
     }
 
-    List<Exported.Answered> export() {
-        return known.values().stream()
-                .filter(one -> one.answer() != OPEN)
-                .map(one -> new Exported.Answered(one.request().id(), new Payload(one.answer())))
-                .toList();
+    /// Oldest first.
+    Collection<Entry> entries() {
+        return entries.values();
     }
 
-    /// @param untilNanos when the callers give up that may not have their answers
-    void restore(List<Exported.Answered> answers, long untilNanos) {
-        answers.forEach(one -> put(
-                new Request.Repeatable(one.request(), untilNanos), one.answer().value()));
+    /// Adds the entry of a request that has none.
+    Entry add(Request.Repeatable request, Object answer, long nowNanos) {
+        Entry entry = new Entry(request, answer);
+        entries.put(request.id(), entry);
+        Entry displaced = switch (request.retention()) {
+            case UNTIL_RECEIVED -> entry;
+            case RECENT -> enterWindow(entry, recentMax);
+            case QUEUED -> enterWindow(entry, WINDOW);
+        };
+        if (displaced != null) {
+            expiring.add(displaced);
+        }
+        if (expiring.size() >= sweepAtSize) {
+            sweep(nowNanos);
+        }
+        return entry;
+    }
+
+    /// Returns the entry that leaves the window, if any.
+    private @Nullable Entry enterWindow(Entry entry, int max) {
+        Map<AnswerRetention, Deque<Entry>> all = windows == null ? new EnumMap<>(AnswerRetention.class) : windows;
+        windows = all;
+        Deque<Entry> window = all.computeIfAbsent(entry.request.retention(), _ -> new ArrayDeque<>(2));
+        window.addLast(entry);
+        return window.size() > max ? window.removeFirst() : null;
+    }
+
+    /// Removes the entries that nobody can ask for.
+    void sweep(long nowNanos) {
+        expiring.removeIf(entry -> {
+            boolean expired = !entry.request.mayComeAgain(nowNanos - TRANSIT_NANOS);
+            if (expired) {
+                entries.remove(entry.id());
+                removed.accept(entry);
+            }
+            return expired;
+        });
+        sweepAtSize = expiring.size() <= SWEEP_ALWAYS_MAX ? 0 : 2 * expiring.size();
+        sweptNanos = nowNanos;
+    }
+
+    /// Whether the server has to refuse new requests with an id.
+    boolean isFull(long nowNanos) {
+        if (expiring.size() >= EXPIRING_MAX && nowNanos - sweptNanos >= FULL_SWEEP_INTERVAL_NANOS) {
+            sweep(nowNanos);
+        }
+        return expiring.size() >= EXPIRING_MAX;
     }
 }

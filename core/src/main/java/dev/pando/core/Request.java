@@ -24,10 +24,12 @@ class Request extends ReplySlot {
 
         private final Ref id;
         private final long untilNanos;
+        private final AnswerRetention retention;
         private volatile boolean received;
 
         /// @param untilNanos when the caller gives up
-        Repeatable(Ref id, long untilNanos) {
+        Repeatable(Ref id, long untilNanos, AnswerRetention retention) {
+            this.retention = retention;
             this.id = id;
             this.untilNanos = untilNanos;
         }
@@ -38,6 +40,10 @@ class Request extends ReplySlot {
 
         long untilNanos() {
             return untilNanos;
+        }
+
+        AnswerRetention retention() {
+            return retention;
         }
 
         /// The caller has its answer.

@@ -26,8 +26,8 @@ public record StateNotStored(String key, Outcome outcome, String detail) {
         /// The store does not answer, and nothing was done.
         NOT_HANDLED,
 
-        /// The store does not answer. The server has handled the request, and stores the change as soon as it
-        /// can. Ask again with the same id.
+        /// The server has handled the request, but the store has not confirmed the change, or the server has ended
+        /// before it answered. Ask again with the same id.
         NOT_CONFIRMED,
 
         /// Another process has taken over the state. Ask again with the same id.
@@ -50,7 +50,7 @@ public record StateNotStored(String key, Outcome outcome, String detail) {
     public String toString() {
         String what = switch (outcome) {
             case NOT_HANDLED -> "cannot be reached, and nothing was done";
-            case NOT_CONFIRMED -> "is changed, and the change is not stored yet";
+            case NOT_CONFIRMED -> "is changed, and the change is not confirmed yet";
             case REPLACED -> "was taken over by another process";
             case REFUSED -> "cannot be stored";
         };

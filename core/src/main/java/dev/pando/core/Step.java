@@ -6,8 +6,15 @@ import java.util.Optional;
 public sealed interface Step<S> {
 
     /// Answers the call at hand and goes on.
+    ///
+    /// @param value null only for a `Call<Void>`
     static <R, S> Step<S> reply(Call<R> request, R value, S state) {
-        return new Reply<>(request, value, state);
+        return answer(request, value, state);
+    }
+
+    /// Answers a `Call<Void>` and goes on. The caller gets `null`.
+    static <S> Step<S> reply(Call<Void> request, S state) {
+        return new Reply<>(request, NoValue.INSTANCE, state);
     }
 
     /// Goes on. A call at hand stays open, and may be answered later through [Self#from].
@@ -22,7 +29,11 @@ public sealed interface Step<S> {
 
     /// Answers the call at hand and ends the server.
     static <R, S> Step<S> stop(Call<R> request, R value, ExitReason reason, S state) {
-        return new Stop<>(reason, state, Optional.of(new Reply<>(request, value, state)));
+        return new Stop<>(reason, state, Optional.of(answer(request, value, state)));
+    }
+
+    private static <S> Reply<S> answer(Call<?> request, Object value, S state) {
+        return new Reply<>(request, value == null && NoValue.answers(request) ? NoValue.INSTANCE : value, state);
     }
 
     record Reply<S>(Call<?> request, Object value, S state) implements Step<S> {

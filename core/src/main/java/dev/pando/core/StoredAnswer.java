@@ -1,13 +1,83 @@
 package dev.pando.core;
 
+import dev.pando.core.internal.ReplySlot;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.Requires;
+import dev.pando.core.wire.WireException;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
-/// What a [DurableServer] has answered to a request with an id, as it is stored.
+/// What a [DurableServer] has answered to a request with an id, as it is stored. Release 0.2 reads and writes the
+/// first three fields.
 ///
 /// @param answer empty while the request is open
-/// @param address where the answer to an open request goes
+/// @param address of the [From] of an open request
+/// @param retention see [AnswerRetention#code]
+/// @param repeatMillis how long the caller could still ask again when this was stored
+/// @param storedAtMillis since 1970, by the clock of the node that stored it; 0 from release 0.2
 @Requires(Feature.DURABLE_STATE)
-record StoredAnswer(Ref request, Optional<Payload> answer, Optional<Ref> address) {}
+record StoredAnswer(
+        Ref request,
+        Optional<Payload> answer,
+        Optional<Ref> address,
+        int retention,
+        long repeatMillis,
+        long storedAtMillis) {
+
+    /// How far the wall clocks of two nodes may be apart.
+    private static final Duration CLOCK_SKEW_MAX = Duration.ofHours(1);
+
+    static byte[] encode(ReplyCache.Entry entry, Node node) {
+        Object outcome = entry.answer instanceof OpenCall call ? call.outcome() : entry.answer;
+        Optional<Payload> answer = Optional.ofNullable(outcome)
+                .filter(given -> !(given instanceof ReplySlot.Failure))
+                .map(Payload::new);
+        Optional<Ref> address = answer.isEmpty() && entry.answer instanceof OpenCall call
+                ? Optional.of(call.address)
+                : Optional.empty();
+        long leftNanos = entry.request.untilNanos() - node.host().clock().nanos();
+        return node.encode(new StoredAnswer(
+                entry.id(),
+                answer,
+                address,
+                entry.request.retention().code(),
+                TimeUnit.NANOSECONDS.toMillis(Math.max(0, leftNanos)),
+                node.host().clock().now().toEpochMilli()));
+    }
+
+    /// All but the answer, whose type this build may not know any more.
+    @Requires(Feature.ANSWER_RETENTION)
+    record Header(Ref request, Optional<Ref> address, int retention, long repeatMillis, long storedAtMillis) {
+
+        /// The request as the next process of the server knows it.
+        ///
+        /// The caller's time counts anew from now, which needs no synchronized clocks. The wall clock only
+        /// ends it for a server that never runs that long.
+        Request.Repeatable inherited(Node node) {
+            long ageMillis = storedAtMillis == 0 ? 0 : node.host().clock().now().toEpochMilli() - storedAtMillis;
+            long leftMillis = repeatMillis - Math.max(0, ageMillis - CLOCK_SKEW_MAX.toMillis());
+            long until = node.host().clock().nanos() + TimeUnit.MILLISECONDS.toNanos(leftMillis);
+            return new Request.Repeatable(request, until, AnswerRetention.ofCode(retention));
+        }
+    }
+
+    /// A stored answer that is decoded when a caller asks for it.
+    @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+    record Encoded(byte[] content) {
+
+        Header header(Node node) {
+            return node.codec()
+                    .decodePart(StoredAnswer.class, Header.class, content)
+                    .orElseThrow(() -> new WireException("a stored answer is damaged"));
+        }
+
+        Object decode(Node node) {
+            return ((StoredAnswer) node.decode(content))
+                    .answer()
+                    .orElseThrow(() -> new WireException("the request was never answered"))
+                    .value();
+        }
+    }
+}

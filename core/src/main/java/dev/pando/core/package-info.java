@@ -6,7 +6,7 @@
 /// What a process does
 /// - `GenServer` handles one message after the other, and answers with a `Step`.
 /// - `DurableServer` is a `GenServer` whose state survives a crash. `Durability` says how it is stored in a
-///   `StateStore`, and `StateNotStored` why a call has failed.
+///   `StateStore`, and `StateNotStored` why a call has failed. `PendingCommit` adds effects to its transaction.
 /// - `ProcessBody` is a plain process; `Task` computes one result.
 /// - `Supervisor` and `DynamicSupervisor` start what a `ChildSpec` describes; `Strategy`, `Restart` and `BackOff`
 ///   say how they restart it.
@@ -31,7 +31,8 @@
 ///
 /// How it works: `ProcessStarter` makes a `LocalProcess`, which has a `Mailbox`. `ProcessRunner` runs its body and
 /// cleans up at its end. `Calls` matches requests and replies, `Signals` carries links, monitors and exits, and
-/// `Distribution` connects all of that to other nodes.
+/// `Distribution` connects all of that to other nodes. `GenServerLoop` runs a server. `Answers` deals with its repeated
+/// requests (`ReplyCache`, `OpenCall`), and `DurableState` commits its changes through a `StoreSession`.
 @NullMarked
 package dev.pando.core;
 

@@ -485,15 +485,21 @@ final class HandoffTest {
     }
 
     @Test
-    void whatIsAnsweredLaterIsNotHandledTwice() {
+    void aRepeatedRequestWaitsForTheOpenOneAndIsNotHandledTwice() {
         Pid till = alpha.start(new Till());
         Ref id = alpha.newRef();
-        assertThatThrownBy(() -> alpha.callOnce(id, till, new Till.Hold(), Duration.ofMillis(50)))
+        assertTimesOut(() -> alpha.callOnce(id, till, new Till.Hold(), Duration.ofMillis(50)));
+        Object handled = alpha.state(till, TIME);
+
+        assertTimesOut(() -> alpha.callOnce(id, till, new Till.Add(1), Duration.ofMillis(50)));
+
+        assertThat(alpha.state(till, TIME)).isEqualTo(handled);
+    }
+
+    private static void assertTimesOut(Runnable call) {
+        assertThatThrownBy(call::run)
                 .isInstanceOfSatisfying(
                         ExitException.class, e -> assertThat(e.reason()).isInstanceOf(ExitReason.Timeout.class));
-
-        assertThatThrownBy(() -> alpha.callOnce(id, till, new Till.Hold(), TIME))
-                .hasMessageContaining("answered to who asked first");
     }
 
     @Test

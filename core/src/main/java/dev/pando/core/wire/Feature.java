@@ -40,7 +40,16 @@ public enum Feature {
     PAUSED_CHILDREN,
 
     /// A message may have the context of a distributed trace beside it.
-    TRACES;
+    TRACES,
+
+    /// The node keeps an answer for as long as the request says.
+    ANSWER_RETENTION,
+
+    /// The node confirms that a server has handled a cast.
+    CONFIRMED_CASTS,
+
+    /// The node reads the answer to a `Call<Void>`.
+    VOID_ANSWERS;
 
     private static final Set<Feature> ALL = Collections.unmodifiableSet(EnumSet.allOf(Feature.class));
 

@@ -146,7 +146,9 @@ final class Shapes {
             if (ancestor.isAssignableFrom(type)) {
                 Type reached = TypeArguments.typeOf(type, ancestor, index)
                         .orElseThrow(() -> refused(type.getName(), ancestor.getSimpleName() + " without a type"));
-                of(reached, type.getName() + " as " + ancestor.getSimpleName());
+                if (reached != Void.class) {
+                    of(reached, type.getName() + " as " + ancestor.getSimpleName());
+                }
             }
         });
     }

@@ -1,0 +1,172 @@
+package dev.pando.core;
+
+import dev.pando.core.internal.ReplySlot;
+import dev.pando.core.wire.Payload;
+import dev.pando.core.wire.WireException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Answers the repeated requests of one server, and keeps its [OpenCall]s.
+///
+/// Only the server's own process uses it.
+final class Answers {
+
+    /// How long callers may ask again for answers that came with a move: an [Exported] does not say.
+    private static final Duration AFTER_MOVE = Duration.ofMinutes(1);
+
+    private final LocalProcess self;
+    private final boolean durable;
+    private final ReplyCache cache;
+
+    /// That of the request at hand, once the handler has asked for its [From].
+    private @Nullable OpenCall current;
+
+    private Answers(LocalProcess self, boolean durable, int recentMax, Consumer<ReplyCache.Entry> forgotten) {
+        this.self = self;
+        this.durable = durable;
+        this.cache = new ReplyCache(recentMax, entry -> {
+            if (entry.answer instanceof OpenCall call) {
+                self.node.calls().open().remove(call);
+            }
+            forgotten.accept(entry);
+        });
+    }
+
+    static Answers inMemory(LocalProcess self) {
+        return new Answers(self, false, ReplyCache.WINDOW, _ -> {});
+    }
+
+    /// @param forgotten gets each entry that is not needed any more
+    static Answers durable(LocalProcess self, int recentMax, Consumer<ReplyCache.Entry> forgotten) {
+        return new Answers(self, true, recentMax, forgotten);
+    }
+
+    ReplyCache.@Nullable Entry entry(@Nullable Ref id) {
+        return id == null ? null : cache.get(id);
+    }
+
+    ReplyCache.Entry add(Request.Repeatable request, Object answer) {
+        return cache.add(request, answer, now());
+    }
+
+    // ---- the request at hand
+
+    /// Whether the handler is to run. If not, this has answered the request, refused it, or joined it to its first
+    /// try.
+    boolean admits(Request request) {
+        current = null;
+        Request.Repeatable repeatable = request.repeatable();
+        if (repeatable == null) {
+            return true;
+        }
+        ReplyCache.Entry known = cache.get(repeatable.id());
+        if (known != null) {
+            known.request = repeatable;
+            repeat(request, known.answer);
+            return false;
+        }
+        if (cache.isFull(now())) {
+            String what = self + ", which keeps answers that their callers have not received";
+            self.node.calls().fail(request, new ExitReason.Overloaded(what, ReplyCache.EXPIRING_MAX));
+            return false;
+        }
+        return true;
+    }
+
+    private void repeat(Request request, Object answer) {
+        if (answer instanceof OpenCall call) {
+            call.join(request);
+            return;
+        }
+        try {
+            Object value = answer instanceof StoredAnswer.Encoded encoded ? encoded.decode(self.node) : answer;
+            self.node.calls().reply(request, value);
+        } catch (WireException e) {
+            String why = "request " + request.id() + " was handled before, and " + self
+                    + " cannot read its stored answer: " + e.getMessage();
+            self.node.calls().fail(request, ExitReason.Other.of(why));
+        }
+    }
+
+    /// Opens the request at hand for a later answer, unless it is open.
+    OpenCall open(Request request) {
+        if (current != null) {
+            return current;
+        }
+        OpenCall call = new OpenCall(self, self.node.newRef(), request.id(), durable);
+        current = call;
+        call.join(request);
+        self.node.calls().open().add(call);
+        Request.Repeatable repeatable = request.repeatable();
+        if (repeatable != null) {
+            add(repeatable, call);
+        }
+        return call;
+    }
+
+    /// Keeps the answer that a step gives to the request at hand. [#send] sends it.
+    void decide(Request request, Object answer) {
+        Request.Repeatable repeatable = request.repeatable();
+        if (current != null) {
+            current.decide(answer);
+        } else if (repeatable != null) {
+            add(repeatable, answer);
+        }
+    }
+
+    void send(Request request, Object answer) {
+        if (current != null) {
+            current.release();
+        } else {
+            self.node.calls().reply(request, answer);
+        }
+    }
+
+    // ---- ends and moves
+
+    /// Whether a caller may ask again for an answer that is kept here, or that is still to come.
+    boolean areNeeded() {
+        long now = now();
+        return cache.entries().stream().anyMatch(entry -> entry.request.mayComeAgain(now));
+    }
+
+    /// Whether a caller may ask again for an answer that is still to come. Between two tries no request is open.
+    boolean areOwed() {
+        long now = now();
+        return cache.entries().stream().anyMatch(entry -> entry.isOpen() && entry.request.mayComeAgain(now));
+    }
+
+    /// The successor takes all of them as [AnswerRetention#RECENT], so those that are come last.
+    List<Exported.Answered> export() {
+        cache.sweep(now());
+        List<ReplyCache.Entry> entries = new ArrayList<>(cache.entries());
+        entries.sort(Comparator.comparing(entry -> entry.request.retention() == AnswerRetention.RECENT));
+        List<Exported.Answered> answered = new ArrayList<>();
+        for (ReplyCache.Entry entry : entries) {
+            Object answer = entry.answer instanceof OpenCall call ? call.outcome() : entry.answer;
+            if (answer != null && !(answer instanceof ReplySlot.Failure)) {
+                answered.add(new Exported.Answered(entry.id(), new Payload(answer)));
+            }
+        }
+        return answered;
+    }
+
+    void restore(List<Exported.Answered> answered) {
+        long until = self.node.deadline(AFTER_MOVE);
+        for (Exported.Answered one : answered) {
+            if (cache.get(one.request()) == null) {
+                add(
+                        new Request.Repeatable(one.request(), until, AnswerRetention.RECENT),
+                        one.answer().value());
+            }
+        }
+    }
+
+    private long now() {
+        return self.node.host().clock().nanos();
+    }
+}

@@ -1,0 +1,28 @@
+package dev.pando.core;
+
+import dev.pando.core.wire.Feature;
+import dev.pando.core.wire.Payload;
+import dev.pando.core.wire.Requires;
+import java.util.Optional;
+
+/// A cast whose sender waits until it is handled, see [Node#castOnce]. The runtime gives the answer.
+///
+/// The answer is a JDK value, since a server of release 0.2 decodes all stored answers when it starts.
+@Requires(Feature.CONFIRMED_CASTS)
+record ConfirmedCast(Payload message) implements Call<Boolean> {
+
+    /// The handler's step, with the confirmation.
+    <S> Step<S> confirming(Step<S> step) {
+        return switch (step) {
+            case Step.NoReply<S>(S state) -> Step.reply(this, true, state);
+            case Step.Stop<S>(ExitReason reason, S state, Optional<Step.Reply<S>> reply)
+            when reply.isEmpty() -> Step.stop(this, true, reason, state);
+            case Step.Stop<S> _, Step.Reply<S> _ -> step;
+        };
+    }
+
+    @Override
+    public String toString() {
+        return message.toString();
+    }
+}

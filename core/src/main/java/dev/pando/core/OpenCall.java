@@ -1,0 +1,110 @@
+package dev.pando.core;
+
+import dev.pando.core.internal.ReplySlot;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A call that is answered later, and whose answer has to pass its server's node on the way to the caller.
+///
+/// Most [From]s address the caller directly. That does not do for a request with an id, whose later tries need the
+/// answer too, or for a call to a durable server, whose answer waits for a commit. Their `From` has the address of an
+/// open call.
+///
+/// Thread-safe.
+final class OpenCall {
+
+    /// An answer for a call to a durable server, from another process. It goes through the server's mailbox, so the
+    /// server releases it only if the callbacks before it have returned and their changes are stored.
+    record Answered(OpenCall call, Object answer) {}
+
+    final LocalProcess server;
+    final Ref address;
+
+    /// Null for a request that is sent once.
+    final @Nullable Ref id;
+
+    private final boolean durable;
+    private final List<Request> waiting = new ArrayList<>(1);
+    private volatile @Nullable Object outcome;
+
+    OpenCall(LocalProcess server, Ref address, @Nullable Ref id, boolean durable) {
+        this.server = server;
+        this.address = address;
+        this.id = id;
+        this.durable = durable;
+    }
+
+    /// The answer or a [ReplySlot.Failure]; null while there is none.
+    @Nullable
+    Object outcome() {
+        return outcome;
+    }
+
+    /// Has a try of the request wait for the outcome, or gives it the outcome.
+    void join(Request request) {
+        Object given;
+        synchronized (this) {
+            given = outcome;
+            if (given == null) {
+                waiting.removeIf(this::isOver);
+                waiting.add(request);
+            }
+        }
+        if (given == null) {
+            server.node.calls().keep(server, request);
+        } else {
+            send(request, given);
+        }
+    }
+
+    /// Takes an outcome from any thread.
+    void offer(Object given) {
+        if (durable && !(given instanceof ReplySlot.Failure)) {
+            server.deliver(new Answered(this, given));
+        } else if (decide(given)) {
+            release();
+        }
+    }
+
+    /// Sets the outcome without sending it; `false` if there is one, since the first counts.
+    synchronized boolean decide(Object given) {
+        boolean first = outcome == null;
+        if (first) {
+            outcome = given;
+        }
+        return first;
+    }
+
+    /// Sends the outcome to those who wait.
+    void release() {
+        Object given = outcome;
+        if (given == null) {
+            throw new IllegalStateException("the call " + address + " has no outcome");
+        }
+        List<Request> all;
+        synchronized (this) {
+            all = List.copyOf(waiting);
+            waiting.clear();
+        }
+        server.node.calls().open().remove(this);
+        all.forEach(request -> send(request, given));
+    }
+
+    /// Whether an answer would reach nobody. The [ReplyCache] decides that for a request with an id.
+    synchronized boolean isObsolete() {
+        return server.isEnded() || (id == null && waiting.stream().allMatch(this::isOver));
+    }
+
+    private boolean isOver(Request request) {
+        return request.isOver(server.node.host().clock());
+    }
+
+    private void send(Request request, Object given) {
+        if (given instanceof ReplySlot.Failure(ExitReason reason)) {
+            server.node.calls().fail(request, reason);
+        } else {
+            server.node.calls().reply(request, given);
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package dev.pando.core;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/// The [OpenCall]s of a node's servers by their addresses. Thread-safe.
+final class OpenCalls {
+
+    private static final int SWEEP_SIZE_MIN = 64;
+
+    private final Map<Ref, OpenCall> calls = new ConcurrentHashMap<>();
+
+    /// Calls that are never answered leave at each doubling, which costs a constant for each call.
+    private volatile int sweepAtSize = SWEEP_SIZE_MIN;
+
+    void add(OpenCall call) {
+        if (calls.size() >= sweepAtSize) {
+            calls.values().removeIf(OpenCall::isObsolete);
+            sweepAtSize = Math.max(SWEEP_SIZE_MIN, 2 * calls.size());
+        }
+        calls.put(call.address, call);
+    }
+
+    @Nullable
+    OpenCall get(Ref address) {
+        return calls.get(address);
+    }
+
+    void remove(OpenCall call) {
+        calls.remove(call.address, call);
+    }
+}
