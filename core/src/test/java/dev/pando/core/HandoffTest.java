@@ -491,7 +491,7 @@ final class HandoffTest {
         assertTimesOut(() -> alpha.callOnce(id, till, new Till.Hold(), Duration.ofMillis(50)));
         Object handled = alpha.state(till, TIME);
 
-        assertTimesOut(() -> alpha.callOnce(id, till, new Till.Add(1), Duration.ofMillis(50)));
+        assertTimesOut(() -> alpha.callOnce(id, till, new Till.Take(1), Duration.ofMillis(50)));
 
         assertThat(alpha.state(till, TIME)).isEqualTo(handled);
     }

@@ -1,13 +1,13 @@
 package dev.pando.horde;
 
 import dev.pando.cluster.Groups;
+import dev.pando.core.AnswerRetention;
 import dev.pando.core.Call;
 import dev.pando.core.Cast;
 import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
-import dev.pando.core.Ref;
 import dev.pando.horde.internal.Retry;
 import dev.pando.horde.internal.supervisor.ConsistentHash;
 import java.time.Duration;
@@ -88,9 +88,7 @@ public final class GroupRouter<K> {
     ///     With `Killed` if the calling thread is interrupted.
     /// @throws dev.pando.core.wire.WireException if the request cannot be sent
     public <R> R call(K key, Call<R> request, Duration timeout) {
-        Ref id = node.newRef();
-        return retry.run(
-                timeout, deadline -> node.callOnce(id, member(key), request, deadline.left(), deadline.leftInAll()));
+        return retry.call(node.newRef(), AnswerRetention.UNTIL_RECEIVED, _ -> member(key), request, timeout);
     }
 
     /// Sends a message to the member for a key, as [Node#cast] does. It may not arrive.

@@ -1,14 +1,19 @@
 package dev.pando.horde;
 
+import dev.pando.core.AnswerRetention;
 import dev.pando.core.Call;
+import dev.pando.core.Cast;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Ref;
+import dev.pando.horde.internal.CastQueues;
 import dev.pando.horde.internal.Retry;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -20,18 +25,18 @@ import java.util.function.Predicate;
 /// int sum = carts.call("ada", new Counter.Next(), Duration.ofSeconds(10));
 /// ```
 ///
-/// A router tries again while the process moves, fails over, or has just ended. Any number of threads can use it
-/// at once.
+/// A router retries until the caller's time is up: while the process moves, fails over, has just ended or is paused,
+/// and while the store of a [dev.pando.core.DurableServer] is unavailable. Any number of threads can use it at once.
 ///
-/// **A request is handled once while its worker lives.** All tries of a request have the same id. A worker that
-/// has handled it answers from memory, also after it has moved with its state ([dev.pando.core.Handoff]).
+/// **A request is handled once while its worker lives.** All tries of a request have the same id, and the worker keeps
+/// its answer until the caller has it. That also holds after a move ([dev.pando.core.Handoff]) and with passivation
+/// ([SupervisorOptions#passivateAfter(java.time.Duration)]).
 ///
-/// **Nor is it lost or handled twice because its worker had nothing to do and ended**, see
-/// [SupervisorOptions#passivateAfter(java.time.Duration)]. The router starts the worker again.
+/// **Can a request run twice?** A durable server applies it once in any case. Another worker handles it again if that
+/// worker is killed or its node crashes before the answer arrives. To make an effect happen once even then, store
+/// [dev.pando.core.Self#requestId] with it under a unique key.
 ///
-/// **It can be handled twice if the worker's node crashes** before the caller has the answer, since the memory is
-/// lost with the worker. What must not happen twice even then needs an idempotency key where it happens, such as
-/// [dev.pando.core.Self#requestId].
+/// **A call that has timed out may have been handled.** To repeat it safely, use [#callOnce].
 ///
 /// @param <K> the type of the keys
 public final class Router<K> {
@@ -39,8 +44,10 @@ public final class Router<K> {
     private final Node node;
     private final BiFunction<K, Duration, Pid> startOrGet;
     private final Retry retry;
+    private final CastQueues<K> casts;
 
-    private Router(Node node, BiFunction<K, Duration, Pid> startOrGet, Retry retry) {
+    private Router(Node node, BiFunction<K, Duration, Pid> startOrGet, Retry retry, CastQueues<K> casts) {
+        this.casts = casts;
         this.node = node;
         this.startOrGet = startOrGet;
         this.retry = retry;
@@ -62,30 +69,91 @@ public final class Router<K> {
     /// @param startOrGet returns the process of a key within the time. If it throws an [ExitException], it is
     ///     called again for the same reasons for which a call is tried again.
     public static <K> Router<K> to(Node node, BiFunction<K, Duration, Pid> startOrGet) {
-        return new Router<>(node, startOrGet, Retry.on(node));
+        return new Router<>(node, startOrGet, Retry.on(node), new CastQueues<>(node));
     }
 
     /// With another limit for one try. A worker that does not answer within it is asked again.
     public Router<K> attempt(Duration attempt) {
-        return new Router<>(node, startOrGet, retry.each(attempt));
+        return new Router<>(node, startOrGet, retry.each(attempt), casts);
     }
 
     /// Also tries again after these reasons, for workers that can fail without the request being at fault.
     public Router<K> alsoAfter(Predicate<ExitReason> reasons) {
-        return new Router<>(node, startOrGet, retry.alsoAfter(reasons));
+        return new Router<>(node, startOrGet, retry.alsoAfter(reasons), casts);
     }
 
     /// Sends a request to the process of a key, and waits for its answer.
     ///
-    /// @throws ExitException with the reason of the last try. That is when the time is up, or at once if trying
-    ///     again would not help: `NotAccepted`, a crash of the worker, or a failed start. With `Killed` if the
-    ///     calling thread is interrupted.
+    /// @throws ExitException when the time is up, with the reason of the last try, or of an earlier one whose
+    ///     outcome is unknown. At once if another try cannot help: `NotAccepted`, a crash of the worker in this
+    ///     request, a state that the store refuses, or a failed start. With `Killed` if the calling thread is
+    ///     interrupted.
     /// @throws dev.pando.core.wire.WireException if the request or the spec cannot be sent
     public <R> R call(K key, Call<R> request, Duration timeout) {
-        Ref id = node.newRef();
-        return retry.run(timeout, deadline -> {
-            Pid pid = startOrGet.apply(key, deadline.left());
-            return node.callOnce(id, pid, request, deadline.left(), deadline.leftInAll());
+        return call(node.newRef(), AnswerRetention.UNTIL_RECEIVED, key, request, timeout);
+    }
+
+    /// As [#call], under the caller's idempotency key, such as that of an HTTP request. A later call to the same
+    /// worker with the same idempotency key, from any node, gets the first answer, whatever its request is.
+    ///
+    /// A worker keeps the last 1,000 of these answers, see [dev.pando.core.Durability#answersMax]. They survive a
+    /// crash and passivation only if it is a durable server.
+    ///
+    /// @param idempotencyKey any text that is not empty
+    public <R> R callOnce(String idempotencyKey, K key, Call<R> request, Duration timeout) {
+        return call(Ref.ofKey(idempotencyKey), AnswerRetention.RECENT, key, request, timeout);
+    }
+
+    private <R> R call(Ref id, AnswerRetention retention, K key, Call<R> request, Duration timeout) {
+        Objects.requireNonNull(request, "the request is null");
+        Duration left = casts.flush(key, timeout);
+        return retry.call(id, retention, within -> startOrGet.apply(key, within), request, left);
+    }
+
+    /// As [#call], without waiting. Requests that are under way at the same time arrive in any order.
+    ///
+    /// The future completes in a process of the node, and fails with `Killed` if the node closes first.
+    /// Cancelling it ends the retries, but the request may still be handled.
+    public <R> CompletableFuture<R> callAsync(K key, Call<R> request, Duration timeout) {
+        CompletableFuture<R> answer = new CompletableFuture<>();
+        Pid caller = node.spawn(() -> {
+            try {
+                answer.complete(call(key, request, timeout));
+            } catch (RuntimeException e) {
+                answer.completeExceptionally(e);
+            }
         });
+        // A process that is killed early never runs its body.
+        Runnable ended = () -> {
+            if (!answer.isDone()) {
+                answer.completeExceptionally(new ExitException(ExitReason.killed()));
+            }
+        };
+        if (!node.grant(caller, answer, node.nextToken(), ended)) {
+            ended.run();
+        }
+        var _ = answer.whenComplete((_, _) -> {
+            if (answer.isCancelled()) {
+                node.exit(caller, ExitReason.killed());
+            }
+        });
+        return answer;
+    }
+
+    /// Sends a message to the process of a key, without waiting.
+    ///
+    /// The router retries without a time limit until the worker has handled the message, so it is handled as often
+    /// as a call is. The casts of this router to one key arrive in order, and before its later calls to that key.
+    ///
+    /// A cast is dropped with a warning if the worker does not accept it, crashes in it or fails to start. Casts
+    /// wait in this node's memory: they are lost if it crashes, or closes while their worker is unavailable. A
+    /// worker on a node of release 0.2 gets them at most once.
+    ///
+    /// @throws ExitException with `Overloaded` if 10,000 casts wait for the key, and none is handled in 5 seconds
+    /// @throws dev.pando.core.wire.WireException if the message is not serializable, wherever the worker runs
+    public void cast(K key, Cast message) {
+        var _ = node.encode(message);
+        Ref id = node.newRef();
+        casts.add(key, message, retry, () -> retry.cast(id, within -> startOrGet.apply(key, within), message));
     }
 }

@@ -1,15 +1,22 @@
 package dev.pando.horde.internal;
 
+import dev.pando.core.AnswerRetention;
+import dev.pando.core.Call;
+import dev.pando.core.Cast;
 import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
+import dev.pando.core.Pid;
+import dev.pando.core.Ref;
 import dev.pando.core.Self;
+import dev.pando.core.StateNotStored;
 import java.time.Duration;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// Does something again and again until it succeeds, fails for a reason that is a matter of the
-/// request, the time is up, or the calling thread is interrupted. The pauses double, with jitter.
+/// Sends a request under one id until it is answered, fails for a reason that is a matter of the request, the time is
+/// up, or the calling thread is interrupted. The pauses double, with jitter.
 ///
 /// @param each how long one try may take
 public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
@@ -17,6 +24,12 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
     private static final Duration EACH = Duration.ofSeconds(5);
     private static final Duration PAUSE_MIN = Duration.ofMillis(5);
     private static final int DOUBLINGS_MAX = 6;
+
+    /// A try with less time than this would only time out.
+    private static final Duration TRY_MIN = Duration.ofMillis(25);
+
+    /// How long a worker keeps the confirmation of a cast that does not arrive. Each try renews it.
+    private static final Duration CAST_RETENTION = Duration.ofMinutes(10);
 
     public Retry {
         if (!each.isPositive()) {
@@ -27,18 +40,18 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
     /// Until when one try has to be done.
     ///
     /// @param lastNanos until when the last one has to be done
-    public record Deadline(Node node, long nanos, long lastNanos) {
+    private record Deadline(Node node, long nanos, long lastNanos) {
 
         Deadline(Node node, long nanos) {
             this(node, nanos, nanos);
         }
 
-        public Duration left() {
+        Duration left() {
             return until(nanos);
         }
 
         /// How long there may be further tries.
-        public Duration leftInAll() {
+        Duration leftInAll() {
             return until(lastNanos);
         }
 
@@ -60,21 +73,51 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
         return new Retry(node, each, retried.or(reasons));
     }
 
-    /// Does it until it succeeds.
+    /// Sends a request until it is answered.
     ///
-    /// @throws ExitException with what the last try failed for
-    public <R> R run(Duration timeout, Function<Deadline, R> once) {
-        Deadline end = new Deadline(node, node.host().clock().nanos() + timeout.toNanos());
+    /// @param worker finds the process within the time
+    /// @throws ExitException see [Failures]
+    public <R> R call(
+            Ref id, AnswerRetention retention, Function<Duration, Pid> worker, Call<R> request, Duration timeout) {
+        return run(
+                timeout,
+                worker,
+                (pid, time) -> node.callOnce(id, pid, request, time.left(), time.leftInAll(), retention));
+    }
+
+    /// Sends a cast until it is handled, for as long as one try may take.
+    public void cast(Ref id, Function<Duration, Pid> worker, Cast message) {
+        var _ = run(each, worker, (pid, time) -> {
+            node.castOnce(id, pid, message, time.left(), CAST_RETENTION);
+            return true;
+        });
+    }
+
+    private <R> R run(Duration timeout, Function<Duration, Pid> worker, BiFunction<Pid, Deadline, R> send) {
+        long nanos = (timeout.compareTo(Node.FOREVER) > 0 ? Node.FOREVER : timeout).toNanos();
+        Deadline end = new Deadline(node, node.host().clock().nanos() + nanos);
+        Failures failures = null;
         for (int tries = 0; ; tries++) {
+            Deadline deadline = next(end);
+            Pid pid = null;
             try {
-                return once.apply(next(end));
+                pid = worker.apply(deadline.left());
+                return send.apply(pid, deadline);
             } catch (ExitException e) {
                 checkpoint();
-                Duration pause = PAUSE_MIN.multipliedBy(1L << Math.min(tries, DOUBLINGS_MAX));
-                if (!retried.test(e.reason()) || end.left().compareTo(pause.multipliedBy(2)) <= 0) {
+                if (!retried.test(e.reason())) {
                     throw e;
                 }
-                pause(node, pause.plusNanos(node.host().entropy().random().nextLong(pause.toNanos())));
+                failures = failures == null ? new Failures() : failures;
+                failures.add(e, pid != null);
+                Duration left = end.left();
+                if (left.compareTo(TRY_MIN.multipliedBy(2)) < 0) {
+                    throw failures.toReport();
+                }
+                long pause = Math.min(PAUSE_MIN.toNanos() << Math.min(tries, DOUBLINGS_MAX), left.toNanos() / 4);
+                pause(
+                        node,
+                        Duration.ofNanos(pause + node.host().entropy().random().nextLong(pause)));
             }
         }
     }
@@ -121,8 +164,15 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
                     ExitReason.NameConflict _,
                     ExitReason.NoQuorum _,
                     ExitReason.Overloaded _ -> true;
-            case ExitReason.Normal _, ExitReason.NotAccepted _, ExitReason.NotStarted _, ExitReason.Crash _ -> false;
-            case ExitReason.Other _ -> reason.isShutdown();
+            case ExitReason.NotStarted notStarted -> saysAskAgain(notStarted.reason());
+            case ExitReason.Other _ -> reason.isShutdown() || saysAskAgain(reason);
+            case ExitReason.Normal _, ExitReason.NotAccepted _, ExitReason.Crash _ -> false;
         };
+    }
+
+    private static boolean saysAskAgain(ExitReason reason) {
+        return StateNotStored.in(reason)
+                .filter(why -> why.outcome() != StateNotStored.Outcome.REFUSED)
+                .isPresent();
     }
 }

@@ -1,0 +1,195 @@
+package dev.pando.horde.internal;
+
+import dev.pando.core.Call;
+import dev.pando.core.Cast;
+import dev.pando.core.ExitException;
+import dev.pando.core.ExitReason;
+import dev.pando.core.GenServer;
+import dev.pando.core.Node;
+import dev.pando.core.Pid;
+import dev.pando.core.Self;
+import dev.pando.core.Step;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The casts of a router that their workers have not confirmed yet: one queue for each key that has any.
+///
+/// A queue is the mailbox of a process, which delivers one cast after the other and ends when none is left. The node
+/// stops such a process before whatever was started earlier, so a graceful shutdown delivers the rest.
+///
+/// Thread-safe.
+public final class CastQueues<K> {
+
+    private static final Logger log = LoggerFactory.getLogger(CastQueues.class);
+
+    /// How many casts can wait for one key.
+    public static final int LENGTH_MAX = 10_000;
+
+    private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
+
+    /// Tries for a while to have one cast handled.
+    @FunctionalInterface
+    public interface Delivery {
+
+        /// @throws ExitException if the time is up, or another try cannot help
+        void attempt();
+    }
+
+    /// @param pending casts that are in the mailbox or on their way into it
+    private record Queue(Pid process, int pending) {}
+
+    private sealed interface Message {}
+
+    private record Deliver(Cast cast, Retry retry, Delivery delivery) implements Message, Cast {}
+
+    private record Flush() implements Message, Call<Void> {}
+
+    private record End() implements Message, Cast {}
+
+    private final Node node;
+    private final Map<K, Queue> queues = new ConcurrentHashMap<>();
+
+    public CastQueues(Node node) {
+        this.node = node;
+    }
+
+    /// Puts a cast at the end of its key's queue.
+    ///
+    /// @param retry says after which failures the delivery is attempted again
+    /// @throws ExitException with `Overloaded` if the queue stays full for 5 seconds
+    public void add(K key, Cast cast, Retry retry, Delivery delivery) {
+        Pid process = reserve(key);
+        try {
+            node.cast(process, new Deliver(cast, retry, delivery));
+        } catch (RuntimeException e) {
+            release(key, process);
+            throw e;
+        }
+    }
+
+    /// Waits for the casts that are in the key's queue now, and returns the time that is left.
+    ///
+    /// @throws ExitException with `Timeout` or `Overloaded`
+    public Duration flush(K key, Duration timeout) {
+        Queue queue = queues.isEmpty() ? null : queues.get(key);
+        if (queue == null) {
+            return timeout;
+        }
+        long begun = now();
+        try {
+            node.call(queue.process(), new Flush(), timeout);
+        } catch (ExitException e) {
+            if (!(e.reason() instanceof ExitReason.NoProcess)) {
+                throw e;
+            }
+        }
+        return timeout.minusNanos(now() - begun);
+    }
+
+    private long now() {
+        return node.host().clock().nanos();
+    }
+
+    private Pid reserve(K key) {
+        Queue queue = queues.computeIfPresent(key, (_, found) -> reserved(found));
+        if (queue != null) {
+            return queue.process();
+        }
+        // A start waits, so it cannot happen inside of the map's lock.
+        Queue started = new Queue(node.start(new CastQueue(key)), 1);
+        Pid chosen = queues.merge(key, started, (found, _) -> reserved(found) instanceof Queue more ? more : started)
+                .process();
+        if (!chosen.equals(started.process())) {
+            node.cast(started.process(), new End());
+        }
+        return chosen;
+    }
+
+    /// Null if somebody has killed the queue's process.
+    private @Nullable Queue reserved(Queue queue) {
+        return node.isAlive(queue.process()) ? new Queue(queue.process(), queue.pending() + 1) : null;
+    }
+
+    private void release(K key, Pid process) {
+        Queue left = queues.computeIfPresent(key, (_, queue) -> {
+            if (!queue.process().equals(process)) {
+                return queue;
+            }
+            return queue.pending() == 1 ? null : new Queue(process, queue.pending() - 1);
+        });
+        if (left == null) {
+            node.cast(process, new End());
+        }
+    }
+
+    /// Its state is how many casts it has dropped because its node closes.
+    private final class CastQueue implements GenServer<Message, Integer> {
+
+        private final K key;
+
+        CastQueue(K key) {
+            this.key = key;
+        }
+
+        @Override
+        public int mailboxMax() {
+            return LENGTH_MAX;
+        }
+
+        @Override
+        public Integer init() {
+            return 0;
+        }
+
+        @Override
+        public Step<Integer> handle(Message message, Integer dropped) {
+            return switch (message) {
+                case Deliver deliver -> {
+                    boolean done = dropped == 0 && deliver(deliver);
+                    release(key, Self.pid());
+                    yield Step.noReply(done ? dropped : dropped + 1);
+                }
+                case Flush flush -> Step.reply(flush, dropped);
+                case End _ -> Step.stop(ExitReason.normal(), dropped);
+            };
+        }
+
+        /// `false` if the node closes and the worker is unavailable.
+        private boolean deliver(Deliver deliver) {
+            String type = deliver.cast().getClass().getSimpleName();
+            long warnAt = now() + WARNING_INTERVAL.toNanos();
+            while (true) {
+                try {
+                    deliver.delivery().attempt();
+                    return true;
+                } catch (RuntimeException e) {
+                    Self.checkpoint();
+                    if (!(e instanceof ExitException exit
+                            && deliver.retry().retried().test(exit.reason()))) {
+                        log.warn("the cast {} to '{}' has failed, and is dropped: {}", type, key, e.getMessage());
+                        return true;
+                    }
+                    if (node.isClosed()) {
+                        return false;
+                    }
+                    if (now() - warnAt >= 0) {
+                        warnAt = now() + WARNING_INTERVAL.toNanos();
+                        log.warn("casts to '{}' wait behind a {} that is retried: {}", key, type, e.getMessage());
+                    }
+                }
+            }
+        }
+
+        @Override
+        public void terminate(ExitReason reason, Integer dropped) {
+            if (dropped > 0) {
+                log.warn(
+                        "{} closes, and has dropped {} casts to '{}', whose worker is unavailable", node, dropped, key);
+            }
+        }
+    }
+}

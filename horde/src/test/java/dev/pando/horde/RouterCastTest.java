@@ -1,0 +1,130 @@
+package dev.pando.horde;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.pando.core.Cast;
+import dev.pando.core.ExitReason;
+import dev.pando.core.GenServer;
+import dev.pando.core.Node;
+import dev.pando.core.Pid;
+import dev.pando.core.Protocols;
+import dev.pando.core.Self;
+import dev.pando.core.Step;
+import dev.pando.core.wire.WireException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The casts of a router are handled once and in order.
+class RouterCastTest {
+
+    @AutoClose
+    private final Wallets wallets =
+            new Wallets(SupervisorOptions.of(Placement.consistentHash()).passivateAfter(Duration.ofMillis(200)));
+
+    private final Router<String> router = wallets.router();
+
+    private static List<Integer> upTo(int count) {
+        return IntStream.range(0, count).boxed().toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "n2"})
+    void noneIsLostToPassivation(String where) {
+        String key = wallets.keyOn(where);
+
+        wallets.run(() -> upTo(300).forEach(i -> {
+            router.cast(key, new Wallet.Drop(i));
+            Self.sleep(Duration.ofMillis(150 + i));
+        }));
+
+        assertThat(wallets.coins(key)).isEqualTo(upTo(300));
+    }
+
+    @Test
+    void theyOutlastALongOutageAndAFailoverWithoutBlockingTheSender() {
+        String key = wallets.keyOn("n2");
+        wallets.store.fail(Duration.ofMinutes(15));
+        long before = wallets.simulation.nanos();
+
+        wallets.run(() -> upTo(50).forEach(i -> router.cast(key, new Wallet.Drop(i))));
+        assertThat(Duration.ofNanos(wallets.simulation.nanos() - before)).isLessThan(Duration.ofSeconds(1));
+        wallets.nodes.runFor(Duration.ofSeconds(10));
+        wallets.nodes.crash("n2");
+        wallets.nodes.runFor(Duration.ofMinutes(15));
+
+        assertThat(wallets.coins(key)).isEqualTo(upTo(50));
+    }
+
+    @Test
+    void aCastThatCrashesItsWorkerIsLoggedAndTheOthersGoOn() {
+        try (Logged logged = new Logged()) {
+            wallets.run(() -> List.of(0, -1, 1).forEach(i -> router.cast("a", new Wallet.Drop(i))));
+
+            assertThat(wallets.coins("a")).containsExactly(0, 1);
+            assertThat(logged.with("the cast Drop to 'a' has failed"))
+                    .singleElement()
+                    .asString()
+                    .contains("-1 is no coin");
+        }
+    }
+
+    @Test
+    void aFullQueuePushesBack() {
+        wallets.store.fail(Duration.ofMinutes(5));
+
+        Object outcome = wallets.outcome(() -> {
+            upTo(10_100).forEach(i -> router.cast("a", new Wallet.Drop(i)));
+            return "all were taken";
+        });
+
+        assertThat(outcome).isInstanceOf(ExitReason.Overloaded.class);
+    }
+
+    @Test
+    void anEmptyQueueLeavesNoProcess() {
+        int before = wallets.node().processCount();
+
+        wallets.run(() -> upTo(20).forEach(i -> router.cast("key " + i, new Wallet.Drop(i))));
+        wallets.nodes.runFor(Duration.ofSeconds(30));
+
+        assertThat(wallets.node().processCount()).isLessThanOrEqualTo(before);
+    }
+
+    record Unlisted() implements Cast {}
+
+    @Test
+    void aMessageThatIsNotSerializableFailsAtTheSender() {
+        assertThatExceptionOfType(WireException.class).isThrownBy(() -> router.cast("a", new Unlisted()));
+    }
+
+    record Tally(AtomicInteger handled) implements GenServer<Wallet.Drop, Integer> {
+        @Override
+        public Integer init() {
+            return 0;
+        }
+
+        @Override
+        public Step<Integer> handle(Wallet.Drop drop, Integer count) {
+            return Step.noReply(handled.incrementAndGet());
+        }
+    }
+
+    @Test
+    void aNodeThatClosesDeliversThemFirst() {
+        AtomicInteger handled = new AtomicInteger();
+        try (Node node = Node.start("alpha", Protocols.of(Wallet.class))) {
+            Pid tally = node.start(new Tally(handled));
+            Router<String> toIt = Router.to(node, (_, _) -> tally);
+            upTo(2_000).forEach(i -> toIt.cast("a", new Wallet.Drop(i)));
+        }
+
+        assertThat(handled).hasValue(2_000);
+    }
+}

@@ -1,0 +1,128 @@
+package dev.pando.horde;
+
+import static dev.pando.horde.Wallets.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.core.ExitException;
+import dev.pando.core.ExitReason;
+import dev.pando.core.Node;
+import dev.pando.core.Pid;
+import dev.pando.core.StateNotStored;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A router retries whatever is not the request's fault, until the time is up.
+class RouterRetryTest {
+
+    @AutoClose
+    private final Wallets wallets = new Wallets();
+
+    private final Router<String> router = wallets.router();
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOutageOfTheStoreIsOutlasted(boolean running) {
+        if (running) {
+            wallets.pid("a");
+        }
+        wallets.store.fail(Duration.ofSeconds(45));
+
+        assertThat(wallets.outcome(() -> router.call("a", new Wallet.Add(1), TIMEOUT)))
+                .isEqualTo(1);
+        assertThat(wallets.coins("a")).containsExactly(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "n2"})
+    void aRetryJoinsTheOpenRequest(String where) {
+        String key = wallets.keyOn(where);
+
+        assertThat(wallets.outcome(() -> router.call(key, new Wallet.AddByWorker(1, Duration.ofSeconds(22)), TIMEOUT)))
+                .isEqualTo(1);
+        assertThat(wallets.coins(key)).containsExactly(1);
+    }
+
+    @Test
+    void anUnknownOutcomeIsNotReportedAsNotHandled() {
+        Pid first = wallets.pid("a");
+        wallets.store.fail(Duration.ofMinutes(5));
+        var outcome = wallets.begin(() -> router.call("a", new Wallet.Add(1), TIMEOUT));
+        wallets.nodes.runFor(Duration.ofSeconds(4));
+
+        wallets.run(() -> wallets.node().exit(first, ExitReason.killed()));
+        wallets.nodes.runFor(TIMEOUT);
+
+        ExitReason reason = (ExitReason) outcome.getNow(null);
+        assertThat(reason).isNotNull().isNotInstanceOfAny(ExitReason.NoProcess.class, ExitReason.Overloaded.class);
+        assertThat(StateNotStored.in(reason).map(StateNotStored::outcome))
+                .isNotEqualTo(Optional.of(StateNotStored.Outcome.NOT_HANDLED));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "n2"})
+    void aCrashFailsOnlyTheRequestThatHasCausedIt(String where) {
+        String key = wallets.keyOn(where);
+        var bad = wallets.begin(() -> router.call(key, new Wallet.Fail(Duration.ofSeconds(7)), TIMEOUT));
+        wallets.nodes.runFor(Duration.ofSeconds(4));
+        var good = wallets.begin(() -> router.call(key, new Wallet.Add(1), TIMEOUT));
+
+        wallets.nodes.runFor(Duration.ofSeconds(5));
+
+        assertThat(bad.getNow("none")).isInstanceOf(ExitReason.Crash.class);
+        assertThat(good).isCompletedWithValue(1);
+    }
+
+    @Test
+    void anIdempotencyKeyHoldsAcrossNodesAndCrashes() {
+        String key = wallets.keyOn("n2");
+        var other = wallets.nodes.member("n2");
+        wallets.nodes.run(other.node(), () -> other.app().router().callOnce("k", key, new Wallet.Add(1), TIMEOUT));
+
+        wallets.nodes.crash("n2");
+
+        assertThat(wallets.outcome(() -> router.callOnce("k", key, new Wallet.Add(1), TIMEOUT)))
+                .isEqualTo(1);
+        assertThat(wallets.coins(key)).containsExactly(1);
+    }
+
+    @Test
+    void aFutureCompletesWithTheAnswerOrTheFailure() {
+        var answer = router.callAsync("a", new Wallet.Add(1), TIMEOUT);
+        var failure = router.callAsync("b", new Wallet.Fail(Duration.ZERO), TIMEOUT);
+
+        wallets.nodes.runFor(Duration.ofSeconds(5));
+
+        assertThat(answer).isCompletedWithValue(1);
+        assertThat(failure.exceptionNow()).isInstanceOf(ExitException.class).hasMessageContaining("as the test wants");
+    }
+
+    @Test
+    void aCancelledFutureEndsTheRetries() {
+        wallets.store.fail(Duration.ofSeconds(10));
+        var answer = router.callAsync("a", new Wallet.Add(1), TIMEOUT);
+        wallets.nodes.runFor(Duration.ofSeconds(1));
+
+        answer.cancel(true);
+        wallets.nodes.runFor(TIMEOUT);
+
+        assertThat(wallets.coins("a")).isEmpty();
+    }
+
+    @Test
+    void aFutureFailsWhenItsNodeCloses() {
+        CompletableFuture<Integer> answer;
+        try (Node node = Node.start("alpha")) {
+            Router<String> nowhere = Router.to(node, (key, _) -> {
+                throw new ExitException(new ExitReason.NoProcess(key));
+            });
+            answer = nowhere.callAsync("a", new Wallet.Add(1), Node.FOREVER);
+        }
+
+        assertThat(answer).failsWithin(TIMEOUT).withThrowableThat().withCauseInstanceOf(ExitException.class);
+    }
+}
