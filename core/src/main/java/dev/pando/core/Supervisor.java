@@ -23,7 +23,8 @@ import java.util.Set;
 /// child whose `init` exits with `Normal` has nothing to do and is left alone, as with OTP's `ignore`.
 ///
 /// If more than `restarts` restarts fall within `period`, the supervisor stops all children and exits with
-/// `Shutdown`. Its own supervisor then decides. A restart that fails is tried again, and counts again.
+/// `Shutdown`. Its own supervisor then decides. A restart that fails is tried again, and counts again. The strategy
+/// then applies to the child that did not start: `ONE_FOR_ALL` stops and starts all children once more.
 ///
 /// A running supervisor answers the calls of its [Message]s, from any node.
 public record Supervisor(Strategy strategy, List<ChildSpec> children, int restarts, Duration period, BackOff backOff)

@@ -45,7 +45,9 @@ final class SupervisorLoop implements Loop {
     }
 
     /// The time has come to start the children of a group that wait for it.
-    private record Again(List<Child> group, ExitReason reason) {}
+    ///
+    /// @param failed the child that did not start in the last attempt; null before the first attempt
+    private record Again(List<Child> group, @Nullable Child failed) {}
 
     SupervisorLoop(Supervisor supervisor, LocalProcess self) {
         this.supervisor = supervisor;
@@ -76,7 +78,7 @@ final class SupervisorLoop implements Loop {
             case Exit(Pid from, ExitReason reason) when self.isParent(from) -> end(reason);
             case Exit(Pid from, ExitReason reason) -> ended(from, reason);
             case StopRequest(ExitReason reason) -> end(reason);
-            case Again(List<Child> group, ExitReason reason) -> startWaiting(group, reason);
+            case Again again -> retry(again);
             case Request request -> answer(request);
             default -> {}
         }
@@ -121,8 +123,25 @@ final class SupervisorLoop implements Loop {
         }
     }
 
-    /// Stops the children that share the fate of one, and has all of them started again.
     private void restart(Child failed, ExitReason reason) {
+        List<Child> group = stopGroup(failed);
+        count(reason);
+        if (supervisor.backOff().isNone()) {
+            startWaiting(group);
+        } else {
+            schedule(new Again(group, null));
+        }
+    }
+
+    /// As in OTP, the strategy applies to a child that did not start as it does to one that has crashed. If that child
+    /// was terminated meanwhile, only the children that waited behind it start.
+    private void retry(Again again) {
+        Child failed = again.failed();
+        startWaiting(failed != null && failed.restarting ? stopGroup(failed) : again.group());
+    }
+
+    /// Stops the children that the strategy restarts together with one, and marks them as waiting for that.
+    private List<Child> stopGroup(Child failed) {
         List<Child> group = switch (supervisor.strategy()) {
             case ONE_FOR_ONE -> List.of(failed);
             case ONE_FOR_ALL -> List.copyOf(children);
@@ -136,18 +155,13 @@ final class SupervisorLoop implements Loop {
                 child.restarting = true;
             }
         }
-        count(reason);
-        if (supervisor.backOff().isNone()) {
-            startWaiting(group, reason);
-        } else {
-            startLater(group, reason);
-        }
+        return group;
     }
 
     /// Arranges another attempt. Without a back-off it follows at once, but requests that wait come first.
-    private void startLater(List<Child> group, ExitReason reason) {
+    private void schedule(Again again) {
         if (supervisor.backOff().isNone()) {
-            self.deliver(new Again(group, reason));
+            self.deliver(again);
             return;
         }
         long now = self.node.host().clock().nanos();
@@ -157,12 +171,12 @@ final class SupervisorLoop implements Loop {
         long jitter = self.node.host().entropy().random().nextLong(Node.nanos(delay) / 4 + 1);
         // What it waits is no time that it has run for.
         startedNanos = now + Node.nanos(delay) + jitter;
-        Self.sendAfter(delay.plusNanos(jitter), new Again(group, reason));
+        Self.sendAfter(delay.plusNanos(jitter), again);
     }
 
     /// Starts the children of a group that wait for it, in order. When one does not start, it and the later ones
     /// wait for the next attempt; other groups do not.
-    private void startWaiting(List<Child> group, ExitReason reason) {
+    private void startWaiting(List<Child> group) {
         for (Child child : group) {
             if (!child.restarting) {
                 continue;
@@ -174,8 +188,8 @@ final class SupervisorLoop implements Loop {
             } catch (RuntimeException failure) {
                 self.check();
                 log.warn("{} could not restart a child, and tries again: {}", self, failure.getMessage());
-                count(reason);
-                startLater(group, reason);
+                count(Node.reasonOf(failure));
+                schedule(new Again(group, child));
                 return;
             }
         }

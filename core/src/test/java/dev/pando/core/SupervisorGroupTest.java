@@ -181,23 +181,44 @@ final class SupervisorGroupTest {
     }
 
     @Test
-    void aGroupWhoseRestartFailsIsTriedAgainFromTheOneThatFailed() throws InterruptedException {
-        AtomicInteger attempts = new AtomicInteger();
-        node.start(Supervisor.of(
-                ONE_FOR_ALL,
-                worker("a"),
-                ChildSpec.of("flaky", (ProcessServer) () -> {
-                    if (attempts.incrementAndGet() == 2) {
-                        throw new IllegalStateException("second start fails");
-                    }
-                }),
-                worker("c")));
+    void oneForAllRestartsAllChildrenAgainWhenOneFailsToRestart() throws InterruptedException {
+        node.start(Supervisor.of(ONE_FOR_ALL, worker("a"), failingAtSecondStart(), worker("c")));
+        entries(3);
+
+        fail("a");
+
+        assertThat(entries(7)).containsExactly("-a", "-c", "+a", "-a", "+a", "+flaky", "+c");
+    }
+
+    @Test
+    void restForOneGoesOnFromTheChildThatFailedToRestart() throws InterruptedException {
+        node.start(Supervisor.of(REST_FOR_ONE, worker("a"), failingAtSecondStart(), worker("c")));
+        entries(3);
+
+        fail("a");
+
+        assertThat(entries(5)).containsExactly("-a", "-c", "+a", "+flaky", "+c");
+    }
+
+    @Test
+    void aFailedRestartOfAGroupIsRepeatedAfterTheBackOff() throws InterruptedException {
+        node.start(Supervisor.of(ONE_FOR_ALL, worker("a"), failingAtSecondStart())
+                .backOff(Duration.ofMillis(1), Duration.ofMillis(2)));
         entries(2);
 
         fail("a");
 
-        assertThat(entries(4)).containsExactly("-a", "-c", "+a", "+c");
-        assertThat(attempts).hasValue(3);
+        assertThat(entries(5)).containsExactly("-a", "+a", "-a", "+a", "+flaky");
+    }
+
+    private ChildSpec failingAtSecondStart() {
+        AtomicInteger attempts = new AtomicInteger();
+        return ChildSpec.of("flaky", (ProcessServer) () -> {
+            if (attempts.incrementAndGet() == 2) {
+                throw new IllegalStateException("second start fails");
+            }
+            journal.add("+flaky");
+        });
     }
 
     /// A server without messages, as a lambda.
