@@ -11,10 +11,12 @@ import dev.pando.core.Protocols;
 import dev.pando.core.Registration;
 import dev.pando.core.Registry;
 import dev.pando.core.RegistryEntry;
+import dev.pando.core.Self;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
 import dev.pando.core.Token;
+import dev.pando.core.Via;
 import dev.pando.core.wire.WireException;
 import dev.pando.global.internal.Change;
 import dev.pando.global.internal.LockedTask;
@@ -30,6 +32,7 @@ import dev.pando.global.internal.raft.Encoded;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -246,15 +249,24 @@ public final class GlobalRegistry implements Registry, Supervisable {
     /// lease, this process is stopped. Pass the token to the databases and services that the work changes, so that
     /// they can refuse what arrives too late.
     ///
-    /// @param patience how long to wait for the key
+    /// The lock ends with its caller. If the calling process exits or is killed, or the calling thread is
+    /// interrupted, the work is killed or never begins, and the key becomes free.
+    ///
+    /// The lock is reentrant: a process that holds the key already runs the work itself, under its token.
+    ///
+    /// @param patience how long to wait for the key; zero tries once. The voters get 1 second at least
     /// @return the result of the work. The key is free again by then. If no majority answers within 5 seconds, the
     ///     key becomes free when the majority is back
     /// @throws ExitException with `Timeout` when the key was not free in time, with `NoQuorum` when no majority
     ///     granted the key or renewed the lease, or with the reason for which the work has failed
-    @SuppressWarnings({"unchecked", "NullAway"}) // it answers with what the work has returned, null included
     public <R extends @Nullable Object> R trans(Object key, Duration patience, Function<Token, R> work) {
-        Pid task = node.start(new LockedTask<>(this, key, RegistryMessage.limit(patience), work));
-        return (R) node.call(task, new LockedTask.Run(), Node.FOREVER).orElse(null);
+        Objects.requireNonNull(work, "work");
+        Duration timeout = patience.isNegative() ? Duration.ZERO : RegistryMessage.limit(patience);
+        Via lock = via(key);
+        if (Self.inProcess() && node.held(Self.pid()).contains(lock)) {
+            return work.apply(Self.token(lock));
+        }
+        return new LockedTask<>(this, key, timeout, work).runOn(node);
     }
 
     // ---- queries

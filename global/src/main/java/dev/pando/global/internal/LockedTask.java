@@ -4,13 +4,14 @@ import dev.pando.core.Call;
 import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
 import dev.pando.core.GenServer;
+import dev.pando.core.Node;
+import dev.pando.core.Pid;
 import dev.pando.core.Registration;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
 import dev.pando.core.Token;
 import dev.pando.global.GlobalRegistry;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /// Runs some work while it holds a key. See [GlobalRegistry#trans].
 public record LockedTask<R extends @Nullable Object>(
-        GlobalRegistry registry, Object key, Duration patience, Function<Token, R> work)
+        GlobalRegistry registry, Object key, Duration timeout, Function<Token, R> work)
         implements GenServer<LockedTask.Run, Boolean> {
 
     private static final Logger log = LoggerFactory.getLogger(GlobalRegistry.class);
@@ -26,7 +27,35 @@ public record LockedTask<R extends @Nullable Object>(
     private static final Duration RETRY_MIN = Duration.ofMillis(20);
     private static final Duration RETRY_MAX = Duration.ofMillis(320);
 
-    public record Run() implements Call<Optional<Object>> {}
+    /// How long the voters get to answer one attempt, however little is left of the timeout.
+    private static final Duration ATTEMPT_TIMEOUT_MIN = Duration.ofSeconds(1);
+
+    public record Run() implements Call<Outcome> {}
+
+    /// A key that is not granted is an answer, not a crash of this process.
+    public sealed interface Outcome {
+        record Done(@Nullable Object result) implements Outcome {}
+
+        record NotGranted(ExitReason reason) implements Outcome {}
+    }
+
+    /// Runs the task in a new process and waits for its result. The process does not outlive the wait, which ends when
+    /// the calling process exits or is killed, or the calling thread is interrupted.
+    @SuppressWarnings({"unchecked", "NullAway"}) // it answers with what the work has returned, null included
+    public R runOn(Node node) {
+        Pid task = node.start(this);
+        Outcome outcome;
+        try {
+            outcome = node.call(task, new Run(), Node.FOREVER);
+        } catch (RuntimeException | Error e) {
+            node.exit(task, ExitReason.killed());
+            throw e;
+        }
+        return switch (outcome) {
+            case Outcome.Done done -> (R) done.result();
+            case Outcome.NotGranted(ExitReason reason) -> throw new ExitException(reason);
+        };
+    }
 
     @Override
     public Boolean init() {
@@ -35,7 +64,14 @@ public record LockedTask<R extends @Nullable Object>(
 
     @Override
     public Step<Boolean> handle(Run run, Boolean state) {
-        Optional<Object> result = Optional.ofNullable(work.apply(hold()));
+        Token token;
+        try {
+            token = hold();
+        } catch (ExitException e) {
+            Self.checkpoint();
+            return Step.stop(run, new Outcome.NotGranted(e.reason()), ExitReason.normal(), state);
+        }
+        Outcome result = new Outcome.Done(work.apply(token));
         try {
             registry.unregister(key, Self.pid());
         } catch (ExitException e) {
@@ -48,21 +84,22 @@ public record LockedTask<R extends @Nullable Object>(
         return Step.stop(run, result, ExitReason.normal(), state);
     }
 
-    /// Tries again and again until the key is free: nothing tells when its holder has ended.
+    /// Tries at least once, and then polls until the key is free: nothing reports the end of its holder.
     private Token hold() {
-        long until = now() + patience.toNanos();
+        long deadline = now() + timeout.toNanos();
         Duration pause = RETRY_MIN;
         while (true) {
-            Duration left = Duration.ofNanos(until - now());
-            if (!left.isPositive()) {
-                throw new ExitException(new ExitReason.Timeout(patience));
-            }
-            if (registry.register(key, Self.pid(), "trans", left) instanceof Registration.Registered(Token token)) {
+            Duration attempt = Duration.ofNanos(Math.max(deadline - now(), ATTEMPT_TIMEOUT_MIN.toNanos()));
+            if (registry.register(key, Self.pid(), "trans", attempt) instanceof Registration.Registered(Token token)) {
                 return token;
             }
+            long left = deadline - now();
+            if (left <= 0) {
+                throw new ExitException(new ExitReason.Timeout(timeout));
+            }
             long half = pause.toNanos() / 2;
-            Self.sleep(Duration.ofNanos(
-                    half + Self.node().host().entropy().random().nextLong(half)));
+            long jittered = half + Self.node().host().entropy().random().nextLong(half);
+            Self.sleep(Duration.ofNanos(Math.min(jittered, left)));
             pause = pause.compareTo(RETRY_MAX) < 0 ? pause.multipliedBy(2) : RETRY_MAX;
         }
     }

@@ -1,0 +1,107 @@
+package dev.pando.global;
+
+import static dev.pando.global.Council.LIMIT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.core.ExitReason;
+import dev.pando.core.Pid;
+import dev.pando.core.Self;
+import dev.pando.core.Token;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// The lock of [GlobalRegistry#trans].
+final class TransTest {
+
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
+    private final Council council = Council.of(3);
+    private final List<String> events = new ArrayList<>();
+
+    @BeforeEach
+    void awaitLeader() {
+        council.leader();
+    }
+
+    @AfterEach
+    void close() {
+        council.close();
+    }
+
+    /// A caller whose work takes ten seconds.
+    private Pid caller(int node, String name) {
+        Pid caller = council.node(node)
+                .spawn(() -> council.registry(node).trans("lock", HOUR, _ -> {
+                    events.add(name + " begins");
+                    Self.sleep(Duration.ofSeconds(10));
+                    return events.add(name + " ends");
+                }));
+        council.nodes.runFor(SECOND);
+        return caller;
+    }
+
+    private void exit(Pid caller, ExitReason reason) {
+        council.nodes.run(council.node(1), () -> Self.exit(caller, reason));
+        council.nodes.runFor(SECOND);
+    }
+
+    private String tryOnce(int node) {
+        return council.registry(node).trans("lock", Duration.ZERO, _ -> "got it");
+    }
+
+    @Test
+    void theLockOfAKilledCallerIsFreeAndItsWorkStops() {
+        exit(caller(1, "holder"), ExitReason.killed());
+
+        assertThat(council.on(2, () -> tryOnce(2))).isEqualTo("got it");
+        council.nodes.runFor(LIMIT);
+        assertThat(events).containsExactly("holder begins");
+    }
+
+    @Test
+    void aCallerThatExitsWhileItWaitsNeverBeginsItsWork() {
+        caller(1, "holder");
+
+        exit(caller(2, "waiter"), ExitReason.shutdown());
+
+        council.nodes.runFor(LIMIT);
+        assertThat(events).containsExactly("holder begins", "holder ends");
+    }
+
+    @Test
+    void aTimeoutOfZeroTriesOnceAndARefusalIsNoCrash() {
+        assertThat(council.on(2, () -> tryOnce(2))).isEqualTo("got it");
+        caller(1, "holder");
+
+        assertThat(council.refused(2, () -> tryOnce(2))).isEqualTo(new ExitReason.Timeout(Duration.ZERO));
+        assertThat(council.node(2).crashes()).isEmpty();
+    }
+
+    @Test
+    void withoutAMajorityASingleTryFailsWithNoQuorum() {
+        council.nodes.partition(List.of("n2"));
+
+        assertThat(council.refused(2, () -> tryOnce(2))).isInstanceOf(ExitReason.NoQuorum.class);
+    }
+
+    @Test
+    void theLockIsReentrantAndHeldUntilTheOuterWorkEnds() {
+        GlobalRegistry registry = council.registry(1);
+
+        council.on(
+                1,
+                () -> registry.trans("lock", LIMIT, outer -> {
+                    Token inner = registry.trans("lock", Duration.ZERO, token -> token);
+                    assertThat(inner).isEqualTo(outer);
+                    assertThat(registry.read("lock", LIMIT)).isPresent();
+                    return true;
+                }));
+
+        assertThat(registry.lookup("lock")).isEmpty();
+    }
+}
