@@ -161,11 +161,11 @@ final class SimulatedNetwork {
     /// Makes two groups one: each of the one knows each of the other.
     private void acquaint(Port one, Port other) {
         int known = acquaintances.size();
-        for (String a : around(one)) {
-            for (String b : around(other)) {
+        List<String> group = group(one.id.machine(), other.id.machine());
+        for (String a : group) {
+            for (String b : group) {
                 if (!a.equals(b)) {
                     acquaintances.add(new Way(a, b));
-                    acquaintances.add(new Way(b, a));
                 }
             }
         }
@@ -174,10 +174,17 @@ final class SimulatedNetwork {
         }
     }
 
-    private static List<String> around(Port port) {
-        return port.view.isEmpty()
-                ? List.of(port.id.machine())
-                : port.view.stream().map(member -> ((Id) member).machine()).toList();
+    /// Two machines and all that they know, directly or not. Views would not do: they lag behind an earlier merge.
+    private List<String> group(String one, String other) {
+        List<String> group = new ArrayList<>(List.of(one, other));
+        for (int i = 0; i < group.size(); i++) {
+            for (Way way : acquaintances) {
+                if (way.from().equals(group.get(i)) && !group.contains(way.to())) {
+                    group.add(way.to());
+                }
+            }
+        }
+        return group;
     }
 
     private void forgetAll(String machine, Predicate<String> others) {
