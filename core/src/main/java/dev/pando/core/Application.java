@@ -1,5 +1,7 @@
 package dev.pando.core;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 
 /// Runs a supervision tree as a program: `main` starts it, and a signal stops it in order.
@@ -46,6 +48,11 @@ public record Application(
     public static final Duration DEADLINE = Duration.ofSeconds(25);
 
     public Application {
+        requireNonNull(node, "node");
+        requireNonNull(tree, "tree");
+        requireNonNull(deadline, "deadline");
+        requireNonNull(beforeStop, "beforeStop");
+        requireNonNull(afterStop, "afterStop");
         if (deadline.isNegative() || deadline.isZero()) {
             throw new IllegalArgumentException("deadline " + deadline + ": give the stop a time above 0");
         }

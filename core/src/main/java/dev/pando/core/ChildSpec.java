@@ -1,5 +1,7 @@
 package dev.pando.core;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.util.Optional;
 
@@ -16,6 +18,11 @@ public record ChildSpec(String id, Behaviour behaviour, Restart restart, Duratio
     public static final Duration SHUTDOWN = Duration.ofSeconds(5);
 
     public ChildSpec {
+        requireNonNull(id, "id");
+        requireNonNull(behaviour, "behaviour");
+        requireNonNull(restart, "restart");
+        requireNonNull(shutdown, "shutdown");
+        requireNonNull(name, "name");
         if (id.isBlank()) {
             throw new IllegalArgumentException("child id is blank; give each child of a supervisor an id of its own");
         }
@@ -26,8 +33,7 @@ public record ChildSpec(String id, Behaviour behaviour, Restart restart, Duratio
 
     /// A permanent child with five seconds to stop; a supervisor gets all the time its own children need.
     public static ChildSpec of(String id, Behaviour behaviour) {
-        Duration shutdown =
-                behaviour instanceof Supervisor || behaviour instanceof DynamicSupervisor ? Node.FOREVER : SHUTDOWN;
+        Duration shutdown = isSupervisor(behaviour) ? Node.FOREVER : SHUTDOWN;
         return new ChildSpec(id, behaviour, Restart.PERMANENT, shutdown, Optional.empty());
     }
 
@@ -47,5 +53,39 @@ public record ChildSpec(String id, Behaviour behaviour, Restart restart, Duratio
 
     public ChildSpec name(Name name) {
         return new ChildSpec(id, behaviour, restart, shutdown, Optional.of(name));
+    }
+
+    /// The child claims a registry key at each start, before its `init` runs: OTP's `{via, Module, Term}`.
+    ///
+    /// ```java
+    /// Registry counters = LocalRegistry.of(node, "counters");
+    /// ChildSpec spec = ChildSpec.of("counter", new Counter()).via(counters.via("ada"));
+    /// node.start(Supervisor.of(Strategy.ONE_FOR_ONE, spec));
+    /// ```
+    ///
+    /// If the key is taken, the start fails with [ExitReason.NameConflict], and a [DynamicSupervisor] answers
+    /// `AlreadyStarted` with the holder. A child whose key is taken at a restart is not started again.
+    ///
+    /// The [#behaviour] of the result includes the key, and is not serializable. A child that is sent to another
+    /// node, as those of a distributed supervisor are, claims its key in `init` by [Self#register(Registry,
+    /// Object)].
+    public ChildSpec via(Via via) {
+        return new ChildSpec(id, new BehaviourWithVia(behaviour, via), restart, shutdown, name);
+    }
+
+    boolean isSupervisor() {
+        return isSupervisor(behaviour);
+    }
+
+    private static boolean isSupervisor(Behaviour given) {
+        Behaviour behaviour = BehaviourWithVia.unwrap(given);
+        return behaviour instanceof Supervisor || behaviour instanceof DynamicSupervisor;
+    }
+
+    /// The holder of this child's registry key, if that is why a start has failed.
+    Optional<Pid> keyHolder(ExitReason failure) {
+        return behaviour instanceof BehaviourWithVia && failure instanceof ExitReason.NameConflict conflict
+                ? Optional.of(conflict.winner())
+                : Optional.empty();
     }
 }

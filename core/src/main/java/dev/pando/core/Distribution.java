@@ -324,6 +324,7 @@ final class Distribution implements Transport.Inbound {
             case RemoteSignal.Start(Ref ref, Behaviour behaviour, Launch.Origin origin) ->
                 starts.start(ref, behaviour, origin);
             case RemoteSignal.Started(Ref ref, Pid pid, Launch.Origin origin) -> starts.started(ref, pid, origin);
+            case RemoteSignal.Stop stop -> node.stopper().accept(stop);
             case RemoteSignal.Link(Pid from, Pid to) -> node.signals().acceptLink(from, to);
             case RemoteSignal.Unlink(Pid from, Pid to) -> node.signals().acceptUnlink(from, to);
             case RemoteSignal.ExitSignal(Pid from, Pid to, ExitReason reason, boolean linked) -> {

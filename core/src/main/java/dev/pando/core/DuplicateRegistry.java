@@ -1,5 +1,7 @@
 package dev.pando.core;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +79,8 @@ public final class DuplicateRegistry extends LocalEntries {
     /// @throws IllegalArgumentException when the process is on another node
     /// @throws ExitException with `NoProcess` when the process has ended
     public RegistryEntry register(Object key, Pid pid, Object value) {
+        requireNonNull(key, "key");
+        requireNonNull(value, "value");
         requireHere(pid);
         synchronized (stripe(key)) {
             RegistryEntry entry = new RegistryEntry(key, pid, value, node.nextToken());
@@ -139,12 +143,14 @@ public final class DuplicateRegistry extends LocalEntries {
 
     /// The values of one process under a key, in the order in which they were registered.
     public List<Object> values(Object key, Pid pid) {
+        requireNonNull(key, "key");
         return inOrder(entries(pid, key)).stream().map(RegistryEntry::value).toList();
     }
 
     /// Has the entries of a key, as [#lookup] gives them, dealt with in the calling thread; not called when
     /// there are none. Holds up nobody, however long that takes.
     public void dispatch(Object key, Consumer<? super List<RegistryEntry>> action) {
+        requireNonNull(action, "action");
         List<RegistryEntry> found = lookup(key);
         if (!found.isEmpty()) {
             action.accept(found);

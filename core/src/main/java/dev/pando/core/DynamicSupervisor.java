@@ -1,9 +1,12 @@
 package dev.pando.core;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.pando.core.Supervisor.ChildChange;
 import dev.pando.core.Supervisor.ChildCount;
 import dev.pando.core.Supervisor.ChildStart;
 import dev.pando.core.Supervisor.ChildStatus;
+import dev.pando.core.wire.Payload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,26 +23,36 @@ import java.util.List;
 /// Children start one after the other, in the supervisor's own process, as in OTP. While one initialises, the
 /// next waits. Where that is too slow, [#partitions] makes several supervisors.
 ///
-/// @param childrenMax how many children may run or wait to be restarted at once
+/// @param childrenMax how many children may run or wait to be restarted at once; 0 refuses all
 public record DynamicSupervisor(int restarts, Duration period, int childrenMax) implements Behaviour {
 
     /// What a running dynamic supervisor can be asked.
     public sealed interface Message {}
 
     /// Starts a child.
-    public record StartChild(ChildSpec spec) implements Message, Call<ChildStart> {}
+    public record StartChild(ChildSpec spec) implements Message, Call<ChildStart> {
+
+        public StartChild {
+            requireNonNull(spec, "spec");
+        }
+    }
 
     /// Stops a child and forgets it.
-    public record TerminateChild(Pid child) implements Message, Call<ChildChange> {}
+    public record TerminateChild(Pid child) implements Message, Call<ChildChange> {
+
+        public TerminateChild {
+            requireNonNull(child, "child");
+        }
+    }
 
     public record WhichChildren() implements Message, Call<List<ChildStatus>> {}
 
     public record CountChildren() implements Message, Call<ChildCount> {}
 
     public DynamicSupervisor {
-        if (restarts < 0 || period.isNegative() || period.isZero() || childrenMax < 1) {
+        if (restarts < 0 || period.isNegative() || period.isZero() || childrenMax < 0) {
             throw new IllegalArgumentException("intensity " + restarts + " in " + period + " and at most " + childrenMax
-                    + " children: give a count of 0 or more, a period above 0, and room for a child");
+                    + " children: give counts of 0 or more, and a period above 0");
         }
     }
 
@@ -54,13 +67,18 @@ public record DynamicSupervisor(int restarts, Duration period, int childrenMax) 
     ///
     /// @param node the node of the caller; the supervisor may run on another one
     /// @throws ExitException with the reason when the child does not start: that of its `init`, where `Normal`
-    ///     means that it has nothing to do, or `Other` when the supervisor has as many children as it may. Or with
-    ///     the reasons of [Node#call(Dest, Call, Duration)] when the supervisor does not answer: the child may
-    ///     start yet
+    ///     means that it has nothing to do; `NameConflict` when its [key][ChildSpec#via] is taken; or `Other`
+    ///     when the supervisor has as many children as it may. Or with the reasons of
+    ///     [Node#call(Dest, Call, Duration)] when the supervisor does not answer: the child may start yet
     public static Pid startChild(Node node, Dest supervisor, ChildSpec spec) {
         return switch (node.call(supervisor, new StartChild(spec))) {
             case ChildStart.Running(Pid pid) -> pid;
             case ChildStart.Failed(ExitReason reason) -> throw notStarted(spec, reason);
+            case ChildStart.AlreadyStarted(Pid holder)
+            when spec.behaviour() instanceof BehaviourWithVia keyed ->
+                throw notStarted(
+                        spec,
+                        new ExitReason.NameConflict(new Payload(keyed.via().key()), holder));
             case ChildStart.Ignored() -> throw notStarted(spec, ExitReason.normal());
             case ChildStart refused -> throw notStarted(spec, ExitReason.Other.of("not started: " + refused));
         };
@@ -81,6 +99,7 @@ public record DynamicSupervisor(int restarts, Duration period, int childrenMax) 
     /// A tree of several such supervisors, so that a slow start holds up only its share of the others. Ask
     /// [#partition] which one is for a key.
     public Supervisor partitions(Name name, int count) {
+        requirePartitions(count);
         List<ChildSpec> partitions = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             partitions.add(ChildSpec.of("partition " + i, this).name(partition(name, i)));
@@ -90,10 +109,17 @@ public record DynamicSupervisor(int restarts, Duration period, int childrenMax) 
 
     /// The partition for a key; the same key, the same partition.
     public static Name partition(Name name, int count, String key) {
+        requirePartitions(count);
         return partition(name, Math.floorMod(key.hashCode(), count));
     }
 
+    private static void requirePartitions(int count) {
+        if (count < 1) {
+            throw new IllegalArgumentException(count + " partitions: give 1 or more");
+        }
+    }
+
     private static Name partition(Name name, int number) {
-        return new Name(name + "." + number);
+        return new Name(name.value() + "." + number);
     }
 }

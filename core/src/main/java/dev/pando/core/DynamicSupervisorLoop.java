@@ -79,7 +79,10 @@ final class DynamicSupervisorLoop implements Loop {
                     LogText.time(supervisor.period()));
             end(ExitReason.shutdown());
         }
-        if (start(spec) instanceof ChildStart.Failed failed) {
+        ChildStart started = start(spec);
+        if (started instanceof ChildStart.AlreadyStarted(Pid holder)) {
+            log.warn("{} does not restart child '{}': {} holds its key", self, spec.id(), holder);
+        } else if (started instanceof ChildStart.Failed failed) {
             log.warn(
                     "{} could not restart child '{}', and tries again: {}",
                     self,
@@ -98,7 +101,12 @@ final class DynamicSupervisorLoop implements Loop {
         } catch (RuntimeException failure) {
             self.check();
             ExitReason reason = Node.reasonOf(failure);
-            return reason instanceof ExitReason.Normal ? new ChildStart.Ignored() : new ChildStart.Failed(reason);
+            if (reason instanceof ExitReason.Normal) {
+                return new ChildStart.Ignored();
+            }
+            return spec.keyHolder(reason)
+                    .<ChildStart>map(ChildStart.AlreadyStarted::new)
+                    .orElseGet(() -> new ChildStart.Failed(reason));
         }
     }
 
@@ -153,23 +161,19 @@ final class DynamicSupervisorLoop implements Loop {
     }
 
     private static ChildStatus status(ChildSpec spec, Optional<Pid> pid) {
-        return new ChildStatus(spec.id(), pid, pid.isEmpty(), spec.restart(), isSupervisor(spec));
+        return new ChildStatus(spec.id(), pid, pid.isEmpty(), spec.restart(), spec.isSupervisor());
     }
 
     private ChildCount count() {
         int supervisors = 0;
         for (ChildSpec spec : children.values()) {
-            supervisors += isSupervisor(spec) ? 1 : 0;
+            supervisors += spec.isSupervisor() ? 1 : 0;
         }
         for (ChildSpec spec : waiting) {
-            supervisors += isSupervisor(spec) ? 1 : 0;
+            supervisors += spec.isSupervisor() ? 1 : 0;
         }
         int specs = children.size() + waiting.size();
         return new ChildCount(specs, children.size(), supervisors, specs - supervisors);
-    }
-
-    private static boolean isSupervisor(ChildSpec spec) {
-        return spec.behaviour() instanceof Supervisor || spec.behaviour() instanceof DynamicSupervisor;
     }
 
     // ---- stop

@@ -170,7 +170,7 @@ public sealed interface ExitReason {
     /// A reason of the application's own.
     record Other(Payload reason) implements ExitReason {
         public static Other of(Object reason) {
-            return new Other(new Payload(reason));
+            return new Other(new Payload(Objects.requireNonNull(reason, "reason")));
         }
 
         @Override

@@ -1,5 +1,7 @@
 package dev.pando.core;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -34,6 +36,9 @@ final class KeyLocks {
     }
 
     <T> T run(Object key, Callable<T> body, Duration timeout) throws Exception {
+        requireNonNull(key, "key");
+        requireNonNull(body, "body");
+        requireNonNull(timeout, "timeout");
         Place place = new Place(key, Self.pid());
         Token token = node.nextToken();
         boolean waits = enter(place);

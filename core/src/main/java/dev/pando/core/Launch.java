@@ -75,7 +75,7 @@ record Launch(
     }
 
     static String kind(Behaviour behaviour) {
-        String name = behaviour.getClass().getSimpleName();
+        String name = BehaviourWithVia.unwrap(behaviour).getClass().getSimpleName();
         int lambda = name.indexOf("$$Lambda");
         return lambda < 0 ? name : name.substring(0, lambda);
     }

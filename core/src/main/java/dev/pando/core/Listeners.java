@@ -1,5 +1,7 @@
 package dev.pando.core;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 
@@ -22,6 +24,7 @@ public final class Listeners {
     ///
     /// @throws IllegalArgumentException when it is on another node
     public void add(Address listener) {
+        requireNonNull(listener, "listener");
         if (listener instanceof Pid pid && !node.isHere(pid)) {
             throw new IllegalArgumentException(
                     pid + " is not on this node; a listener is told by its own node, so listen there");
@@ -31,6 +34,7 @@ public final class Listeners {
 
     /// Has it told no longer. A notice may still be on its way.
     public void remove(Address listener) {
+        requireNonNull(listener, "listener");
         addresses.remove(listener);
     }
 

@@ -1,5 +1,7 @@
 package dev.pando.core;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -31,6 +33,8 @@ abstract sealed class LocalEntries permits LocalRegistry, DuplicateRegistry {
     private final KeyLocks locks;
 
     LocalEntries(Node node, String name) {
+        requireNonNull(node, "node");
+        requireNonNull(name, "name");
         this.node = node;
         this.name = name;
         listeners = new Listeners(node);
@@ -79,11 +83,13 @@ abstract sealed class LocalEntries permits LocalRegistry, DuplicateRegistry {
     /// The entries that fit, in the order in which they were registered. Looks at all entries, and holds up
     /// nobody; an entry that comes, changes or goes meanwhile is seen as it was at some moment of that time.
     public List<RegistryEntry> select(Predicate<? super RegistryEntry> fits) {
+        requireNonNull(fits, "fits");
         return inOrder(entries().filter(fits));
     }
 
     /// How many entries fit; looks at all of them.
     public int count(Predicate<? super RegistryEntry> fits) {
+        requireNonNull(fits, "fits");
         return Math.toIntExact(entries().filter(fits).count());
     }
 
@@ -98,6 +104,7 @@ abstract sealed class LocalEntries permits LocalRegistry, DuplicateRegistry {
     ///
     /// @return how many were given up
     public int unregister(Pid pid, Predicate<? super RegistryEntry> fits) {
+        requireNonNull(fits, "fits");
         List<RegistryEntry> own = inOrder(entries(pid));
         return Math.toIntExact(own.stream().filter(entry -> remove(entry, fits)).count());
     }

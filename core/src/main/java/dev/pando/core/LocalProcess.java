@@ -1,6 +1,7 @@
 package dev.pando.core;
 
 import static dev.pando.core.TimerMessage.unwrap;
+import static java.util.Objects.requireNonNull;
 
 import dev.pando.core.internal.Holdings;
 import dev.pando.core.internal.ReplySlot;
@@ -61,7 +62,7 @@ final class LocalProcess extends ProcessExecution {
     private @Nullable TimerList timers;
 
     LocalProcess(Node node, Pid pid, Launch launch, @Nullable ReplySlot starter) {
-        super(node, launch.behaviour());
+        super(node, BehaviourWithVia.unwrap(launch.behaviour()));
         this.pid = pid;
         LocalProcess starting = launch.parent();
         this.parent = starting == null ? parentElsewhere(launch) : starting.pid;
@@ -117,13 +118,13 @@ final class LocalProcess extends ProcessExecution {
     @Override
     public void run() {
         runsHere();
-        ScopedValue.where(Self.CURRENT, this).run(() -> node.runner().run(this, null));
+        ScopedValue.where(Self.CURRENT, this).run(() -> node.runner().run(this, null, null));
     }
 
-    /// As [#run], for a process that was started in the context of a trace.
-    void runFirst(TraceContext context) {
+    /// As [#run], for a process that was started in the context of a trace, or under a registry key.
+    void runFirst(@Nullable TraceContext context, @Nullable Via via) {
         runsHere();
-        ScopedValue.where(Self.CURRENT, this).run(() -> node.runner().run(this, context));
+        ScopedValue.where(Self.CURRENT, this).run(() -> node.runner().run(this, context, via));
     }
 
     /// The process is initialised: its starter may go on. If it has been killed meanwhile, whoever ends it tells
@@ -531,6 +532,7 @@ final class LocalProcess extends ProcessExecution {
     }
 
     private Object fromTimer(Object message) {
+        requireNonNull(message, "message");
         return behaviour instanceof Handoff ? new TimerMessage(message) : message;
     }
 

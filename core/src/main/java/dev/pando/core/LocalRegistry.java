@@ -1,5 +1,7 @@
 package dev.pando.core;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,6 +35,8 @@ public final class LocalRegistry extends LocalEntries implements Registry {
     /// @throws ExitException with `NoProcess` when the process has ended
     @Override
     public Registration register(Object key, Pid pid, Object value) {
+        requireNonNull(key, "key");
+        requireNonNull(value, "value");
         requireHere(pid);
         synchronized (stripe(key)) {
             RegistryEntry holder = entries.get(key);
@@ -52,6 +56,7 @@ public final class LocalRegistry extends LocalEntries implements Registry {
 
     @Override
     public void unregister(Object key, Pid pid) {
+        requireNonNull(pid, "pid");
         synchronized (stripe(key)) {
             RegistryEntry entry = entries.get(key);
             if (entry != null && entry.pid().equals(pid)) {
@@ -95,6 +100,8 @@ public final class LocalRegistry extends LocalEntries implements Registry {
     ///
     /// @return empty when the process does not hold the key
     public Optional<Updated> update(Object key, Pid pid, UnaryOperator<Object> change) {
+        requireNonNull(pid, "pid");
+        requireNonNull(change, "change");
         while (true) {
             RegistryEntry entry = entries.get(key);
             if (entry == null || !entry.pid().equals(pid)) {

@@ -1,8 +1,9 @@
 package dev.pando.core;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.pando.core.internal.CrashHistory;
 import dev.pando.core.internal.ProcessTable;
-import dev.pando.core.internal.ReplySlot;
 import dev.pando.core.spi.Host;
 import dev.pando.core.spi.Transport;
 import dev.pando.core.wire.Codec;
@@ -55,6 +56,7 @@ public final class Node implements AutoCloseable {
     private final Signals signals;
     private final ProcessRunner runner;
     private final ProcessStarter starter;
+    private final ProcessStopper stopper;
     private final CrashHistory crashes = new CrashHistory();
 
     private Node(NodeName name, Protocols protocols, Resources resources, Host host) {
@@ -70,6 +72,7 @@ public final class Node implements AutoCloseable {
         signals = new Signals(this, distribution);
         runner = new ProcessRunner(this, processes);
         starter = new ProcessStarter(this, processes, names);
+        stopper = new ProcessStopper(this, distribution);
     }
 
     /// Starts a node that speaks nothing but JDK values.
@@ -89,6 +92,7 @@ public final class Node implements AutoCloseable {
     /// @throws dev.pando.core.wire.WireException when a listed type cannot travel; the message
     ///     names it
     public static Node start(String name, Protocols protocols, Resources resources) {
+        requireNonNull(name, "name");
         NodeName called = NodeName.of(name);
         Host host = Host.jvm();
         try {
@@ -101,6 +105,10 @@ public final class Node implements AutoCloseable {
 
     /// Starts a node on a given binding of threads, time and chance; the node closes its scheduler.
     public static Node start(NodeName name, Protocols protocols, Resources resources, Host host) {
+        requireNonNull(name, "name");
+        requireNonNull(protocols, "protocols");
+        requireNonNull(resources, "resources");
+        requireNonNull(host, "host");
         return new Node(name, protocols, resources, host);
     }
 
@@ -143,7 +151,22 @@ public final class Node implements AutoCloseable {
     ///
     /// @throws IllegalStateException when the name is taken
     public Pid start(Behaviour behaviour, Name name) {
+        requireNonNull(name, "name");
         return starter.startRoot(Launch.root(behaviour).name(name));
+    }
+
+    /// As [#start(Behaviour)], under a registry key, which the process claims before its `init` runs.
+    ///
+    /// ```java
+    /// Registry counters = LocalRegistry.of(node, "counters");
+    /// node.startVia(new Counter(), counters.via("ada"));
+    /// IO.println(counters.lookup("ada"));
+    /// ```
+    ///
+    /// @throws ExitException with [ExitReason.NameConflict] and the holder when the key is taken, or with the
+    ///     reason for which the registry has failed; `init` has not run then
+    public Pid startVia(Behaviour behaviour, Via via) {
+        return start(new BehaviourWithVia(behaviour, via));
     }
 
     /// Starts a behaviour on a node, this one or another, and waits until it is initialised, 5
@@ -159,44 +182,42 @@ public final class Node implements AutoCloseable {
 
     /// As [#spawn(NodeName, Behaviour)], waiting as long as given.
     public Pid spawn(NodeName on, Behaviour behaviour, Duration timeout) {
+        requireNonNull(behaviour, "behaviour");
+        requireNonNull(timeout, "timeout");
         return distribution.starts().spawn(Self.orNull(), on, behaviour, timeout);
     }
 
-    /// Asks a process to stop in order and waits for its end; kills it when the time is up. A
-    /// server stops between two messages and runs its `terminate`; a plain process gets an exit
-    /// signal. An interrupt of the calling thread does not cut that short, and is kept.
-    ///
-    /// @return `true` when it ended by itself in time
-    /// @throws IllegalArgumentException when the process is of another node
+    /// As [#stop(Dest, ExitReason, Duration)], with `Shutdown` for the reason.
     public boolean stop(Pid pid, Duration timeout) {
-        if (!isOurs(pid)) {
-            throw new IllegalArgumentException(pid + " is not on " + name + "; stop it there");
-        }
-        LocalProcess process = here(pid);
-        if (process == null) {
-            return true;
-        }
-        if (process == Self.orNull()) {
-            throw new IllegalStateException(process + " stops itself; use Step.stop or Self.exit");
-        }
-        ReplySlot slot = new ReplySlot();
-        if (!process.addEnder(slot)) {
-            return true;
-        }
-        if (process.isPlain()) {
-            process.exitSignal(pid, ExitReason.shutdown());
-        } else {
-            process.deliver(new StopRequest(ExitReason.shutdown()));
-        }
-        boolean inTime = calls.awaitEnd(Self.orNull(), slot, deadline(timeout)) != null;
-        if (!inTime) {
-            process.kill();
-        }
-        return inTime;
+        return stop(pid, ExitReason.shutdown(), timeout);
+    }
+
+    /// As [#stop(Dest, ExitReason, Duration)], with `Shutdown` for the reason.
+    public boolean stop(Dest target, Duration timeout) {
+        return stop(target, ExitReason.shutdown(), timeout);
+    }
+
+    /// Stops a process of any node gracefully and waits for its end; kills it when the time is up. A server stops
+    /// between two messages and runs its `terminate` with the reason; a plain process gets an exit signal. For a
+    /// process of this node, an interrupt of the calling thread does not cut the wait short, and is kept.
+    ///
+    /// A node of a release before 0.3 can only be sent an exit signal, and only for a pid. A server there runs its
+    /// `terminate` only if it traps exits and the caller is its parent.
+    ///
+    /// @return `true` when it ended in time or there is no such process, `false` when it was killed
+    /// @throws ExitException with `NoConnection` when its node is unreachable, or `Timeout` when that node has not
+    ///     answered 5 seconds after the timeout; the process may stop all the same. With `NotAccepted` for a
+    ///     [RemoteName] on a node before 0.3
+    /// @throws IllegalArgumentException when the timeout is negative
+    /// @throws IllegalStateException when a process stops itself
+    public boolean stop(Dest target, ExitReason reason, Duration timeout) {
+        requireNonNull(reason, "reason");
+        return stopper.stop(target, reason, ProcessStopper.requireNotNegative(timeout));
     }
 
     /// Sends an exit signal; [ExitReason.Killed] cannot be trapped.
     public void exit(Pid target, ExitReason reason) {
+        requireNonNull(reason, "reason");
         signals.exit(new Pid(name, incarnation, 0), target, reason);
     }
 
@@ -277,6 +298,7 @@ public final class Node implements AutoCloseable {
     ///     nobody
     /// @throws dev.pando.core.wire.WireException when the message cannot travel and has to
     public void send(Dest to, Object message) {
+        requireNonNull(message, "message");
         if (!deliver(to, Traced.now(message))) {
             throw new IllegalArgumentException("nobody is called " + to);
         }
@@ -284,6 +306,7 @@ public final class Node implements AutoCloseable {
 
     /// Sends a message to a server, and never complains about who is there.
     public void cast(Dest to, Cast message) {
+        requireNonNull(message, "message");
         deliver(to, Traced.now(message));
     }
 
@@ -333,6 +356,8 @@ public final class Node implements AutoCloseable {
 
     /// As [Self#sendAfter(Duration, Dest, Object)].
     public Self.Timer sendAfter(Duration delay, Dest to, Object message) {
+        requireNonNull(to, "to");
+        requireNonNull(message, "message");
         // What may block, such as the queue to another node, must not do so on the thread of all timers.
         Object item = Traced.later(message);
         Runnable delivery = () -> spawn(() -> deliver(to, item));
@@ -357,6 +382,7 @@ public final class Node implements AutoCloseable {
     ///     itself; the message has the chain of calls
     /// @throws dev.pando.core.wire.WireException when the request cannot travel and has to
     public <R> R call(Dest to, Call<R> request, Duration timeout) {
+        requireNonNull(request, "request");
         return calls.call(Self.orNull(), to, request, timeout, null);
     }
 
@@ -386,6 +412,9 @@ public final class Node implements AutoCloseable {
     /// As [#callOnce(Ref, Dest, Call, Duration, Duration)], and says how long the server keeps the answer.
     public <R> R callOnce(
             Ref id, Dest to, Call<R> request, Duration timeout, Duration repeats, AnswerRetention retention) {
+        requireNonNull(id, "id");
+        requireNonNull(request, "request");
+        requireNonNull(retention, "retention");
         return calls.call(
                 Self.orNull(), to, request, timeout, new Request.Repeatable(id, deadline(repeats), retention));
     }
@@ -397,6 +426,7 @@ public final class Node implements AutoCloseable {
     ///
     /// @throws ExitException as a call does
     public void castOnce(Ref id, Pid to, Cast message, Duration timeout, Duration repeats) {
+        requireNonNull(message, "message");
         try {
             callOnce(id, to, new ConfirmedCast(payload(message)), timeout, repeats, AnswerRetention.UNTIL_RECEIVED);
         } catch (ExitException e) {
@@ -428,7 +458,8 @@ public final class Node implements AutoCloseable {
     ///     the reasons
     /// @throws dev.pando.core.wire.WireException when the request cannot travel and has to
     public <R> MultiReply<R> multiCall(Collection<? extends Dest> to, Call<R> request, Duration timeout) {
-        return calls.multiCall(Self.orNull(), to, request, timeout);
+        requireNonNull(request, "request");
+        return calls.multiCall(Self.orNull(), List.copyOf(to), request, timeout);
     }
 
     /// Answers a call that a server has left open, from any thread; see [From#reply].
@@ -594,6 +625,10 @@ public final class Node implements AutoCloseable {
 
     ProcessStarter starter() {
         return starter;
+    }
+
+    ProcessStopper stopper() {
+        return stopper;
     }
 
     RemoteStarts remoteStarts() {

@@ -1,9 +1,15 @@
 package dev.pando.core;
 
+import static java.util.Objects.requireNonNull;
+
 /// One incarnation of one process on one incarnation of one node. Never reused: after the process or its node has
 /// ended,
 /// the pid addresses nobody.
 public record Pid(NodeName node, long incarnation, long serial) implements Address, Comparable<Pid> {
+
+    public Pid {
+        requireNonNull(node, "node");
+    }
 
     private static final int RADIX = 36;
 

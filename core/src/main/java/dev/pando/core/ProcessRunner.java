@@ -35,10 +35,14 @@ final class ProcessRunner {
     /// Runs a process on the calling thread: a plain one for all its life, a server until it has nothing to do.
     ///
     /// @param context of the trace in which it was started; null for most, and whenever a server goes on
-    void run(LocalProcess process, @Nullable TraceContext context) {
+    /// @param via the key that it claims first; null for most, and whenever a server goes on
+    void run(LocalProcess process, @Nullable TraceContext context, @Nullable Via via) {
         ExitReason reason;
         try {
             process.check();
+            if (via != null) {
+                BehaviourWithVia.claim(via);
+            }
             if (process.behaviour instanceof ProcessBody plain) {
                 process.ready();
                 if (context == null) {
@@ -93,7 +97,7 @@ final class ProcessRunner {
             case GenServer<?, ?> server -> loop(server, process);
             case Supervisor supervisor -> new SupervisorLoop(supervisor, process);
             case DynamicSupervisor supervisor -> new DynamicSupervisorLoop(supervisor, process);
-            case ProcessBody plain -> throw new IllegalArgumentException(plain + " has no loop");
+            case ProcessBody _, BehaviourWithVia _ -> throw new IllegalArgumentException(process + " has no loop");
         };
     }
 

@@ -46,7 +46,7 @@ final class ProcessStarter {
     /// Starts a process and does not wait.
     Pid launch(Launch launch) {
         LocalProcess process = make(launch, null);
-        run(process);
+        run(process, launch.behaviour());
         return process.pid;
     }
 
@@ -56,13 +56,13 @@ final class ProcessStarter {
     void launch(Launch launch, ReplySlot starter, Consumer<Pid> noted) {
         LocalProcess process = make(launch, starter);
         noted.accept(process.pid);
-        run(process);
+        run(process, launch.behaviour());
     }
 
     Monitored launchMonitored(LocalProcess watcher, ProcessBody body) {
         LocalProcess process = make(Launch.of(body), null);
         Ref ref = node.signals().monitor(watcher, process.pid);
-        run(process);
+        run(process, body);
         return new Monitored(process.pid, ref);
     }
 
@@ -112,7 +112,7 @@ final class ProcessStarter {
     private Pid start(LocalProcess process, Launch launch, ReplySlot slot, Duration timeout) {
         Pid pid = process.pid;
         slot.soon(true);
-        run(process);
+        run(process, launch.behaviour());
         Object outcome;
         try {
             outcome = node.calls().await(Self.orNull(), slot, node.deadline(timeout));
@@ -134,9 +134,11 @@ final class ProcessStarter {
         return pid;
     }
 
-    private void run(LocalProcess process) {
+    /// @param given the behaviour as the caller gave it, with its registry key if it has one
+    private void run(LocalProcess process, Behaviour given) {
         TraceContext context = Tracing.here();
-        Runnable body = context == null ? process : () -> process.runFirst(context);
+        Via via = BehaviourWithVia.keyOf(given);
+        Runnable body = context == null && via == null ? process : () -> process.runFirst(context, via);
         node.host().scheduler().start(process.kind(), body);
     }
 
@@ -146,6 +148,11 @@ final class ProcessStarter {
     private LocalProcess make(Launch launch, @Nullable ReplySlot starter) {
         if (closed) {
             throw new IllegalStateException("node " + node.name() + " is closed");
+        }
+        int mailboxMax = launch.behaviour().mailboxMax();
+        if (mailboxMax < 1) {
+            throw new IllegalArgumentException(
+                    "mailboxMax of " + launch.label() + " is " + mailboxMax + "; give 1 or more");
         }
         for (Class<?> needed : launch.behaviour().resources()) {
             node.resources().get(needed);
@@ -240,7 +247,7 @@ final class ProcessStarter {
         }
         ReplySlot stopped = new ReplySlot();
         closer.addEnder(stopped);
-        run(closer);
+        run(closer, closer.behaviour);
         try {
             awaitEnd(Self.orNull(), stopped);
         } catch (ExitException told) {

@@ -1,5 +1,7 @@
 package dev.pando.core;
 
+import static java.util.Objects.requireNonNull;
+
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -8,6 +10,10 @@ import java.security.NoSuchAlgorithmException;
 public record Ref(NodeName node, long incarnation, long serial) {
 
     private static final NodeName OF_KEYS = new NodeName("key", "idempotency");
+
+    public Ref {
+        requireNonNull(node, "node");
+    }
 
     /// The request id for a caller's idempotency key, see [Node#callOnce]. Equal keys give equal ids, on all nodes and
     /// in all releases: the id is the first 128 bits of the SHA-256 of the key in UTF-16BE.

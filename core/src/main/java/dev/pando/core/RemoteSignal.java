@@ -54,6 +54,10 @@ sealed interface RemoteSignal {
     /// The process serves.
     record Started(Ref ref, Pid pid, Launch.Origin origin) implements RemoteSignal {}
 
+    /// Asks to stop a process, and to kill it after the timeout. A [Reply] says whether it ended in time.
+    @Requires(Feature.REMOTE_STOP)
+    record Stop(Ref ref, Address target, ExitReason reason, long timeoutNanos) implements RemoteSignal {}
+
     record Link(Pid from, Pid to) implements RemoteSignal {}
 
     record Unlink(Pid from, Pid to) implements RemoteSignal {}

@@ -1,9 +1,11 @@
 package dev.pando.core;
 
 import static dev.pando.core.TimerMessage.unwrap;
+import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ public final class Self {
     /// Takes the first message or signal of the type, waiting as long as it takes. Others stay in the mailbox, in
     /// order.
     public static <T> T receive(Class<T> type) {
+        requireNonNull(type, "type");
         return type.cast(unwrap(process().take(item -> isMessage(item) && type.isInstance(unwrap(item)))));
     }
 
@@ -35,6 +38,8 @@ public final class Self {
 
     /// Takes the first message of the type that fits.
     public static <T> Optional<T> receive(Class<T> type, Predicate<? super T> fits, Duration timeout) {
+        requireNonNull(type, "type");
+        requireNonNull(fits, "fits");
         LocalProcess self = process();
         Object item = self.takeUntil(
                 found -> isMessage(found) && type.isInstance(unwrap(found)) && fits.test(type.cast(unwrap(found))),
@@ -76,6 +81,7 @@ public final class Self {
 
     /// As [Node#call(Dest, Call, Duration)].
     public static <R> R call(Dest to, Call<R> request, Duration timeout) {
+        requireNonNull(request, "request");
         LocalProcess self = process();
         return self.node.calls().call(self, to, request, timeout, null);
     }
@@ -125,6 +131,7 @@ public final class Self {
     /// work that shall follow `init`, or another callback, without holding up whoever waits for that. The last one
     /// given counts.
     public static void continueWith(Cast message) {
+        requireNonNull(message, "message");
         process().continueWith(Traced.later(message));
     }
 
@@ -136,8 +143,9 @@ public final class Self {
 
     /// As [Node#multiCall].
     public static <R> MultiReply<R> multiCall(Collection<? extends Dest> to, Call<R> request, Duration timeout) {
+        requireNonNull(request, "request");
         LocalProcess self = process();
-        return self.node.calls().multiCall(self, to, request, timeout);
+        return self.node.calls().multiCall(self, List.copyOf(to), request, timeout);
     }
 
     /// A message that is on its way by [#sendAfter] or [#sendEvery].
@@ -180,6 +188,8 @@ public final class Self {
 
     /// As [#spawnLink(NodeName, Behaviour)], waiting as long as given.
     public static Pid spawnLink(NodeName on, Behaviour behaviour, Duration timeout) {
+        requireNonNull(behaviour, "behaviour");
+        requireNonNull(timeout, "timeout");
         LocalProcess self = process();
         return self.node.remoteStarts().spawnLink(self, on, behaviour, timeout);
     }
@@ -191,6 +201,8 @@ public final class Self {
 
     /// As [#spawnMonitor(NodeName, Behaviour)], waiting as long as given.
     public static Monitored spawnMonitor(NodeName on, Behaviour behaviour, Duration timeout) {
+        requireNonNull(behaviour, "behaviour");
+        requireNonNull(timeout, "timeout");
         LocalProcess self = process();
         return self.node.remoteStarts().spawnMonitor(self, on, behaviour, timeout);
     }
@@ -219,6 +231,11 @@ public final class Self {
     public static Pid startLink(Behaviour behaviour, Optional<Name> name) {
         LocalProcess self = process();
         return self.node.starter().start(Launch.child(self, behaviour).name(name.orElse(null)));
+    }
+
+    /// As [#startLink(Behaviour)], under a registry key; see [Node#startVia].
+    public static Pid startLinkVia(Behaviour behaviour, Via via) {
+        return startLink(new BehaviourWithVia(behaviour, via));
     }
 
     /// Starts a behaviour as [#startLink(Behaviour)] without waiting: [Initialized] follows when it serves, or the
@@ -274,6 +291,7 @@ public final class Self {
 
     /// Ends a monitor and removes its [Down] should it lie in the mailbox.
     public static void demonitor(Ref ref) {
+        requireNonNull(ref, "ref");
         LocalProcess self = process();
         self.node.signals().demonitor(self, ref);
         self.mailbox.poll(item -> item instanceof Down down && down.ref().equals(ref));
@@ -292,6 +310,7 @@ public final class Self {
 
     /// Sends an exit signal. [ExitReason.Killed] cannot be trapped.
     public static void exit(Pid target, ExitReason reason) {
+        requireNonNull(reason, "reason");
         LocalProcess self = process();
         self.node.signals().exit(self.pid, target, reason);
         self.check();
@@ -342,7 +361,7 @@ public final class Self {
     ///
     /// @throws java.util.NoSuchElementException when it was started without one, or the id is another
     public static Token token(Object id) {
-        return process().token(id);
+        return process().token(requireNonNull(id, "id"));
     }
 
     /// The token under which this process holds a key of a registry; grows with each new claim of the key.

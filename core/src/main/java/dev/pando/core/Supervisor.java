@@ -1,5 +1,7 @@
 package dev.pando.core;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -34,16 +36,36 @@ public record Supervisor(Strategy strategy, List<ChildSpec> children, int restar
     public sealed interface Message {}
 
     /// Adds a child and starts it. Its place is after all others.
-    public record StartChild(ChildSpec spec) implements Message, Call<ChildStart> {}
+    public record StartChild(ChildSpec spec) implements Message, Call<ChildStart> {
+
+        public StartChild {
+            requireNonNull(spec, "spec");
+        }
+    }
 
     /// Stops a child and keeps its specification, unless it is temporary.
-    public record TerminateChild(String id) implements Message, Call<ChildChange> {}
+    public record TerminateChild(String id) implements Message, Call<ChildChange> {
+
+        public TerminateChild {
+            requireNonNull(id, "id");
+        }
+    }
 
     /// Starts a child that was terminated or has finished.
-    public record RestartChild(String id) implements Message, Call<ChildStart> {}
+    public record RestartChild(String id) implements Message, Call<ChildStart> {
+
+        public RestartChild {
+            requireNonNull(id, "id");
+        }
+    }
 
     /// Forgets a child that does not run.
-    public record DeleteChild(String id) implements Message, Call<ChildChange> {}
+    public record DeleteChild(String id) implements Message, Call<ChildChange> {
+
+        public DeleteChild {
+            requireNonNull(id, "id");
+        }
+    }
 
     /// All children, in the order of their start.
     public record WhichChildren() implements Message, Call<List<ChildStatus>> {}
@@ -94,6 +116,9 @@ public record Supervisor(Strategy strategy, List<ChildSpec> children, int restar
     public record ChildCount(int specs, int active, int supervisors, int workers) {}
 
     public Supervisor {
+        requireNonNull(strategy, "strategy");
+        requireNonNull(period, "period");
+        requireNonNull(backOff, "backOff");
         children = List.copyOf(children);
         Set<String> ids = new HashSet<>();
         for (ChildSpec child : children) {

@@ -87,9 +87,12 @@ final class SupervisorLoop implements Loop {
     private void start(Child child) {
         try {
             child.pid = launch(child);
-        } catch (ExitException | IllegalStateException failure) {
-            if (!isIgnored(failure)) {
-                throw new ExitException(new ExitReason.NotStarted(child.spec.id(), Node.reasonOf(failure)));
+        } catch (ExitException | IllegalStateException | IllegalArgumentException failure) {
+            ExitReason reason = Node.reasonOf(failure);
+            if (child.restarting && child.spec.keyHolder(reason).isPresent()) {
+                log.warn("{} does not restart child '{}': {}", self, child.spec.id(), reason.describe());
+            } else if (!isIgnored(failure)) {
+                throw new ExitException(new ExitReason.NotStarted(child.spec.id(), reason));
             }
         }
     }
@@ -306,11 +309,7 @@ final class SupervisorLoop implements Loop {
                 Optional.ofNullable(child.pid),
                 child.restarting,
                 child.spec.restart(),
-                isSupervisor(child));
-    }
-
-    private static boolean isSupervisor(Child child) {
-        return child.spec.behaviour() instanceof Supervisor || child.spec.behaviour() instanceof DynamicSupervisor;
+                child.spec.isSupervisor());
     }
 
     private ChildCount count() {
@@ -318,7 +317,7 @@ final class SupervisorLoop implements Loop {
         int supervisors = 0;
         for (Child child : children) {
             active += child.pid == null ? 0 : 1;
-            supervisors += isSupervisor(child) ? 1 : 0;
+            supervisors += child.spec.isSupervisor() ? 1 : 0;
         }
         return new ChildCount(children.size(), active, supervisors, children.size() - supervisors);
     }

@@ -1,6 +1,9 @@
 package dev.pando.core;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.pando.core.internal.ReplySlot;
+import dev.pando.core.spi.Scheduler;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +18,34 @@ final class TaskBody<T> extends ReplySlot implements ProcessBody {
     record Value(@Nullable Object result) {}
 
     private final Callable<T> body;
+    private volatile @Nullable Runnable onComplete;
 
     TaskBody(Callable<T> body) {
-        this.body = body;
+        this.body = requireNonNull(body, "body");
+    }
+
+    /// Runs an action once there is an outcome, on any thread and possibly twice. Only for the owner.
+    void whenComplete(Runnable action) {
+        Runnable earlier = onComplete;
+        onComplete = earlier == null
+                ? action
+                : () -> {
+                    earlier.run();
+                    action.run();
+                };
+        if (outcome() != null) {
+            action.run();
+        }
+    }
+
+    @Override
+    public boolean complete(Object value, Scheduler scheduler) {
+        boolean first = super.complete(value, scheduler);
+        Runnable action = onComplete;
+        if (first && action != null) {
+            action.run();
+        }
+        return first;
     }
 
     @Override

@@ -7,7 +7,7 @@
 /// - `GenServer` handles one message after the other, and answers with a `Step`.
 /// - `DurableServer` is a `GenServer` whose state survives a crash. `Durability` says how it is stored in a
 ///   `StateStore`, and `StateNotStored` why a call has failed. `PendingCommit` adds effects to its transaction.
-/// - `ProcessBody` is a plain process; `Task` computes one result.
+/// - `ProcessBody` is a plain process; `Task` computes one result, or maps a stream with bounded concurrency.
 /// - `Supervisor` and `DynamicSupervisor` start what a `ChildSpec` describes; `Strategy`, `Restart` and `BackOff`
 ///   say how they restart it.
 /// - `Application` runs a supervision tree as a program.
@@ -30,7 +30,8 @@
 ///   nothing to do, `Listeners` tells of changes, and `HybridClock` orders events of several nodes.
 ///
 /// How it works: `ProcessStarter` makes a `LocalProcess`, which has a `Mailbox`. `ProcessRunner` runs its body and
-/// cleans up at its end. `Calls` matches requests and replies, `Signals` carries links, monitors and exits, and
+/// cleans up at its end, and `ProcessStopper` stops it on request.
+/// `Calls` matches requests and replies, `Signals` carries links, monitors and exits, and
 /// `Distribution` connects all of that to other nodes. `GenServerLoop` runs a server. `Answers` deals with its repeated
 /// requests (`ReplyCache`, `OpenCall`), and `DurableState` commits its changes through a `StoreSession`.
 @NullMarked

@@ -409,7 +409,7 @@ final class DynamicSupervisorTest {
 
     @Test
     void senselessSettingsAreRefused() {
-        assertThatThrownBy(() -> DynamicSupervisor.of().childrenMax(0)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> DynamicSupervisor.of().childrenMax(-1)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> DynamicSupervisor.of().intensity(-1, LONG))
                 .isInstanceOf(IllegalArgumentException.class);
     }

@@ -3,7 +3,6 @@ package dev.pando.core;
 import static dev.pando.core.Failures.reason;
 import static dev.pando.core.Steps.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
 import dev.pando.core.Account.Deposit;
@@ -87,11 +86,10 @@ final class GenServerStopTest {
     }
 
     @Test
-    void stopOfAProcessElsewhereIsRefused() {
+    void stopOfAProcessOnAnUnreachableNodeFails() {
         Pid elsewhere = new Pid(NodeName.of("beta"), 1, 1);
 
-        assertThatThrownBy(() -> node.stop(elsewhere, SHORT))
-                .isInstanceOf(IllegalArgumentException.class)
+        Failures.failsWith(ExitReason.NoConnection.class, () -> node.stop(elsewhere, SHORT))
                 .hasMessageContaining(elsewhere.toString());
     }
 

@@ -33,6 +33,9 @@ public enum Feature {
     /// The node does not count a shutdown reason with a value as a failure.
     SHUTDOWN_VALUES,
 
+    /// The node stops a process gracefully when another node asks for it.
+    REMOTE_STOP,
+
     /// The node reads why a durable server has not stored a change.
     DURABLE_STATE,
 

@@ -1,0 +1,134 @@
+package dev.pando.core;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.pando.core.internal.ReplySlot;
+import dev.pando.core.wire.Feature;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Stops processes gracefully, on this node and on others; see [Node#stop(Dest, ExitReason, Duration)].
+///
+/// The node of the process keeps the deadline and does the kill, so a stop that has arrived is completed even if the
+/// connection is lost.
+final class ProcessStopper {
+
+    /// How long after the timeout another node may take to report the end.
+    private static final Duration REPLY_TIMEOUT = Node.CALL;
+
+    private final Node node;
+    private final Distribution distribution;
+
+    ProcessStopper(Node node, Distribution distribution) {
+        this.node = node;
+        this.distribution = distribution;
+    }
+
+    /// Waits take a negative timeout for zero. Here that would kill a process by mistake.
+    static Duration requireNotNegative(Duration timeout) {
+        if (requireNonNull(timeout, "timeout").isNegative()) {
+            throw new IllegalArgumentException("timeout " + timeout + " is negative; give zero to kill at once");
+        }
+        return timeout;
+    }
+
+    boolean stop(Dest target, ExitReason reason, Duration timeout) {
+        return switch (node.resolve(target)) {
+            case Pid pid when node.isOurs(pid) -> stopHere(node.here(pid), reason, timeout);
+            case Name name -> stopHere(node.here(name), reason, timeout);
+            case Pid pid
+            when node.understands(pid.node(), Feature.REMOTE_STOP) -> stopThere(pid.node(), pid, reason, timeout);
+            case Pid pid -> stopByExitSignal(pid, reason, timeout);
+            case RemoteName remote -> stopThere(remote.node(), remote.name(), reason, timeout);
+            case Via _ -> true;
+        };
+    }
+
+    private boolean stopHere(@Nullable LocalProcess process, ExitReason reason, Duration timeout) {
+        if (process == null) {
+            return true;
+        }
+        if (process == Self.orNull()) {
+            throw new IllegalStateException(process + " stops itself; use Step.stop or Self.exit");
+        }
+        ReplySlot slot = new ReplySlot();
+        if (!process.addEnder(slot)) {
+            return true;
+        }
+        if (process.isPlain()) {
+            process.exitSignal(process.pid, reason);
+        } else {
+            process.deliver(new StopRequest(reason));
+        }
+        boolean inTime = node.calls().awaitEnd(Self.orNull(), slot, node.deadline(timeout)) != null;
+        if (!inTime) {
+            process.kill();
+        }
+        return inTime;
+    }
+
+    private boolean stopThere(NodeName there, Address target, ExitReason reason, Duration timeout) {
+        long nanos = Node.nanos(timeout);
+        Object outcome = node.calls()
+                .ask(
+                        Self.orNull(),
+                        there,
+                        ref -> new RemoteSignal.Stop(ref, target, reason, nanos),
+                        REPLY_TIMEOUT.plusNanos(nanos),
+                        _ -> {});
+        if (outcome instanceof ReplySlot.Failure(ExitReason failure)) {
+            throw new ExitException(failure, "stop of " + target + " on " + there);
+        }
+        return (Boolean) outcome;
+    }
+
+    /// Carries out the request of another node, in a process: the thread that receives must not wait.
+    void accept(RemoteSignal.Stop stop) {
+        Ref ref = stop.ref();
+        LocalProcess process = node.here(stop.target());
+        try {
+            node.spawn(() -> {
+                boolean inTime = stopHere(process, stop.reason(), Duration.ofNanos(stop.timeoutNanos()));
+                distribution.send(ref.node(), new RemoteSignal.Reply(ref, Node.payload(inTime)), false);
+            });
+        } catch (IllegalStateException closed) {
+            // The node is shutting down, which ends the process, too.
+            distribution.send(
+                    ref.node(), new RemoteSignal.Failed(ref, new ExitReason.NoConnection(node.name())), false);
+        }
+    }
+
+    // ---- on a node without REMOTE_STOP
+
+    /// The monitor needs a process, and the caller may be a plain thread.
+    private boolean stopByExitSignal(Pid pid, ExitReason reason, Duration timeout) {
+        LocalProcess caller = Self.orNull();
+        TaskBody<Object> stopping =
+                new TaskBody<>(() -> signalAndAwait(caller == null ? Self.pid() : caller.pid, pid, reason, timeout));
+        node.spawn(stopping);
+        Object outcome = requireNonNull(node.calls().awaitEnd(caller, stopping, node.deadline(Node.FOREVER)));
+        return switch (outcome instanceof TaskBody.Value value ? requireNonNull(value.result()) : outcome) {
+            case ExitReason failure -> throw new ExitException(failure, "stop of " + pid);
+            case Object inTime -> (Boolean) inTime;
+        };
+    }
+
+    /// @return whether the process ended in time, or the [ExitReason] for which that is unknown
+    private Object signalAndAwait(Pid from, Pid pid, ExitReason reason, Duration timeout) {
+        Self.monitor(pid);
+        // A process ignores an exit signal with Normal.
+        node.signals().exit(from, pid, reason instanceof ExitReason.Normal ? ExitReason.shutdown() : reason);
+        Optional<Down> down = Self.receive(Down.class, timeout);
+        boolean inTime = down.isPresent();
+        if (!inTime) {
+            Self.exit(pid, ExitReason.killed());
+            down = Self.receive(Down.class, REPLY_TIMEOUT);
+        }
+        if (down.isEmpty()) {
+            return new ExitReason.Timeout(timeout.plus(REPLY_TIMEOUT));
+        }
+        ExitReason lost = new ExitReason.NoConnection(pid.node());
+        return down.get().reason().equals(lost) ? lost : inTime;
+    }
+}
