@@ -45,6 +45,12 @@
       <artifactId>postgresql</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Timers are tested in virtual time, and both of their stores against one contract. -->
+    <dependency>
+      <groupId>dev.pando</groupId>
+      <artifactId>pando-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- What is logged is a promise too. -->
     <dependency>
       <groupId>ch.qos.logback</groupId>

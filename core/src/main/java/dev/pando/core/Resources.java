@@ -3,6 +3,7 @@ package dev.pando.core;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Live objects of a node that cannot travel, such as a database pool; processes get them through
@@ -23,6 +24,11 @@ public final class Resources {
 
     public static Resources none() {
         return of();
+    }
+
+    /// These resources and one more.
+    public Resources and(Object object) {
+        return of(Stream.concat(objects.stream(), Stream.of(object)).toArray());
     }
 
     /// Whether there is an object of the type.

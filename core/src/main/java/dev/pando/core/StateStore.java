@@ -64,6 +64,12 @@ public interface StateStore {
         throw new UnsupportedOperationException(getClass().getName() + " cannot delete states");
     }
 
+    /// The durable timers in the same database, always as the same object. A store that has them commits each
+    /// [TimerStore.Change] as an effect. Empty by default.
+    default Optional<TimerStore> timers() {
+        return Optional.empty();
+    }
+
     /// Something that a store commits together with a state, such as a timer that is set. Each store says which
     /// effects it knows.
     interface Effect {}

@@ -2,6 +2,7 @@ package dev.pando.sql;
 
 import dev.pando.core.StateStore;
 import dev.pando.core.StateStoreException;
+import dev.pando.core.TimerStore;
 import dev.pando.core.Token;
 import dev.pando.core.spi.Host;
 import dev.pando.sql.StateRequest.Outcome;
@@ -12,6 +13,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.slf4j.Logger;
@@ -38,8 +40,10 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
 
     private final Host host;
     private final BatchWriter<StateRequest, Outcome> writer;
+    private final TimerStore timers;
 
-    private SqlStateStore(Host host, BatchWriter<StateRequest, Outcome> writer) {
+    private SqlStateStore(Host host, DataSource source, BatchWriter<StateRequest, Outcome> writer) {
+        this.timers = new SqlTimerStore(host, source);
         this.host = host;
         this.writer = writer;
     }
@@ -100,7 +104,9 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
     public static SqlStateStore open(DataSource source, BatchConfig config) {
         Host host = Host.jvm();
         return new SqlStateStore(
-                host, BatchWriter.start(host, "the store of durable states", source, new StateTable(FENCE), config));
+                host,
+                source,
+                BatchWriter.start(host, "the store of durable states", source, new StateTable(FENCE), config));
     }
 
     @Override
@@ -121,6 +127,11 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
     public boolean write(String key, Token token, Change change, List<Effect> effects, Duration timeout) {
         return ask(new StateRequest.Write(key, token, change, List.copyOf(effects)), timeout)
                 instanceof Outcome.Written;
+    }
+
+    @Override
+    public Optional<TimerStore> timers() {
+        return Optional.of(timers);
     }
 
     private Outcome ask(StateRequest request, Duration timeout) {

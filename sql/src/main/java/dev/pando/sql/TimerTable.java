@@ -1,159 +1,294 @@
 package dev.pando.sql;
 
+import dev.pando.core.TimerStore;
+import dev.pando.core.TimerStore.Claimed;
+import dev.pando.core.TimerStore.NextRun;
+import dev.pando.core.TimerStore.Retries;
+import dev.pando.core.TimerStore.Settlement;
+import dev.pando.core.TimerStore.Timer;
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
+import java.sql.Types;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
-import javax.sql.DataSource;
+import java.util.Map;
+import java.util.Optional;
 
-/// The table of [DurableTimers]. A node that sends a request takes its timer for a while, so that no other node
-/// does.
-record TimerTable(DataSource source) {
+/// Reads and writes the timers of one application by their ids, within a transaction of the caller. [TimerQueues]
+/// finds the due ones.
+///
+/// The unnamed application shares `durable_timer` with nodes of 0.2, which take each row whose `due_at` and
+/// `taken_until` have passed. So `taken_until` is the time from which a timer is available, for both releases.
+record TimerTable(Connection connection, Dialect dialect, String application) {
 
-    /// One row.
+    private static final String COLUMNS = "id, due_at, taken_until, receiver, request, request_id, schedule,"
+            + " application, claimed, holder, attempts, failures, unreadable_since";
+    private static final String VALUES = "?, ?, ?, ?, ?, ?, ?, ?, false, 0, 0, 0, null";
+
+    private static final String NEW_RUN =
+            "claimed = false, holder = 0, attempts = 0, failures = 0," + " unreadable_since = null";
+
+    /// A row that this transaction has locked.
+    record Locked(Claimed content, Instant availableAt, long holder) {}
+
+    String name() {
+        return application.isEmpty() ? "durable_timer" : "durable_named_timer";
+    }
+
+    /// An id or a receiver as the table has it.
+    String qualified(String text) {
+        return application.isEmpty() ? text : application + "/" + text;
+    }
+
+    String unqualified(String text) {
+        return application.isEmpty() ? text : text.substring(application.length() + 1);
+    }
+
+    Array array(Collection<String> texts) throws SQLException {
+        return connection.createArrayOf(
+                "varchar", texts.stream().map(this::qualified).toArray());
+    }
+
+    // ---- setting and cancelling
+
+    /// See [TimerStore#put].
     ///
-    /// @param request encoded
-    /// @param requestId encoded; another one for each time of a schedule
-    /// @param schedule of a [CronSchedule]; empty for a timer that goes off once
-    @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-    record Timer(String id, Instant due, String receiver, byte[] request, byte[] requestId, String schedule) {}
-
-    @FunctionalInterface
-    private interface Work<T> {
-        T with(Connection connection) throws SQLException;
+    /// @param timers with different ids
+    void put(List<Timer> timers) throws SQLException {
+        List<Timer> replacing = new ArrayList<>();
+        for (Timer timer : timers) {
+            if (timer.schedule().isEmpty() || !updateIfSameSchedule(timer)) {
+                replacing.add(timer);
+            }
+        }
+        if (dialect == Dialect.H2) {
+            // Its `merge` cannot draw a new `nr` for an existing row.
+            delete(replacing.stream().map(Timer::id).toList());
+        }
+        batch(upsert(), replacing, this::bind);
     }
 
-    private <T> T inTransaction(Work<T> work) throws SQLException {
-        try (Connection connection = source.getConnection()) {
-            connection.setAutoCommit(false);
-            try {
-                T result = work.with(connection);
-                connection.commit();
-                return result;
-            } catch (SQLException | RuntimeException e) {
-                connection.rollback();
-                throw e;
-            }
+    /// Fails with a unique violation if the id is taken.
+    void insert(Timer timer) throws SQLException {
+        batch("insert into %s (%s) values (%s)".formatted(name(), COLUMNS, VALUES), List.of(timer), this::bind);
+    }
+
+    private void bind(PreparedStatement insert, Timer timer) throws SQLException {
+        insert.setString(1, qualified(timer.id()));
+        insert.setObject(2, time(timer.due()));
+        insert.setObject(3, time(timer.due()));
+        insert.setString(4, qualified(timer.receiver()));
+        insert.setBytes(5, timer.request());
+        insert.setBytes(6, timer.requestId());
+        insert.setString(7, timer.schedule());
+        insert.setString(8, application);
+    }
+
+    private boolean updateIfSameSchedule(Timer timer) throws SQLException {
+        try (PreparedStatement update = connection.prepareStatement(
+                "update " + name() + " set receiver = ?, request = ? where id = ? and schedule = ?")) {
+            update.setString(1, qualified(timer.receiver()));
+            update.setBytes(2, timer.request());
+            update.setString(3, qualified(timer.id()));
+            update.setString(4, timer.schedule());
+            return update.executeUpdate() > 0;
         }
     }
 
-    void put(Timer timer) throws SQLException {
-        var _ = inTransaction(connection -> {
-            delete(connection, timer.id());
-            try (PreparedStatement insert = connection.prepareStatement(
-                    "insert into durable_timer (id, due_at, taken_until, receiver, request, request_id, schedule)"
-                            + " values (?, ?, ?, ?, ?, ?, ?)")) {
-                insert.setString(1, timer.id());
-                insert.setObject(2, time(timer.due()));
-                insert.setObject(3, time(timer.due()));
-                insert.setString(4, timer.receiver());
-                insert.setBytes(5, timer.request());
-                insert.setBytes(6, timer.requestId());
-                insert.setString(7, timer.schedule());
-                return insert.executeUpdate();
-            }
-        });
+    /// The condition is for a node that has inserted the same schedule since [#updateIfSameSchedule].
+    private String upsert() {
+        return switch (dialect) {
+            case POSTGRES -> """
+                insert into %s as t (%s) values (%s)
+                on conflict (id) do update set due_at = excluded.due_at, taken_until = excluded.taken_until,
+                    receiver = excluded.receiver, request = excluded.request, request_id = excluded.request_id,
+                    schedule = excluded.schedule, nr = excluded.nr, %s
+                where t.schedule = '' or t.schedule <> excluded.schedule
+                """.formatted(name(), COLUMNS, VALUES, NEW_RUN);
+            case H2 -> "merge into %s (%s) key (id) values (%s)".formatted(name(), COLUMNS, VALUES);
+        };
     }
 
-    boolean remove(String id) throws SQLException {
-        return inTransaction(connection -> delete(connection, id));
-    }
-
-    private static boolean delete(Connection connection, String id) throws SQLException {
-        try (PreparedStatement delete = connection.prepareStatement("delete from durable_timer where id = ?")) {
-            delete.setString(1, id);
-            return delete.executeUpdate() > 0;
+    /// Returns how many timers it has deleted.
+    int delete(Collection<String> ids) throws SQLException {
+        if (ids.isEmpty()) {
+            return 0;
+        }
+        try (PreparedStatement delete = connection.prepareStatement("delete from " + name() + " where id = any(?)")) {
+            delete.setArray(1, array(ids));
+            return delete.executeUpdate();
         }
     }
 
-    /// Takes due timers that no node has taken.
-    List<Timer> take(Instant now, Duration time, int max) throws SQLException {
-        return inTransaction(connection -> {
-            List<Timer> due = new ArrayList<>();
-            try (PreparedStatement select =
-                    connection.prepareStatement("select * from durable_timer where due_at <= ? and taken_until <= ?"
-                            + " order by due_at fetch first " + max + " rows only for update skip locked")) {
-                select.setObject(1, time(now));
-                select.setObject(2, time(now));
-                try (ResultSet row = select.executeQuery()) {
-                    while (row.next()) {
-                        due.add(timer(row));
-                    }
-                }
-            }
-            hold(connection, due, now.plus(time));
-            return due;
-        });
+    /// The due times of those timers that exist, by id. Waits for no lock.
+    Map<String, Instant> dueTimes(Collection<String> ids) throws SQLException {
+        return select("select id, due_at from " + name() + " where id = any(?)", ids, row -> instant(row, "due_at"));
     }
 
-    private static void hold(Connection connection, List<Timer> timers, Instant until) throws SQLException {
-        if (timers.isEmpty()) {
-            return;
-        }
-        try (PreparedStatement update =
-                connection.prepareStatement("update durable_timer set taken_until = ? where id = ?")) {
-            for (Timer timer : timers) {
-                update.setObject(1, time(until));
-                update.setString(2, timer.id());
-                update.addBatch();
-            }
-            update.executeBatch();
-        }
+    // ---- leases
+
+    /// Locks timers and returns them by id, except those that another transaction has locked.
+    Map<String, Locked> tryLock(Collection<String> ids) throws SQLException {
+        return select(
+                "select " + COLUMNS + " from " + name() + " where id = any(?) for update skip locked",
+                ids,
+                this::locked);
     }
 
-    /// Gives a timer back, for another try at this time.
-    void retry(Timer timer, Instant at) throws SQLException {
-        var _ = inTransaction(connection -> {
-            hold(connection, List.of(timer), at);
-            return true;
-        });
-    }
-
-    /// Removes a timer whose request was answered, unless it was set anew meanwhile.
-    void finish(Timer timer) throws SQLException {
-        var _ = inTransaction(connection -> {
-            try (PreparedStatement delete =
-                    connection.prepareStatement("delete from durable_timer where id = ? and request_id = ?")) {
-                delete.setString(1, timer.id());
-                delete.setBytes(2, timer.requestId());
-                return delete.executeUpdate();
-            }
-        });
-    }
-
-    /// Sets a timer to the next time of its schedule, unless it was set anew meanwhile.
-    void advance(Timer timer, Instant next, byte[] nextRequestId) throws SQLException {
-        var _ = inTransaction(connection -> {
-            try (PreparedStatement update =
-                    connection.prepareStatement("update durable_timer set due_at = ?, taken_until = ?, request_id = ?"
-                            + " where id = ? and request_id = ?")) {
-                update.setObject(1, time(next));
-                update.setObject(2, time(next));
-                update.setBytes(3, nextRequestId);
-                update.setString(4, timer.id());
-                update.setBytes(5, timer.requestId());
-                return update.executeUpdate();
-            }
-        });
-    }
-
-    private static Timer timer(ResultSet row) throws SQLException {
-        return new Timer(
-                row.getString("id"),
-                row.getObject("due_at", OffsetDateTime.class).toInstant(),
-                row.getString("receiver"),
+    private Locked locked(ResultSet row) throws SQLException {
+        var timer = new Timer(
+                unqualified(row.getString("id")),
+                instant(row, "due_at"),
+                unqualified(row.getString("receiver")),
                 row.getBytes("request"),
                 row.getBytes("request_id"),
                 row.getString("schedule"));
+        var retries = new Retries(
+                row.getInt("attempts"),
+                row.getInt("failures"),
+                Optional.ofNullable(row.getObject("unreadable_since", OffsetDateTime.class))
+                        .map(OffsetDateTime::toInstant));
+        return new Locked(new Claimed(timer, retries), instant(row, "taken_until"), row.getLong("holder"));
     }
 
-    private static OffsetDateTime time(Instant moment) {
+    /// Leases timers that this transaction has locked.
+    void lease(Collection<String> ids, long holder, Instant until) throws SQLException {
+        if (ids.isEmpty()) {
+            return;
+        }
+        try (PreparedStatement update = connection.prepareStatement(
+                "update " + name() + " set claimed = true, holder = ?, taken_until = ? where id = any(?)")) {
+            update.setLong(1, holder);
+            update.setObject(2, time(until));
+            update.setArray(3, array(ids));
+            update.executeUpdate();
+        }
+    }
+
+    /// See [TimerStore#settle].
+    List<Settlement> settle(long holder, List<Settlement> settlements) throws SQLException {
+        Map<String, Locked> locked =
+                tryLock(settlements.stream().map(each -> each.timer().id()).toList());
+        List<Settlement> skipped = new ArrayList<>();
+        List<Settlement.Released> released = new ArrayList<>();
+        List<Settlement.Failed> failed = new ArrayList<>();
+        Map<String, Optional<NextRun>> ended = new LinkedHashMap<>();
+        for (Settlement settlement : settlements) {
+            String id = settlement.timer().id();
+            Locked row = locked.get(id);
+            if (row == null) {
+                skipped.add(settlement);
+            } else if (applies(settlement, row, holder)) {
+                switch (settlement) {
+                    case Settlement.Released each -> released.add(each);
+                    case Settlement.Delivered each -> ended.put(id, each.next());
+                    case Settlement.Failed each -> {
+                        failed.add(each);
+                        ended.put(id, each.next());
+                    }
+                }
+            }
+        }
+        release(released);
+        new DeadLetterTable(this).add(failed);
+        end(ended);
+        Map<String, Instant> existing =
+                dueTimes(skipped.stream().map(each -> each.timer().id()).toList());
+        skipped.removeIf(each -> !existing.containsKey(each.timer().id()));
+        return skipped;
+    }
+
+    private static boolean applies(Settlement settlement, Locked row, long holder) {
+        return Arrays.equals(
+                        row.content().timer().requestId(), settlement.timer().requestId())
+                && (row.holder() == holder || settlement instanceof Settlement.Delivered);
+    }
+
+    private void release(List<Settlement.Released> released) throws SQLException {
+        String sql = "update " + name()
+                + " set holder = 0, taken_until = ?, attempts = ?, failures = ?, unreadable_since = ? where id = ?";
+        batch(sql, released, (update, each) -> {
+            Retries retries = each.retries();
+            update.setObject(1, time(each.availableAt()));
+            update.setInt(2, retries.attempts());
+            update.setInt(3, retries.failures());
+            update.setObject(
+                    4, retries.unreadableSince().map(TimerTable::time).orElse(null), Types.TIMESTAMP_WITH_TIMEZONE);
+            update.setString(5, qualified(each.timer().id()));
+        });
+    }
+
+    /// Moves each timer to its next run, or deletes it.
+    private void end(Map<String, Optional<NextRun>> ended) throws SQLException {
+        List<String> finished = new ArrayList<>();
+        Map<String, NextRun> advanced = new LinkedHashMap<>();
+        ended.forEach((id, next) -> next.ifPresentOrElse(run -> advanced.put(id, run), () -> finished.add(id)));
+        delete(finished);
+        String sql =
+                "update " + name() + " set due_at = ?, taken_until = ?, request_id = ?, " + NEW_RUN + " where id = ?";
+        batch(sql, advanced.entrySet(), (update, each) -> {
+            update.setObject(1, time(each.getValue().due()));
+            update.setObject(2, time(each.getValue().due()));
+            update.setBytes(3, each.getValue().requestId());
+            update.setString(4, qualified(each.getKey()));
+        });
+    }
+
+    // ---- JDBC
+
+    @FunctionalInterface
+    interface Binder<T> {
+        void bind(PreparedStatement statement, T value) throws SQLException;
+    }
+
+    @FunctionalInterface
+    private interface Reader<T> {
+        T read(ResultSet row) throws SQLException;
+    }
+
+    <T> void batch(String sql, Collection<T> values, Binder<T> binder) throws SQLException {
+        if (values.isEmpty()) {
+            return;
+        }
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (T value : values) {
+                binder.bind(statement, value);
+                statement.addBatch();
+            }
+            statement.executeBatch();
+        }
+    }
+
+    private <T> Map<String, T> select(String sql, Collection<String> ids, Reader<T> reader) throws SQLException {
+        Map<String, T> found = new LinkedHashMap<>();
+        if (ids.isEmpty()) {
+            return found;
+        }
+        try (PreparedStatement select = connection.prepareStatement(sql)) {
+            select.setArray(1, array(ids));
+            try (ResultSet row = select.executeQuery()) {
+                while (row.next()) {
+                    found.put(unqualified(row.getString("id")), reader.read(row));
+                }
+            }
+        }
+        return found;
+    }
+
+    static OffsetDateTime time(Instant moment) {
         return OffsetDateTime.ofInstant(moment, ZoneOffset.UTC);
+    }
+
+    static Instant instant(ResultSet row, String column) throws SQLException {
+        return row.getObject(column, OffsetDateTime.class).toInstant();
     }
 }

@@ -6,6 +6,11 @@
 /// - [BatchWriter] commits the writes of many callers in one transaction, under their tokens. A [FencedTable]
 ///   says how a table is written. [BatchConfig] has the limits, and a [WriteException] says why a write did not
 ///   succeed.
+///
+/// Behind [DurableTimers], a `TimerServer` runs the `TimerDispatcher`, which has the design note. `DueReceivers`
+/// chooses whose timers it claims, a `TimerDelivery` sends them, and `TimerRetries` decides what follows a failure.
+/// `SqlTimerStore` runs the statements of `TimerTable`, `TimerQueues` and `DeadLetterTable`. `TimerEffects` commits
+/// timers with a state.
 @NullMarked
 package dev.pando.sql;
 

@@ -10,7 +10,6 @@ import dev.pando.core.Protocols;
 import dev.pando.core.Resources;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisor;
-import dev.pando.sql.TimerTable.Timer;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -30,7 +29,6 @@ class DurableTimersTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Duration MINUTE = Duration.ofMinutes(1);
-    private static final Instant NOON = Instant.parse("2030-05-06T12:00:00Z");
 
     @Nested
     class OnH2 extends Promises {
@@ -53,7 +51,6 @@ class DurableTimersTest {
         private final List<AutoCloseable> opened = new ArrayList<>();
         private Database database;
         private Unsteady source;
-        private TimerTable table;
 
         abstract Database open() throws SQLException;
 
@@ -61,7 +58,6 @@ class DurableTimersTest {
         void start() throws SQLException {
             database = open();
             source = new Unsteady(database);
-            table = new TimerTable(source);
             SqlStateStore.migrate(source);
         }
 
@@ -124,62 +120,6 @@ class DurableTimersTest {
                 row.next();
                 return row.getInt(1);
             }
-        }
-
-        private static Timer timer(String id, int requestId, String schedule) {
-            return new Timer(id, NOON, "receiver", new byte[] {1}, new byte[] {(byte) requestId}, schedule);
-        }
-
-        @Test
-        void aTimerBelongsToOneNodeUntilThatHasHadItsTime() throws SQLException {
-            table.put(timer("t", 7, ""));
-
-            assertThat(table.take(NOON.minusSeconds(1), MINUTE, 10)).isEmpty();
-            assertThat(table.take(NOON, MINUTE, 10)).hasSize(1);
-            assertThat(table.take(NOON.plusSeconds(59), MINUTE, 10)).isEmpty();
-            assertThat(table.take(NOON.plusSeconds(60), MINUTE, 10))
-                    .singleElement()
-                    .satisfies(again -> assertThat(again.requestId()).containsExactly(7));
-        }
-
-        @Test
-        void aTimerThatIsSetAnewWhileItGoesOffStays() throws SQLException {
-            table.put(timer("t", 1, ""));
-            Timer sent = table.take(NOON, MINUTE, 10).getFirst();
-
-            table.put(timer("t", 2, ""));
-            table.finish(sent);
-            table.advance(sent, NOON.plusSeconds(5), new byte[] {3});
-
-            assertThat(table.take(NOON, MINUTE, 10))
-                    .singleElement()
-                    .satisfies(next -> assertThat(next.requestId()).containsExactly(2));
-        }
-
-        @Test
-        void aScheduleGoesOnWithAnotherRequest() throws SQLException {
-            CronSchedule hourly = CronSchedule.of("0 * * * *", ZoneId.of("UTC"));
-            table.put(timer("t", 1, hourly.text()));
-            Timer sent = table.take(NOON, MINUTE, 10).getFirst();
-
-            table.advance(sent, CronSchedule.ofText(sent.schedule()).nextAfter(NOON), new byte[] {2});
-
-            assertThat(table.take(NOON.plusSeconds(3_599), MINUTE, 10)).isEmpty();
-            assertThat(table.take(NOON.plusSeconds(3_600), MINUTE, 10))
-                    .singleElement()
-                    .satisfies(next -> {
-                        assertThat(next.requestId()).containsExactly(2);
-                        assertThat(next.schedule()).isEqualTo(hourly.text());
-                    });
-        }
-
-        @Test
-        void aTimerCanBeWithdrawn() throws SQLException {
-            table.put(timer("t", 1, ""));
-
-            assertThat(table.remove("t")).isTrue();
-            assertThat(table.remove("t")).isFalse();
-            assertThat(table.take(NOON, MINUTE, 10)).isEmpty();
         }
     }
 

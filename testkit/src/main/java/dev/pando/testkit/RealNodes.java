@@ -7,6 +7,8 @@ import dev.pando.cluster.spi.Engine;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
+import dev.pando.core.Protocols;
+import dev.pando.core.Resources;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
@@ -130,7 +132,16 @@ final class RealNodes<A> extends TestCluster<A> {
     }
 
     @Override
-    Node make(String name, Setup<A> setup) {
+    SimulatedStateStore makeStore() {
+        return new SimulatedStateStore(
+                () -> System.nanoTime() - begunNanos,
+                chance("states"),
+                (event, detail) -> note("states", event, detail),
+                false);
+    }
+
+    @Override
+    Node make(String name, Protocols protocols, Resources resources) {
         Run before = runs.get(name);
         if (before != null) {
             before.awaitEnd();
@@ -138,7 +149,7 @@ final class RealNodes<A> extends TestCluster<A> {
         if (index(name) == ports.size()) {
             ports.addAll(FreePorts.take(1));
         }
-        Node node = Node.start(name, setup.protocols(), setup.resources());
+        Node node = Node.start(name, protocols, resources);
         Run run = new Run(node);
         runs.put(name, run);
         ofNode.put(node, run);

@@ -20,6 +20,11 @@ public interface Setup<A> extends Boot<A> {
         return Resources.none();
     }
 
+    /// Whether a node whose [#resources] have no `StateStore` gets [TestCluster#store]. True by default.
+    default boolean addsStateStore() {
+        return true;
+    }
+
     /// A setup of its parts.
     static <A> Setup<A> of(Protocols protocols, Supplier<Resources> resources, Boot<A> boot) {
         return new Setup<>() {

@@ -43,8 +43,13 @@ public final class SimulatedNodes<A> extends TestCluster<A> {
     }
 
     @Override
-    Node make(String name, Setup<A> setup) {
-        return simulation.start(name, setup.protocols(), setup.resources());
+    Node make(String name, Protocols protocols, Resources resources) {
+        return simulation.start(name, protocols, resources);
+    }
+
+    @Override
+    SimulatedStateStore makeStore() {
+        return SimulatedStateStore.of(simulation);
     }
 
     @Override

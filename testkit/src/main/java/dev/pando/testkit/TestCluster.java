@@ -4,6 +4,9 @@ import dev.pando.cluster.Cluster;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Node;
 import dev.pando.core.ProcessBody;
+import dev.pando.core.Protocols;
+import dev.pando.core.Resources;
+import dev.pando.core.StateStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,6 +46,7 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
     /// Shut down on purpose, which is no fault: [#heal] leaves them alone.
     private final Set<String> stopped = new LinkedHashSet<>();
 
+    private @Nullable SimulatedStateStore store;
     private @Nullable SimulationFailure told;
 
     /// One start of a node.
@@ -123,7 +127,9 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
     // ---- what the two kinds do differently
 
     /// Makes a node of this name, which does not run anything yet.
-    abstract Node make(String name, Setup<A> setup);
+    abstract Node make(String name, Protocols protocols, Resources resources);
+
+    abstract SimulatedStateStore makeStore();
 
     abstract Cluster cluster(Node node);
 
@@ -200,12 +206,35 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
     // ---- the nodes
 
     private void begin(String name) {
-        Node node = make(name, setup);
+        Node node = make(name, setup.protocols(), resources());
         Member<A> member = new Member<>(name, node, cluster(node));
         members.put(name, member);
         crashed.remove(name);
         stopped.remove(name);
         node.spawn(() -> member.boot(setup));
+    }
+
+    private Resources resources() {
+        Resources given = setup.resources();
+        if (given.has(StateStore.class) || !setup.addsStateStore()) {
+            return given;
+        }
+        if (store == null) {
+            store = makeStore();
+        }
+        return given.and(store);
+    }
+
+    /// The store of durable states and timers that all nodes share, for injecting faults and inspecting it. It
+    /// survives their crashes. A [Boot] finds it as `node.resources().get(StateStore.class)`.
+    ///
+    /// @throws IllegalStateException if the [Setup] gives the nodes a store of its own, or none
+    public final SimulatedStateStore store() {
+        if (store == null) {
+            throw new IllegalStateException("the nodes do not use the test cluster's store, because Setup.resources"
+                    + " has a StateStore or Setup.addsStateStore is false");
+        }
+        return store;
     }
 
     /// Starts so many nodes, and waits until all have booted and see each other.
@@ -415,9 +444,12 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
         }
     }
 
-    /// Ends all faults: mends the network and starts again what has crashed.
+    /// Ends all faults: heals the network and the [#store], and restarts the nodes that have crashed.
     public final void heal() {
         mendAll();
+        if (store != null) {
+            store.heal();
+        }
         // One that is about to crash in the middle of a view starts again after that.
         List.copyOf(crashed).stream().filter(this::isDown).forEach(this::restart);
     }

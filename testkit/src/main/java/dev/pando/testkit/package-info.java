@@ -6,7 +6,7 @@
 /// - The cluster under test: [TestCluster] and [SimulatedNodes]. [Setup] and [Boot] say what its nodes run.
 /// - Checkers, each of which returns a [Verdict]: [Linearizability] (with [Operation] and [Register]),
 ///   [SingleOwner], [TokenOrder], [GroupMembership], [CallOutcomes], [Conservation].
-/// - The states of durable servers: [SimulatedStateStore].
+/// - Durable states and timers: [SimulatedStateStore]. `SimulatedDatabase` has its latency and faults.
 /// - What a run did: [Trace], [SimulationFailure].
 /// - For tests with real nodes: [FreePorts], [TemporaryFolder].
 ///

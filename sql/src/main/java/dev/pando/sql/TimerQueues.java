@@ -1,0 +1,210 @@
+package dev.pando.sql;
+
+import static dev.pando.sql.TimerTable.instant;
+import static dev.pando.sql.TimerTable.time;
+
+import dev.pando.core.TimerStore;
+import dev.pando.core.TimerStore.Claimed;
+import dev.pando.core.TimerStore.DuePage;
+import dev.pando.core.TimerStore.Position;
+import dev.pando.core.TimerStore.Timer;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+
+/// Finds and claims the due timers of one application, within a transaction of the caller.
+///
+/// Each query reads a bounded range of one index in that index's order. No other plan is left to the database:
+/// PostgreSQL may neither sort nor use a bitmap, and H2 is told the index.
+///
+/// A claim waits for no lock. It reads the head of each queue, locks those rows with `skip locked`, and keeps the ones
+/// before the first gap. Of two nodes that race for a receiver, only the one that locks the head gets any timers.
+record TimerQueues(TimerTable table) {
+
+    private static final int ROWS_PER_QUERY = 1_000;
+
+    /// Bounds a transaction that passes the backlog of a few receivers.
+    private static final int QUERIES_PER_PAGE = 20;
+
+    /// A timer near the head of a queue, read without a lock.
+    private record Candidate(String id, String receiver, boolean claimed, Instant due, long number, boolean free) {
+
+        static final Comparator<Candidate> QUEUE_ORDER = Comparator.comparing((Candidate each) -> !each.claimed())
+                .thenComparing(Candidate::due)
+                .thenComparingLong(Candidate::number);
+    }
+
+    private record Available(String receiver, Position position) {}
+
+    /// See [TimerStore#due].
+    DuePage due(Instant time, Optional<Position> after, int max) throws SQLException {
+        forbidOtherPlans();
+        Set<String> receivers = new LinkedHashSet<>();
+        Optional<Position> position = after;
+        for (int i = 0; i < QUERIES_PER_PAGE; i++) {
+            List<Available> rows = available(time, position);
+            if (rows.isEmpty()) {
+                return new DuePage(List.copyOf(receivers), Optional.empty());
+            }
+            for (Available row : rows) {
+                if (receivers.size() == max && !receivers.contains(row.receiver())) {
+                    return new DuePage(List.copyOf(receivers), position);
+                }
+                receivers.add(row.receiver());
+                position = Optional.of(row.position());
+            }
+        }
+        return new DuePage(List.copyOf(receivers), position);
+    }
+
+    /// Two queries, because H2 does not seek an index by a row value.
+    private List<Available> available(Instant time, Optional<Position> after) throws SQLException {
+        if (after.isEmpty()) {
+            return available("taken_until <= ?", time(time));
+        }
+        Position last = after.get();
+        List<Available> ties = available("taken_until = ? and nr > ?", time(last.time()), last.number());
+        return ties.isEmpty() ? available("taken_until > ? and taken_until <= ?", time(last.time()), time(time)) : ties;
+    }
+
+    private List<Available> available(String range, Object... bounds) throws SQLException {
+        String sql = "select receiver, taken_until, nr from %s where application = ? and %s"
+                + " order by application, taken_until, nr fetch first %d rows only";
+        try (PreparedStatement select =
+                table.connection().prepareStatement(sql.formatted(through("available"), range, ROWS_PER_QUERY))) {
+            select.setString(1, table.application());
+            for (int i = 0; i < bounds.length; i++) {
+                select.setObject(2 + i, bounds[i]);
+            }
+            List<Available> rows = new ArrayList<>();
+            try (ResultSet row = select.executeQuery()) {
+                while (row.next()) {
+                    rows.add(new Available(
+                            table.unqualified(row.getString("receiver")),
+                            new Position(instant(row, "taken_until"), row.getLong("nr"))));
+                }
+            }
+            return rows;
+        }
+    }
+
+    /// See [TimerStore#claim].
+    List<Claimed> claim(long holder, SequencedMap<String, Integer> receivers, Instant now, Instant leaseEnd)
+            throws SQLException {
+        forbidOtherPlans();
+        Map<String, List<Candidate>> heads = new LinkedHashMap<>();
+        receivers.keySet().forEach(receiver -> heads.put(receiver, new ArrayList<>()));
+        for (Candidate candidate : candidates(holder, receivers, now)) {
+            heads.computeIfAbsent(candidate.receiver(), _ -> new ArrayList<>()).add(candidate);
+        }
+        heads.replaceAll((receiver, head) -> head.stream()
+                .sorted(Candidate.QUEUE_ORDER)
+                .limit(receivers.getOrDefault(receiver, 0))
+                .takeWhile(Candidate::free)
+                .toList());
+        Map<String, TimerTable.Locked> locked = table.tryLock(
+                heads.values().stream().flatMap(List::stream).map(Candidate::id).toList());
+        List<Claimed> claimed = new ArrayList<>();
+        for (List<Candidate> head : heads.values()) {
+            for (Candidate candidate : head) {
+                TimerTable.Locked row = locked.get(candidate.id());
+                if (row == null
+                        || !isInPlace(row.content().timer(), candidate)
+                        || !isFree(row.availableAt(), row.holder(), holder, now)) {
+                    break;
+                }
+                claimed.add(row.content());
+            }
+        }
+        table.lease(claimed.stream().map(each -> each.timer().id()).toList(), holder, leaseEnd);
+        return claimed;
+    }
+
+    private static boolean isInPlace(Timer timer, Candidate candidate) {
+        return timer.receiver().equals(candidate.receiver()) && timer.due().equals(candidate.due());
+    }
+
+    private static boolean isFree(Instant availableAt, long heldBy, long holder, Instant now) {
+        return !availableAt.isAfter(now) || heldBy == holder;
+    }
+
+    /// The first rows of both parts of each queue.
+    private List<Candidate> candidates(long holder, SequencedMap<String, Integer> receivers, Instant now)
+            throws SQLException {
+        String head = "select id, receiver, claimed, due_at, nr, taken_until, holder from " + through("queue")
+                + " where receiver = %s and claimed = %s and due_at <= ?"
+                + " order by receiver, claimed, due_at, nr fetch first %s rows only";
+        List<Candidate> candidates = new ArrayList<>();
+        if (table.dialect() == Dialect.POSTGRES) {
+            // One statement, so that both parts come from one snapshot.
+            String sql = "select head.* from unnest(?, ?) as wanted (name, size), lateral ((%s) union all (%s)) head"
+                    .formatted(
+                            head.formatted("wanted.name", true, "(wanted.size)"),
+                            head.formatted("wanted.name", false, "(wanted.size)"));
+            try (PreparedStatement select = table.connection().prepareStatement(sql)) {
+                select.setArray(1, table.array(receivers.keySet()));
+                select.setArray(
+                        2,
+                        table.connection()
+                                .createArrayOf("integer", receivers.values().toArray()));
+                select.setObject(3, time(now));
+                select.setObject(4, time(now));
+                read(select, holder, now, candidates);
+            }
+            return candidates;
+        }
+        String sql = "(%s) union all (%s)".formatted(head.formatted("?", true, "?"), head.formatted("?", false, "?"));
+        try (PreparedStatement select = table.connection().prepareStatement(sql)) {
+            for (Map.Entry<String, Integer> wanted : receivers.entrySet()) {
+                for (int first : new int[] {1, 4}) {
+                    select.setString(first, table.qualified(wanted.getKey()));
+                    select.setObject(first + 1, time(now));
+                    select.setInt(first + 2, wanted.getValue());
+                }
+                read(select, holder, now, candidates);
+            }
+        }
+        return candidates;
+    }
+
+    private void read(PreparedStatement select, long holder, Instant now, List<Candidate> into) throws SQLException {
+        try (ResultSet row = select.executeQuery()) {
+            while (row.next()) {
+                into.add(new Candidate(
+                        table.unqualified(row.getString("id")),
+                        table.unqualified(row.getString("receiver")),
+                        row.getBoolean("claimed"),
+                        instant(row, "due_at"),
+                        row.getLong("nr"),
+                        isFree(instant(row, "taken_until"), row.getLong("holder"), holder, now)));
+            }
+        }
+    }
+
+    private String through(String index) {
+        return table.dialect() == Dialect.H2
+                ? "%s use index (%s_%s)".formatted(table.name(), table.name(), index)
+                : table.name();
+    }
+
+    private void forbidOtherPlans() throws SQLException {
+        if (table.dialect() == Dialect.POSTGRES) {
+            try (Statement statement = table.connection().createStatement()) {
+                statement.execute("select set_config('enable_sort', 'off', true),"
+                        + " set_config('enable_incremental_sort', 'off', true),"
+                        + " set_config('enable_bitmapscan', 'off', true)");
+            }
+        }
+    }
+}

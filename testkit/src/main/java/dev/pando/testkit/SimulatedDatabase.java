@@ -1,0 +1,139 @@
+package dev.pando.testkit;
+
+import dev.pando.core.Self;
+import dev.pando.core.StateStoreException;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/// The latency and the faults of a [SimulatedStateStore]. The work of each transaction is atomic: it runs under this
+/// object's lock, and nothing waits there.
+///
+/// A caller that is no process, such as the test itself, meets neither latency nor faults.
+final class SimulatedDatabase {
+
+    private static final Duration NETWORK_DELAY_MAX = Duration.ofMillis(1);
+    private static final Duration DISK_DELAY_MAX = Duration.ofMillis(5);
+    private static final int NANOS_PER_MICRO = 1_000;
+
+    enum Fault {
+        SILENT,
+        HUNG,
+        READ_ONLY,
+        LOSES_ANSWERS
+    }
+
+    private final LongSupplier clock;
+    private final RandomGenerator random;
+    private final long[] faultEndNanos = new long[Fault.values().length];
+    private int crashes;
+
+    /// @param clock in nanoseconds, from 0
+    SimulatedDatabase(LongSupplier clock, RandomGenerator random) {
+        this.clock = clock;
+        this.random = random;
+    }
+
+    long nanos() {
+        return clock.getAsLong();
+    }
+
+    synchronized void inject(Fault fault, Duration time) {
+        faultEndNanos[fault.ordinal()] = Math.max(faultEndNanos[fault.ordinal()], nanos() + time.toNanos());
+    }
+
+    /// Breaks all connections.
+    ///
+    /// @param recovery undoes what was not on the disk
+    synchronized void crash(Duration down, Runnable recovery) {
+        crashes++;
+        inject(Fault.SILENT, down);
+        recovery.run();
+    }
+
+    synchronized void heal() {
+        for (Fault fault : Fault.values()) {
+            faultEndNanos[fault.ordinal()] = 0;
+        }
+    }
+
+    /// Runs work at once, whatever the faults.
+    synchronized <T> T atomically(Supplier<T> work) {
+        return work.get();
+    }
+
+    <T> T read(Duration timeout, Supplier<T> work) {
+        if (!Self.inProcess()) {
+            return atomically(work);
+        }
+        var _ = begin(timeout);
+        return atomically(work);
+    }
+
+    <T> T commit(Duration timeout, Supplier<T> work) {
+        return commit(timeout, true, work);
+    }
+
+    /// @param syncs whether the commit waits for the disk
+    <T> T commit(Duration timeout, boolean syncs, Supplier<T> work) {
+        if (!Self.inProcess()) {
+            return atomically(work);
+        }
+        int connection = begin(timeout);
+        if (syncs) {
+            delay(DISK_DELAY_MAX);
+        }
+        T result = atomically(() -> {
+            if (connection != crashes) {
+                throw unavailable("the connection was lost before the commit");
+            }
+            return work.get();
+        });
+        delay(NETWORK_DELAY_MAX);
+        if (atomically(() -> connection != crashes || (has(Fault.LOSES_ANSWERS) && random.nextBoolean()))) {
+            throw unavailable("the connection was lost after the commit");
+        }
+        return result;
+    }
+
+    /// Reaches the database, and returns the number of its crashes so far.
+    private int begin(Duration timeout) {
+        long deadline = nanos() + timeout.toNanos();
+        delay(NETWORK_DELAY_MAX);
+        if (has(Fault.SILENT)) {
+            Self.sleep(timeout);
+            throw unavailable("the store does not answer");
+        }
+        while (has(Fault.HUNG)) {
+            long left = deadline - nanos();
+            if (left <= 0) {
+                throw unavailable("the store hangs");
+            }
+            Self.sleep(Duration.ofNanos(Math.min(left, nanosLeft(Fault.HUNG))));
+        }
+        if (has(Fault.READ_ONLY)) {
+            // As long as a failed attempt takes in `SqlStateStore`, which keeps trying until the timeout.
+            Self.sleep(Duration.ofNanos(Math.min(timeout.toNanos(), nanosLeft(Fault.READ_ONLY))));
+            throw unavailable("the store is read-only");
+        }
+        return atomically(() -> crashes);
+    }
+
+    private boolean has(Fault fault) {
+        return nanosLeft(fault) > 0;
+    }
+
+    private synchronized long nanosLeft(Fault fault) {
+        return Math.max(0, faultEndNanos[fault.ordinal()] - nanos());
+    }
+
+    private void delay(Duration max) {
+        int micros = atomically(() -> random.nextInt((int) (max.toNanos() / NANOS_PER_MICRO)));
+        Self.sleep(Duration.ofNanos((long) micros * NANOS_PER_MICRO));
+    }
+
+    private static StateStoreException unavailable(String why) {
+        return new StateStoreException(why, true, null);
+    }
+}
