@@ -1,5 +1,6 @@
 package dev.pando.core;
 
+import dev.pando.core.wire.StateMigration;
 import java.util.List;
 
 /// A [GenServer] whose state survives a crash: each change is stored before its answer leaves.
@@ -59,6 +60,23 @@ public interface DurableServer<M, S> extends GenServer<M, S> {
     /// Takes up the stored state; runs instead of [#init] if there is one. Set timers and monitors here.
     default S restore(S stored) throws Exception {
         return stored;
+    }
+
+    /// Converts states that earlier builds stored as another type, or with renamed or retyped fields.
+    ///
+    /// ```java
+    /// public List<StateMigration<Balance>> migrations() {
+    ///     return List.of(StateMigration.from(Long.class, Balance::new));
+    /// }
+    /// ```
+    ///
+    /// At most one migration runs, before [#restore]: the one whose former type fits the stored state best, if
+    /// that fits better than `S`. The result is stored with the next change. If the migration throws, the server
+    /// does not start, and the stored state stays as it is.
+    ///
+    /// You need none to add or remove a field, to widen a number, or to make a field `Optional`.
+    default List<StateMigration<S>> migrations() {
+        return List.of();
     }
 
     /// A [StateStore]. Add it to the list if the server needs other resources as well.

@@ -86,7 +86,7 @@ final class DurableState<S> {
         this.self = self;
         this.durability = durability;
         this.session = session;
-        this.codec = new StateCodec<>(server, self.node);
+        this.codec = new StateCodec<>(server, durability.key(), self.node);
         this.answers = Answers.durable(self, durability.answersMax(), this::forget);
         this.commit = new PendingCommit(self.node.resources().get(StateStore.class));
     }

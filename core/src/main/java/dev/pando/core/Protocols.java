@@ -74,8 +74,8 @@ public record Protocols(List<Class<?>> types, List<ValueCodec<?>> values) {
         for (Class<?> type : types) {
             if (GenServer.class.isAssignableFrom(type)) {
                 roots.add(protocol(type));
-                TypeArguments.classOf(type, Handoff.class, 1).ifPresent(roots::add);
-                TypeArguments.classOf(type, DurableServer.class, 1).ifPresent(roots::add);
+                roots.addAll(TypeArguments.classesOf(type, Handoff.class, 1));
+                roots.addAll(TypeArguments.classesOf(type, DurableServer.class, 1));
             }
             if (!Behaviour.class.isAssignableFrom(type) || type.isRecord()) {
                 roots.add(type);

@@ -32,6 +32,7 @@ public final class Codec {
             ValueCodec.of(URI.class, URI::toString, URI::create));
 
     private final Builder source;
+    private final Shapes shapes;
     private final Shape any;
     private final Definitions definitions;
 
@@ -40,7 +41,7 @@ public final class Codec {
         // The same codec may come with several protocols.
         Set<ValueCodec<?>> values = new LinkedHashSet<>(BUILT_IN);
         values.addAll(source.values);
-        Shapes shapes = new Shapes(source.roots, source.unions, source.followed, values);
+        shapes = new Shapes(source.roots, source.unions, source.followed, values);
         any = shapes.any();
         definitions = shapes.definitions(source.numbers);
     }
@@ -57,6 +58,14 @@ public final class Codec {
         copy.followed.putAll(source.followed);
         copy.values.addAll(source.values);
         return copy;
+    }
+
+    Shapes shapes() {
+        return shapes;
+    }
+
+    Definitions definitions() {
+        return definitions;
     }
 
     /// All types that this codec writes and reads, by name.

@@ -34,7 +34,9 @@ final class Containers {
                 return Optional.empty();
             }
             if (tag != Tag.PRESENT) {
-                throw new WireException("expected optional, got " + Tag.name(tag));
+                // The writer's field was not optional yet.
+                in.unreadTag();
+                in.converted();
             }
             in.enter();
             Object value = element.read(in);

@@ -53,12 +53,23 @@ final class Definition {
         String type = WireNames.of(shape.type());
         int[] indexes = IntStream.range(index, index + members.size()).toArray();
         byte[] content = content(type, members);
-        WireWriter out = new WireWriter();
-        out.tag(shape.tag());
-        out.define(content);
         Requires requires = marked.getAnnotation(Requires.class);
         Feature required = requires == null ? null : requires.value();
-        return new Definition(shape.tag(), type, members, shape, indexes, content, out.toBytes(), required);
+        return new Definition(
+                shape.tag(), type, members, shape, indexes, content, opening(shape.tag(), content), required);
+    }
+
+    /// One from a stored state, which this codec writes back without knowing all of it.
+    static Definition kept(int tag, String type, List<String> members) {
+        byte[] content = content(type, members);
+        return new Definition(tag, type, members, null, new int[members.size()], content, opening(tag, content), null);
+    }
+
+    private static byte[] opening(int tag, byte[] content) {
+        WireWriter out = new WireWriter();
+        out.tag(tag);
+        out.define(content);
+        return out.toBytes();
     }
 
     /// One that another node has written, maybe with members that this codec does not know.

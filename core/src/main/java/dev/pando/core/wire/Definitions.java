@@ -31,6 +31,12 @@ final class Definitions {
         }
     }
 
+    /// For reading only, and name by name: the types get no numbers in the node's sessions.
+    Definitions(Map<String, NamedShape> byName) {
+        this.byName = byName;
+        table = new @Nullable Definition[1];
+    }
+
     /// All that the codec can write, by name.
     List<WireType> types() {
         return byName.values().stream()

@@ -28,7 +28,8 @@ record RecordParts(List<Component> components, RecordCode code, MethodHandle con
         }
     };
 
-    record Component(String name, Type type) {}
+    /// @param accessor from the record to the value, both as `Object`
+    record Component(String name, Type type, MethodHandle accessor) {}
 
     /// The parts of a class.
     ///
@@ -52,7 +53,10 @@ record RecordParts(List<Component> components, RecordCode code, MethodHandle con
                 Method accessor = component.getAccessor();
                 accessor.setAccessible(true);
                 accessors.add(lookup.unreflect(accessor));
-                components.add(new Component(component.getName(), component.getGenericType()));
+                components.add(new Component(
+                        component.getName(),
+                        component.getGenericType(),
+                        accessors.getLast().asType(MethodType.genericMethodType(1))));
                 parameters.add(component.getType());
             }
             Constructor<?> canonical = type.getDeclaredConstructor(parameters.toArray(Class<?>[]::new));

@@ -1,7 +1,9 @@
 package dev.pando.core.wire;
 
 import java.lang.invoke.MethodHandle;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Names make rolling upgrades possible. A field that the receiver does not know is skipped; a field that the
 /// sender did not have takes its absent value (empty, zero, false), or the frame is refused where there is none.
+/// The unknown fields of a stored state go to the reader's [Differences], unless they are [RemovedFields].
 final class RecordShape implements NamedShape {
 
     private final Class<?> type;
@@ -20,6 +23,7 @@ final class RecordShape implements NamedShape {
     private final MethodHandle constructor;
     private final Map<String, Integer> indexes = new HashMap<>();
     private final Optional<RecordInterner> lastRead;
+    private final List<String> removed;
     private Shape[] fields = {};
 
     RecordShape(Class<?> type) {
@@ -31,6 +35,14 @@ final class RecordShape implements NamedShape {
         lastRead = RecordInterner.of(components);
         for (int i = 0; i < components.size(); i++) {
             indexes.put(components.get(i).name(), i);
+        }
+        RemovedFields annotation = type.getAnnotation(RemovedFields.class);
+        removed = annotation == null ? List.of() : List.of(annotation.value());
+        for (String name : removed) {
+            if (indexes.containsKey(name)) {
+                throw new WireException(type.getName() + "." + name
+                        + " is both a field and one of the @RemovedFields; take it out of one of them");
+            }
         }
         definition = Definition.own(
                 this, 0, components.stream().map(RecordParts.Component::name).toList(), type);
@@ -48,6 +60,21 @@ final class RecordShape implements NamedShape {
 
     List<RecordParts.Component> components() {
         return components;
+    }
+
+    /// The values of a record's fields.
+    List<Object> values(Object record) {
+        List<Object> values = new ArrayList<>(components.size());
+        for (RecordParts.Component component : components) {
+            try {
+                values.add((Object) component.accessor().invokeExact(record));
+            } catch (VirtualMachineError e) {
+                throw e;
+            } catch (Throwable e) {
+                throw new WireException(path(values.size()) + " cannot be read: " + e, e);
+            }
+        }
+        return values;
     }
 
     @Override
@@ -103,16 +130,26 @@ final class RecordShape implements NamedShape {
             in.at(outer);
         }
         in.leave();
-        return lastRead.isPresent() ? lastRead.get().equalTo(record) : record;
+        // Equal records of a stored state stay separate objects, since their unknown fields may differ.
+        return lastRead.isPresent() && in.differences() == null ? lastRead.get().equalTo(record) : record;
     }
 
     private Object readOther(WireReader in, Definition read) throws Throwable {
         @Nullable Object[] values = new @Nullable Object[fields.length];
+        Differences differences = in.differences();
+        Map<String, OpaqueValue> unknown = differences == null ? Map.of() : new LinkedHashMap<>();
         for (int i = 0; i < read.size(); i++) {
             int index = read.index(i);
             if (index < 0) {
                 in.at(RecordCode.PASSING);
-                in.skip();
+                if (differences != null) {
+                    differences.surplusField();
+                }
+                if (differences == null || removed.contains(read.member(i))) {
+                    in.skip();
+                } else {
+                    unknown.put(read.member(i), in.opaque(differences));
+                }
             } else {
                 in.at(index);
                 values[index] = fields[index].read(in);
@@ -120,7 +157,11 @@ final class RecordShape implements NamedShape {
         }
         complete(in, values);
         in.at(RecordCode.BUILDING);
-        return (Object) constructor.invokeExact(values);
+        Object record = (Object) constructor.invokeExact(values);
+        if (differences != null && !unknown.isEmpty()) {
+            differences.unknown(record, definition, unknown);
+        }
+        return record;
     }
 
     private WireException unread(int at, @Nullable String why, Throwable cause) {
@@ -135,6 +176,7 @@ final class RecordShape implements NamedShape {
         for (int i = 0; i < values.length; i++) {
             if (values[i] == null) {
                 in.at(i);
+                in.converted();
                 values[i] = fields[i]
                         .absent()
                         .orElseThrow(() -> new WireException("missing, and has no default; make a field that was added"

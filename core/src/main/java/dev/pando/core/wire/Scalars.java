@@ -79,8 +79,15 @@ final class Scalars {
     static void expect(WireReader in, int tag) {
         int found = in.tag();
         if (found != tag) {
-            throw new WireException("expected " + Tag.name(tag) + ", got " + Tag.name(found));
+            int inner = in.unwrap(found);
+            if (inner != tag) {
+                throw unexpected(Tag.name(tag), inner);
+            }
         }
+    }
+
+    static WireException unexpected(String expected, int found) {
+        return new WireException("expected " + expected + ", got " + Tag.name(found));
     }
 
     private static <T> Shape number(
@@ -99,7 +106,10 @@ final class Scalars {
     static boolean readBoolean(WireReader in) {
         int tag = in.tag();
         if (tag != Tag.TRUE && tag != Tag.FALSE) {
-            throw new WireException("expected boolean, got " + Tag.name(tag));
+            tag = in.unwrap(tag);
+            if (tag != Tag.TRUE && tag != Tag.FALSE) {
+                throw unexpected("boolean", tag);
+            }
         }
         return tag == Tag.TRUE;
     }
@@ -141,7 +151,8 @@ final class Scalars {
     }
 
     static char readChar(WireReader in) {
-        return (char) readWhole(in, Tag.CHAR, Character.MIN_VALUE, Character.MAX_VALUE);
+        expect(in, Tag.CHAR);
+        return (char) in.signed(Character.MIN_VALUE, Character.MAX_VALUE);
     }
 
     private static void writeWhole(WireWriter out, int tag, long value) {
@@ -150,8 +161,7 @@ final class Scalars {
     }
 
     private static long readWhole(WireReader in, int tag, long min, long max) {
-        expect(in, tag);
-        return in.signed(min, max);
+        return in.tag() == tag ? in.signed(min, max) : Numbers.whole(in, tag, min, max);
     }
 
     static void writeFloat(WireWriter out, float value) {
@@ -160,8 +170,7 @@ final class Scalars {
     }
 
     static float readFloat(WireReader in) {
-        expect(in, Tag.FLOAT);
-        return Float.intBitsToFloat((int) in.fixed64());
+        return in.tag() == Tag.FLOAT ? Float.intBitsToFloat((int) in.fixed64()) : Numbers.toFloat(in);
     }
 
     static void writeDouble(WireWriter out, double value) {
@@ -170,8 +179,7 @@ final class Scalars {
     }
 
     static double readDouble(WireReader in) {
-        expect(in, Tag.DOUBLE);
-        return Double.longBitsToDouble(in.fixed64());
+        return in.tag() == Tag.DOUBLE ? Double.longBitsToDouble(in.fixed64()) : Numbers.toDouble(in);
     }
 
     static void writeText(WireWriter out, String value) {
@@ -200,8 +208,7 @@ final class Scalars {
     }
 
     private static BigInteger readBigInteger(WireReader in) {
-        expect(in, Tag.BIG_INTEGER);
-        return bigInteger(in);
+        return in.tag() == Tag.BIG_INTEGER ? bigInteger(in) : Numbers.bigInteger(in);
     }
 
     private static BigInteger bigInteger(WireReader in) {
@@ -234,7 +241,7 @@ final class Scalars {
     static BigDecimal readDecimal(WireReader in) {
         int tag = in.tag();
         if (tag != Tag.DECIMAL && tag != Tag.BIG_DECIMAL) {
-            throw new WireException("expected decimal, got " + Tag.name(tag));
+            return Numbers.decimal(in);
         }
         int scale = (int) in.signed(-SCALE_MAX, SCALE_MAX);
         return tag == Tag.DECIMAL ? BigDecimal.valueOf(in.signed(), scale) : new BigDecimal(bigInteger(in), scale);

@@ -6,6 +6,7 @@ import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Derives the shapes of all types that the listed roots can reach, and refuses those that nobody could decode
 /// safely.
@@ -35,9 +38,57 @@ final class Shapes {
         for (Class<?> root : roots) {
             of(root, root.getName());
         }
+        finishAll();
+    }
+
+    private Shapes(Shapes today, Type former) {
+        roots = today.roots;
+        unions = today.unions;
+        followed = Map.of();
+        byClass.putAll(today.byClass);
+        TypeArguments.elements(former).stream()
+                .filter(type -> !TypeArguments.isContainer(type))
+                .forEach(type -> of(type, "the migration from " + former.getTypeName()));
+        finishAll();
+        today.byName.forEach(byName::putIfAbsent);
+    }
+
+    /// These shapes and those of a state's former type, which take precedence where two have one name.
+    Shapes withFormer(Type former) {
+        return new Shapes(this, former);
+    }
+
+    private void finishAll() {
         while (!unfinished.isEmpty()) {
             finish(unfinished.remove());
         }
+    }
+
+    /// The shape of exactly this class; null for a collection, and for a class that is not listed.
+    @Nullable
+    Shape known(Class<?> type) {
+        return byClass.get(type);
+    }
+
+    /// The shape for reading a declared type. Where the type is open or not listed, it reads any listed value.
+    Shape declared(Type type) {
+        return switch (type) {
+            case Class<?> plain -> byClass.getOrDefault(plain, any);
+            case ParameterizedType generic -> ofGeneric(generic, this::declared);
+            case WildcardType wildcard -> declared(wildcard.getUpperBounds()[0]);
+            default -> any;
+        };
+    }
+
+    /// Whether a record has the field, which is given as `type.field`.
+    boolean hasField(String name) {
+        int dot = name.lastIndexOf('.');
+        return byName.get(name.substring(0, dot)) instanceof RecordShape record
+                && record.index(name.substring(dot + 1)) >= 0;
+    }
+
+    Definitions readOnly() {
+        return new Definitions(byName);
     }
 
     Shape any() {
@@ -60,7 +111,7 @@ final class Shapes {
     private Shape of(Type type, String where) {
         return switch (type) {
             case Class<?> plain -> ofClass(plain, where);
-            case ParameterizedType generic -> ofGeneric(generic, where);
+            case ParameterizedType generic -> ofGeneric(generic, part -> of(part, where));
             case WildcardType wildcard -> of(wildcard.getUpperBounds()[0], where);
             case TypeVariable<?> variable ->
                 throw refused(where, "type variable " + variable.getName() + " could be anything");
@@ -68,22 +119,22 @@ final class Shapes {
         };
     }
 
-    private Shape ofGeneric(ParameterizedType type, String where) {
+    private static Shape ofGeneric(ParameterizedType type, Function<Type, Shape> shapes) {
         Class<?> raw = (Class<?>) type.getRawType();
         Type[] arguments = type.getActualTypeArguments();
         if (raw == Optional.class) {
-            return new Containers.Maybe(of(arguments[0], where));
+            return new Containers.Maybe(shapes.apply(arguments[0]));
         }
         if (raw == List.class) {
-            return new Containers.ListOf(of(arguments[0], where));
+            return new Containers.ListOf(shapes.apply(arguments[0]));
         }
         if (raw == Set.class) {
-            return new Containers.SetOf(of(arguments[0], where));
+            return new Containers.SetOf(shapes.apply(arguments[0]));
         }
         if (raw == Map.class) {
-            return new Containers.MapOf(of(arguments[0], where), of(arguments[1], where));
+            return new Containers.MapOf(shapes.apply(arguments[0]), shapes.apply(arguments[1]));
         }
-        return ofClass(raw, where);
+        return shapes.apply(raw);
     }
 
     private Shape ofClass(Class<?> type, String where) {
@@ -169,6 +220,12 @@ final class Shapes {
     private static String advice(Class<?> type) {
         if (type == Object.class) {
             return " could be anything; hold a Payload, or a sealed interface of records";
+        }
+        if (TypeArguments.isContainer(type)) {
+            return " is a raw type; give it type arguments";
+        }
+        if (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)) {
+            return " is not serializable; declare it as List, Set or Map";
         }
         if (type.isInterface()) {
             return " is an open interface; seal it, so that the records it permits are known";

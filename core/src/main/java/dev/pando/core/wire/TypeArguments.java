@@ -3,9 +3,13 @@ package dev.pando.core.wire;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
+import java.lang.reflect.WildcardType;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Finds what a class puts for the type parameters of one of its generic supertypes.
 public final class TypeArguments {
@@ -15,6 +19,28 @@ public final class TypeArguments {
     /// parameter is itself open.
     public static Optional<Class<?>> classOf(Class<?> type, Class<?> ancestor, int index) {
         return typeOf(type, ancestor, index).flatMap(TypeArguments::raw);
+    }
+
+    /// As [#classOf], but for a `List`, `Set`, `Map` or `Optional` the classes of its contents, at any depth: `String`
+    /// and `Item` for `Map<String, List<Item>>`. Open parameters are left out.
+    public static List<Class<?>> classesOf(Class<?> type, Class<?> ancestor, int index) {
+        return typeOf(type, ancestor, index).map(TypeArguments::elements).orElse(List.of());
+    }
+
+    static List<Class<?>> elements(Type type) {
+        return switch (type) {
+            case ParameterizedType generic
+            when isContainer((Class<?>) generic.getRawType()) ->
+                Arrays.stream(generic.getActualTypeArguments())
+                        .flatMap(argument -> elements(argument).stream())
+                        .toList();
+            case WildcardType wildcard -> elements(wildcard.getUpperBounds()[0]);
+            default -> raw(type).stream().toList();
+        };
+    }
+
+    static boolean isContainer(Class<?> type) {
+        return type == List.class || type == Set.class || type == Map.class || type == Optional.class;
     }
 
     static Optional<Type> typeOf(Class<?> type, Class<?> ancestor, int index) {
@@ -55,13 +81,24 @@ public final class TypeArguments {
             TypeVariable<?>[] names = raw.getTypeParameters();
             Type[] arguments = generic.getActualTypeArguments();
             for (int i = 0; i < names.length; i++) {
-                Type argument = arguments[i];
-                bound.put(
-                        names[i],
-                        argument instanceof TypeVariable<?> name ? outer.getOrDefault(name, argument) : argument);
+                bound.put(names[i], substitute(arguments[i], outer));
             }
         }
         return bound;
+    }
+
+    private static Type substitute(Type type, Map<TypeVariable<?>, Type> bound) {
+        return switch (type) {
+            case TypeVariable<?> name -> bound.getOrDefault(name, name);
+            case ParameterizedType generic ->
+                new GenericType(
+                        (Class<?>) generic.getRawType(),
+                        Arrays.stream(generic.getActualTypeArguments())
+                                .map(argument -> substitute(argument, bound))
+                                .toList());
+            case WildcardType wildcard -> substitute(wildcard.getUpperBounds()[0], bound);
+            default -> type;
+        };
     }
 
     private TypeArguments() {}

@@ -1,7 +1,9 @@
 package dev.pando.core.wire;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Takes one frame apart. Every length is checked against what is left of the frame before anything is allocated,
@@ -21,6 +23,10 @@ final class WireReader {
     private final @Nullable NamesReceived names;
     private Definition[] defined = NONE;
     private int definedCount;
+    private @Nullable Differences differences;
+
+    /// A definition, or a reference to one, from its tag up to before `end`.
+    private record Mention(int start, int end, Definition definition) {}
 
     WireReader(byte[] bytes, Definitions definitions) {
         this(bytes, 0, bytes.length, definitions, null);
@@ -48,6 +54,38 @@ final class WireReader {
         int tag = tag();
         position--;
         return tag;
+    }
+
+    /// Puts back the tag that was just read.
+    void unreadTag() {
+        position--;
+    }
+
+    /// For a tag that was not expected: the tag of the value within, if the writer's field is optional and has one.
+    int unwrap(int tag) {
+        if (tag != Tag.PRESENT) {
+            return tag;
+        }
+        converted();
+        return tag();
+    }
+
+    /// Reports from now on how the frame differs from the types that it is read as.
+    void collect(Differences into) {
+        differences = into;
+    }
+
+    /// Null unless the frame is a stored state.
+    @Nullable
+    Differences differences() {
+        return differences;
+    }
+
+    /// Notes that the frame does not have exactly what the reader's type declares.
+    void converted() {
+        if (differences != null) {
+            differences.adapted();
+        }
     }
 
     /// The index of the field that is being read, of the innermost record.
@@ -137,7 +175,10 @@ final class WireReader {
     Definition definition() {
         int tag = tag();
         if (!Tag.isNamed(tag)) {
-            throw new WireException("expected a named type, got " + Tag.name(tag));
+            tag = unwrap(tag);
+            if (!Tag.isNamed(tag)) {
+                throw Scalars.unexpected("a named type", tag);
+            }
         }
         return definitionOf(tag);
     }
@@ -189,6 +230,26 @@ final class WireReader {
 
     /// Passes over one value without needing to know its type.
     void skip() {
+        skip(null);
+    }
+
+    /// Takes one value without needing to know its type.
+    OpaqueValue opaque(Differences owner) {
+        List<Mention> mentions = new ArrayList<>();
+        int from = position;
+        skip(mentions);
+        List<byte[]> pieces = new ArrayList<>();
+        List<Definition> named = new ArrayList<>();
+        for (Mention mention : mentions) {
+            pieces.add(Arrays.copyOfRange(bytes, from, mention.start()));
+            named.add(owner.writable(mention.definition()));
+            from = mention.end();
+        }
+        pieces.add(Arrays.copyOfRange(bytes, from, position));
+        return new OpaqueValue(pieces, named);
+    }
+
+    private void skip(@Nullable List<Mention> mentions) {
         int tag = tag();
         switch (tag) {
             case Tag.FALSE, Tag.TRUE, Tag.EMPTY -> {}
@@ -207,29 +268,32 @@ final class WireReader {
                 fixed64();
                 fixed64();
             }
-            case Tag.PRESENT -> skipParts(1);
-            case Tag.LIST, Tag.SET -> skipParts(count());
-            case Tag.MAP -> skipParts(2L * count());
-            case Tag.ENUM -> definitionOf(tag);
+            case Tag.PRESENT -> skipParts(1, mentions);
+            case Tag.LIST, Tag.SET -> skipParts(count(), mentions);
+            case Tag.MAP -> skipParts(2L * count(), mentions);
+            case Tag.ENUM -> skipDefinition(tag, mentions);
             case Tag.VALUE -> {
-                definitionOf(tag);
+                skipDefinition(tag, mentions);
                 skipRaw();
             }
-            case Tag.RECORD -> {
-                enter();
-                for (int fields = definitionOf(tag).size(); fields > 0; fields--) {
-                    skip();
-                }
-                leave();
-            }
+            case Tag.RECORD -> skipParts(skipDefinition(tag, mentions).size(), mentions);
             default -> throw new WireException(Tag.name(tag) + " at byte " + position);
         }
     }
 
-    private void skipParts(long parts) {
+    private Definition skipDefinition(int tag, @Nullable List<Mention> mentions) {
+        int start = position - 1;
+        Definition definition = definitionOf(tag);
+        if (mentions != null) {
+            mentions.add(new Mention(start, position, definition));
+        }
+        return definition;
+    }
+
+    private void skipParts(long parts, @Nullable List<Mention> mentions) {
         enter();
         for (long left = parts; left > 0; left--) {
-            skip();
+            skip(mentions);
         }
         leave();
     }

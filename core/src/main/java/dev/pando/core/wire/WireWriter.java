@@ -239,7 +239,7 @@ final class WireWriter {
         }
     }
 
-    private void put(byte[] data) {
+    void put(byte[] data) {
         ensure(data.length);
         System.arraycopy(data, 0, bytes, length, data.length);
         length += data.length;

@@ -9,6 +9,11 @@
 /// - `WireName` keeps the released name of a type that you rename or move.
 /// - `WireException` says what cannot travel, and what to do about it.
 ///
+/// Stored states
+/// - `StateMigration` converts a state of a former type, and `RemovedFields` drops fields for good.
+/// - `StateFormat` reads and writes a state. `KeptFields` writes back the fields that this build does not know, and
+///   `Lineage` finds the record that each belongs to after a change.
+///
 /// Nodes of several releases
 /// - `Feature` is what a release has added, `Requires` marks the types that need one, and `NotUnderstoodException`
 ///   is thrown when the other node lacks it.

@@ -188,15 +188,25 @@ final class EvolutionTest {
     }
 
     @Test
-    void aFieldThatChangesItsTypeIsRefusedByName() {
+    void aNumberThatDoesNotFitTheOlderTypeIsRefusedByName() {
         Release next = Release.of("public record Order(String id, long quantity) {}");
+
+        assertThat(OLD.sendTo(next, OLD.make("Order", "a-1", 3))).isEqualTo(next.make("Order", "a-1", 3L));
+        assertThatThrownBy(() -> next.sendTo(OLD, next.make("Order", "a-1", 1L << 32)))
+                .isInstanceOf(WireException.class)
+                .hasMessageContaining("Order.quantity: the Long 4294967296 does not fit into int");
+    }
+
+    @Test
+    void aFieldThatChangesItsTypeIsRefusedByName() {
+        Release next = Release.of("public record Order(String id, String quantity) {}");
 
         assertThatThrownBy(() -> OLD.sendTo(next, OLD.make("Order", "a-1", 3)))
                 .isInstanceOf(WireException.class)
-                .hasMessageContaining("Order.quantity: expected long, got int");
-        assertThatThrownBy(() -> next.sendTo(OLD, next.make("Order", "a-1", 3L)))
+                .hasMessageContaining("Order.quantity: expected text, got int");
+        assertThatThrownBy(() -> next.sendTo(OLD, next.make("Order", "a-1", "3")))
                 .isInstanceOf(WireException.class)
-                .hasMessageContaining("Order.quantity: expected int, got long");
+                .hasMessageContaining("Order.quantity: expected int, got text");
     }
 
     @Test

@@ -1,0 +1,198 @@
+package dev.pando.core.wire;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Passes the unknown fields of a state's records on to the records of the next state.
+///
+/// **Problem.** A handler builds the next state from the fields that it knows, and does not say which new record
+/// replaces which old one.
+///
+/// **Approach.** The origin of a record is the same object in the former state, wherever that was. Failing that, it is
+/// the record of the same class in the same place: the same field, optional or map key, an equal element of a set, or
+/// the same index of a list if the element is equal or has the same, unique first field.
+///
+/// **Invariant.** Unknown fields end only with a record that the handler deleted. If a record is gone and a new one may
+/// be its changed copy, the two cases look the same, and the change is refused.
+final class Lineage {
+
+    private final Map<Part.Identity, List<Part>> before;
+    private final Map<Part.Identity, List<Part>> after;
+    private final Set<Part> continued = new LinkedHashSet<>();
+
+    /// The classes of the records that have no origin.
+    private final Map<Class<?>, RecordShape> added = new LinkedHashMap<>();
+
+    /// The records that took the place of one with another first field, by class and first field.
+    private final Map<List<Object>, List<Part>> replacing = new LinkedHashMap<>();
+
+    private Lineage(Part former, Part next) {
+        before = group(former.records(), Part::identity);
+        after = group(next.records(), Part::identity);
+    }
+
+    /// Gives the records of `next` their unknown fields, and leaves `former` as it is.
+    ///
+    /// @throws WireException if it is not clear which record should get them
+    static void inherit(Part former, Part next) {
+        Lineage lineage = new Lineage(former, next);
+        lineage.match(next, former);
+        for (Part record : former.records()) {
+            if (!lineage.continued.contains(record)) {
+                lineage.requireDeleted(record);
+            }
+        }
+    }
+
+    /// A changed copy would lose its own unknown fields, and might get those of the record that it displaced.
+    private void requireDeleted(Part record) {
+        List<Part> copies = replacing.getOrDefault(classAndFirstField(record), List.of());
+        Set<String> fields = new LinkedHashSet<>();
+        if (record.unknown != null && (!copies.isEmpty() || resemblesAdded(record))) {
+            fields.addAll(record.significant());
+        }
+        copies.forEach(copy -> fields.addAll(copy.significant()));
+        if (!fields.isEmpty()) {
+            throw KeptFields.refusal(
+                    fields,
+                    "the change removes a " + record.value.getClass().getSimpleName()
+                            + " and adds a record that may be its changed copy");
+        }
+    }
+
+    /// @param place what was in the place of `next`
+    private void match(Part next, @Nullable Part place) {
+        if (next.shape != null) {
+            matchRecord(next, next.shape, place);
+        } else if (place == null || place.shape != null) {
+            next.children.forEach(child -> match(child, null));
+        } else if (next.value instanceof Map<?, ?> && place.value instanceof Map<?, ?>) {
+            matchEntries(next.children, place.children);
+        } else if (next.value instanceof List<?> && place.value instanceof List<?>) {
+            matchList(next.children, place.children);
+        } else if (next.value instanceof Set<?> && place.value instanceof Set<?>) {
+            Map<Object, List<Part>> equal = group(place.children, part -> part.value);
+            next.children.forEach(child -> match(child, first(equal.get(child.value))));
+        } else {
+            boolean optional = next.value instanceof Optional<?> && place.value instanceof Optional<?>;
+            next.children.forEach(child -> match(child, optional ? first(place.children) : null));
+        }
+    }
+
+    private void matchRecord(Part next, RecordShape shape, @Nullable Part place) {
+        Part origin = origin(next, place);
+        if (origin == null) {
+            added.put(shape.type(), shape);
+        } else {
+            continued.add(origin);
+            next.unknown = origin.unknown;
+            next.decoded = origin.decoded && origin.identity().equals(next.identity());
+            if (!next.firstField().equals(origin.firstField())) {
+                replacing
+                        .computeIfAbsent(classAndFirstField(next), _ -> new ArrayList<>())
+                        .add(next);
+            }
+        }
+        // Another case of a sealed type may have fields of the same names.
+        Part source = origin == null ? place : origin;
+        for (int i = 0; i < next.children.size(); i++) {
+            String name = shape.components().get(i).name();
+            int index = source == null || source.shape == null ? -1 : source.shape.index(name);
+            match(next.children.get(i), source == null || index < 0 ? null : source.children.get(index));
+        }
+    }
+
+    /// An object that the program made and uses in several places may be a constant, such as `Score.ZERO`. Its fields
+    /// then belong to each place, not to the object.
+    private @Nullable Part origin(Part next, @Nullable Part place) {
+        if (place != null && place.identity().equals(next.identity())) {
+            return place;
+        }
+        List<Part> same = before.getOrDefault(next.identity(), List.of());
+        boolean moved = same.size() == 1
+                && after.getOrDefault(next.identity(), List.of()).size() == 1;
+        if (moved || (!same.isEmpty() && same.getFirst().decoded)) {
+            return same.getFirst();
+        }
+        return place != null && next.isRecordLike(place) ? place : null;
+    }
+
+    private void matchEntries(List<Part> next, List<Part> former) {
+        Map<Object, Integer> keys = new LinkedHashMap<>();
+        for (int i = 0; i < former.size(); i += 2) {
+            keys.put(former.get(i).value, i);
+        }
+        for (int i = 0; i < next.size(); i += 2) {
+            Integer index = keys.get(next.get(i).value);
+            match(next.get(i), index == null ? null : former.get(index));
+            match(next.get(i + 1), index == null ? null : former.get(index + 1));
+        }
+    }
+
+    private void matchList(List<Part> next, List<Part> former) {
+        Map<Part.Identity, Deque<Part>> same = new LinkedHashMap<>();
+        group(former, Part::identity).forEach((identity, parts) -> same.put(identity, new ArrayDeque<>(parts)));
+        @Nullable Part[] places = new @Nullable Part[next.size()];
+        for (int i = 0; i < places.length; i++) {
+            Deque<Part> left = same.get(next.get(i).identity());
+            places[i] = left == null ? null : left.poll();
+        }
+        Set<@Nullable Part> taken = new LinkedHashSet<>(Arrays.asList(places));
+        Map<Optional<Object>, List<Part>> formerKeys = group(former, Part::firstField);
+        Map<Optional<Object>, List<Part>> nextKeys = group(next, Part::firstField);
+        for (int i = 0; i < places.length; i++) {
+            Part element = next.get(i);
+            if (places[i] == null && i < former.size() && !taken.contains(former.get(i))) {
+                Part atIndex = former.get(i);
+                Optional<Object> key = element.firstField();
+                boolean sameKey = key.isPresent()
+                        && List.of(atIndex).equals(formerKeys.get(key))
+                        && List.of(element).equals(nextKeys.get(key));
+                places[i] = sameKey || element.value.equals(atIndex.value) ? atIndex : null;
+            }
+            match(element, places[i]);
+        }
+    }
+
+    private boolean resemblesAdded(Part gone) {
+        return added.containsKey(gone.value.getClass())
+                || added.values().stream().anyMatch(other -> gone.shape != null && isNextCase(gone.shape, other));
+    }
+
+    /// Whether both are cases of one sealed type, and have a field in common.
+    private static boolean isNextCase(RecordShape gone, RecordShape other) {
+        return sharesSealedType(gone.type(), other.type())
+                && gone.components().stream().anyMatch(component -> other.index(component.name()) >= 0);
+    }
+
+    private static boolean sharesSealedType(Class<?> one, Class<?> other) {
+        return Arrays.stream(one.getInterfaces())
+                .anyMatch(parent ->
+                        parent.isSealed() && (parent.isAssignableFrom(other) || sharesSealedType(parent, other)));
+    }
+
+    private static List<Object> classAndFirstField(Part record) {
+        return List.of(record.value.getClass(), record.firstField());
+    }
+
+    private static @Nullable Part first(@Nullable List<Part> parts) {
+        return parts == null || parts.isEmpty() ? null : parts.getFirst();
+    }
+
+    static <K> Map<K, List<Part>> group(List<Part> parts, Function<Part, K> key) {
+        Map<K, List<Part>> groups = new LinkedHashMap<>();
+        parts.forEach(part ->
+                groups.computeIfAbsent(key.apply(part), _ -> new ArrayList<>(1)).add(part));
+        return groups;
+    }
+}

@@ -1,0 +1,35 @@
+package dev.pando.core.wire;
+
+import java.util.List;
+
+/// A value from a frame that can be written into another frame without knowing its type.
+///
+/// Each frame numbers its definitions itself, so the bytes are kept in pieces, with a definition between each two.
+record OpaqueValue(List<byte[]> pieces, List<Definition> definitions) {
+
+    void write(WireWriter out) {
+        out.put(pieces.getFirst());
+        for (int i = 0; i < definitions.size(); i++) {
+            out.definition(definitions.get(i));
+            out.put(pieces.get(i + 1));
+        }
+    }
+
+    /// Whether it is zero, false or empty: what a reader takes for a missing field, see [Shape#absent].
+    boolean isDefault() {
+        byte[] bytes = pieces.getFirst();
+        if (!definitions.isEmpty()) {
+            return false;
+        }
+        for (int i = 1; i < bytes.length; i++) {
+            if (bytes[i] != 0) {
+                return false;
+            }
+        }
+        return switch (bytes[0]) {
+            case Tag.FALSE, Tag.EMPTY, Tag.LIST, Tag.SET, Tag.MAP -> true;
+            case Tag.BYTE, Tag.SHORT, Tag.INT, Tag.LONG, Tag.CHAR, Tag.FLOAT, Tag.DOUBLE -> true;
+            default -> false;
+        };
+    }
+}

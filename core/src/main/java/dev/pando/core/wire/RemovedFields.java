@@ -1,0 +1,28 @@
+package dev.pando.core.wire;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/// Names the fields that you removed from a record for good, so that stored states drop their values.
+///
+/// ```java
+/// @RemovedFields("fax")
+/// record Customer(String name, String email) {}
+/// ```
+///
+/// A durable server keeps the stored fields that its build does not know, since a newer build may have added them. A
+/// field that is named here is erased with the next change of the state instead, and never causes a refused write. A
+/// build that still has the field then reads its default, or fails if it has none.
+///
+/// Messages need no such annotation: their unknown fields are always skipped.
+@Documented
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+public @interface RemovedFields {
+
+    /// The former names of the fields. A name that the record still has is an error.
+    String[] value();
+}

@@ -1,0 +1,20 @@
+package dev.pando.core.wire;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// The stored fields of one record that its class does not have.
+///
+/// @param definition names the fields of the class, and then the unknown ones
+/// @param values of the unknown ones
+record UnknownFields(Definition definition, List<OpaqueValue> values) {
+
+    /// The fields whose loss another build would notice, as `type.field`.
+    List<String> significant() {
+        int known = definition.size() - values.size();
+        return IntStream.range(0, values.size())
+                .filter(i -> !values.get(i).isDefault())
+                .mapToObj(i -> definition.type() + "." + definition.member(known + i))
+                .toList();
+    }
+}
