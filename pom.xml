@@ -271,7 +271,7 @@
         <artifactId>flyway-core</artifactId>
         <version>${flyway.version}</version>
       </dependency>
-      <!-- SQL: cron expressions, with time zones and changes to summer time. -->
+      <!-- Tests only: release 0.2 reads cron expressions with it, and runs in the tests of compatibility. -->
       <dependency>
         <groupId>com.cronutils</groupId>
         <artifactId>cron-utils</artifactId>

@@ -15,20 +15,12 @@
 
   <properties>
     <pando.module>dev.pando.sql</pando.module>
-    <!-- The jar of cron-utils names libraries that lie beside it only where it was built. -->
-    <pando.lint>-Xlint:all,-path</pando.lint>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>dev.pando</groupId>
       <artifactId>pando-core</artifactId>
-    </dependency>
-    <!-- For those who use schedules. -->
-    <dependency>
-      <groupId>com.cronutils</groupId>
-      <artifactId>cron-utils</artifactId>
-      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.flywaydb</groupId>

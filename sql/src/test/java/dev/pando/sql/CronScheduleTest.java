@@ -1,0 +1,211 @@
+package dev.pando.sql;
+
+import static java.time.ZoneOffset.UTC;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.zone.ZoneOffsetTransition;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class CronScheduleTest {
+
+    private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
+    private static final Instant FRIDAY = Instant.parse("2027-01-01T12:00:00Z");
+    private static final int SEEDS = 80;
+
+    private static Stream<Instant> times(CronSchedule schedule, Instant after) {
+        return Stream.iterate(schedule.nextAfter(after), schedule::nextAfter);
+    }
+
+    private static List<String> timesInBerlin(String expression, String after, int count) {
+        return times(
+                        CronSchedule.of(expression, BERLIN),
+                        OffsetDateTime.parse(after).toInstant())
+                .limit(count)
+                .map(time -> time.atZone(BERLIN).toOffsetDateTime().toString())
+                .toList();
+    }
+
+    private static List<Integer> daysInJanuary(String expression) {
+        return times(CronSchedule.of(expression, UTC), FRIDAY)
+                .map(time -> LocalDate.ofInstant(time, UTC))
+                .takeWhile(date -> date.isBefore(LocalDate.of(2027, 2, 1)))
+                .map(LocalDate::getDayOfMonth)
+                .toList();
+    }
+
+    @Test
+    void fixedTimesInTheSpringGapFireOnceAtItsEnd() {
+        assertThat(timesInBerlin("15,30 2 * * *", "2027-03-27T12:00Z", 2))
+                .containsExactly("2027-03-28T03:00+02:00", "2027-03-29T02:15+02:00");
+    }
+
+    @Test
+    void aWildcardJobSkipsTheSpringGap() {
+        assertThat(timesInBerlin("30 * * * *", "2027-03-28T01:00+01:00", 2))
+                .containsExactly("2027-03-28T01:30+01:00", "2027-03-28T03:30+02:00");
+    }
+
+    @Test
+    void aFixedTimeInTheAutumnOverlapFiresOnce() {
+        assertThat(timesInBerlin("30 2 * * *", "2027-10-30T12:00Z", 2))
+                .containsExactly("2027-10-31T02:30+02:00", "2027-11-01T02:30+01:00");
+        assertThat(timesInBerlin("30 2 * * *", "2027-10-31T02:10+01:00", 1)).containsExactly("2027-11-01T02:30+01:00");
+    }
+
+    @Test
+    void aWildcardJobFiresInBothPassesOfTheAutumnOverlap() {
+        assertThat(timesInBerlin("@hourly", "2027-10-31T01:30+02:00", 3))
+                .containsExactly("2027-10-31T02:00+02:00", "2027-10-31T02:00+01:00", "2027-10-31T03:00+01:00");
+    }
+
+    @Test
+    void eitherDayFieldMatchesUnlessOneBeginsWithAStar() {
+        assertThat(daysInJanuary("0 6 1-31/10 * MON")).containsExactly(4, 11, 18, 21, 25, 31);
+        assertThat(daysInJanuary("0 6 */10 * MON")).containsExactly(11);
+        assertThat(daysInJanuary("0 6 1-7 * */7")).containsExactly(3);
+    }
+
+    @Test
+    void theLastDayOfTheMonthIsADollarSign() {
+        assertThat(timesInBerlin("0 6 $ * *", "2028-01-01T00:00Z", 2))
+                .containsExactly("2028-01-31T06:00+01:00", "2028-02-29T06:00+01:00");
+    }
+
+    @Test
+    void theRarestDateIsFound() {
+        assertThat(timesInBerlin("0 6 29 2 */7", "2088-03-01T00:00Z", 1)).containsExactly("2128-02-29T06:00+01:00");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=", textBlock = """
+        0 6 * * SUN-THU = 0 6 * * 0,1,2,3,4
+        0 6 * * fri-sun = 0 6 * * 0,5,6
+        0 6 * * 5-0 = 0 6 * * 0,5,6
+        0 6 * * 7 = 0 6 * * 0
+        0 6 * * 7/3 = 0 6 * * 0,3,6
+        5/20 6 * * * = 5,25,45 6 * * *
+        /20 6 * * * = 0,20,40 6 * * *
+        */90 * * * * = 0 * * * *
+        0 6 * * * || 30 7 * * * = 0|30 6|7 * * *
+        0|0 6|7 * * * = 0 6,7 * * *
+        @yearly = 0 0 1 1 *
+        @annually = 0 0 1 1 *
+        @monthly = 0 0 1 * *
+        @weekly = 0 0 * * 0
+        @daily = 0 0 * * *
+        @midnight = 0 0 * * *
+        @hourly = 0 * * * *
+        """)
+    void twoSpellingsHaveTheSameTimes(String one, String other) {
+        assertThat(timesInBerlin(one, "2027-01-01T12:00Z", 20))
+                .isEqualTo(timesInBerlin(other, "2027-01-01T12:00Z", 20));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=", quoteCharacter = '"', textBlock = """
+        "" = it has 0 fields; give five
+        0 0 6 * * ? = it has 6 fields; give five
+        61 * * * * = the minute is '61'; use 0 to 59
+        1,,2 * * * * = the minute is ''; use 0 to 59
+        0 6 L * * = the day of the month is 'L'; use 1 to 31
+        0 6 * * MONDAY = the day of the week is 'MONDAY'; use 0 to 7 or SUN to SAT
+        */0 * * * * = the step of the minute is '0'
+        0 22-2 * * * = write it as two ranges, 22-23,0-2
+        1|2|3 6|7 * * * = the same number of alternatives
+        @reboot = the shortcuts are @yearly
+        0 0 30 2 * = never matches
+        * 2 25-31 3 */7 = never matches in Europe/Berlin
+        """)
+    void anInvalidExpressionIsRefusedWithTheReason(String expression, String reason) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> CronSchedule.of(expression, BERLIN))
+                .withMessageContaining("'" + expression + "'")
+                .withMessageContaining(reason);
+    }
+
+    /// The zones change by an hour, at midnight, by half an hour, by two hours, and by a whole day.
+    @ParameterizedTest
+    @CsvSource({
+        "Europe/Berlin, 2027-01-01", "Europe/Berlin, 2027-07-01",
+        "America/Sao_Paulo, 2017-07-01", "America/Sao_Paulo, 2018-01-01",
+        "Australia/Lord_Howe, 2027-01-01", "Australia/Lord_Howe, 2027-07-01",
+        "Antarctica/Troll, 2027-01-01", "Antarctica/Troll, 2027-07-01",
+        "Pacific/Apia, 2011-12-01", "Pacific/Kwajalein, 1969-01-01"
+    })
+    void randomExpressionsHaveTheTimesOfVixieCronAroundAChangeOfTheClock(ZoneId zone, LocalDate before) {
+        ZoneOffsetTransition change =
+                zone.getRules().nextTransition(before.atStartOfDay(UTC).toInstant());
+        Instant start = change.getInstant().minus(Duration.ofHours(4));
+        Instant end = change.getInstant().plus(Duration.ofHours(4));
+        int runsAtTheChange = 0;
+        for (int seed = 0; seed < SEEDS; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            VixieModel model = VixieModel.draw(random, change.getDateTimeBefore());
+            List<Instant> runs = model.runs(zone, start, end);
+            CronSchedule schedule;
+            try {
+                schedule = CronSchedule.of(model.expression(), zone);
+            } catch (IllegalArgumentException e) {
+                assertThat(e).hasMessageContaining("never matches");
+                assertThat(runs).as(model.expression()).isEmpty();
+                continue;
+            }
+            for (CronSchedule each : List.of(schedule, CronSchedule.ofText(schedule.text()))) {
+                assertThat(times(each, start).takeWhile(end::isAfter))
+                        .as("seed %d: %s", seed, each)
+                        .isEqualTo(runs);
+            }
+            // A timer may be set at any moment, also in the second pass of a repeated hour.
+            Instant moment = change.getInstant().plusMillis(random.nextLong(-7_200_000, 7_200_000));
+            runs.stream()
+                    .filter(moment::isBefore)
+                    .findFirst()
+                    .ifPresent(run -> assertThat(schedule.nextAfter(moment))
+                            .as("%s after %s", schedule, moment)
+                            .isEqualTo(run));
+            runsAtTheChange += Collections.frequency(runs, change.getInstant());
+        }
+        assertThat(runsAtTheChange).as("the drawn jobs meet the change").isPositive();
+    }
+
+    @Test
+    void randomTextIsAScheduleOrIsRefusedByName() {
+        List<String> pieces =
+                List.of("*", "*", "1", "5", "0", "7", "31", "2147483647", "/", "-", ",", "|", "$", "SUN", "@");
+        SplittableRandom random = new SplittableRandom(1);
+        int accepted = 0;
+        for (int i = 0; i < 2_000; i++) {
+            String[] fields = {"0", "6", "*", "*", "*"};
+            fields[random.nextInt(fields.length)] = random.ints(random.nextInt(5), 0, pieces.size())
+                    .mapToObj(pieces::get)
+                    .reduce("", String::concat);
+            String expression = String.join(" ", fields);
+            CronSchedule schedule;
+            try {
+                schedule = CronSchedule.of(expression, BERLIN);
+            } catch (IllegalArgumentException e) {
+                assertThat(e).hasMessageStartingWith("cron expression '" + expression + "'");
+                continue;
+            }
+            CronSchedule stored = CronSchedule.ofText(schedule.text());
+            assertThat(stored.text()).isEqualTo(schedule.text());
+            assertThat(stored.nextAfter(FRIDAY))
+                    .isEqualTo(schedule.nextAfter(FRIDAY))
+                    .isAfter(FRIDAY);
+            accepted++;
+        }
+        assertThat(accepted).isGreaterThan(200);
+    }
+}
