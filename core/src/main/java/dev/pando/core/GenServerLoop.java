@@ -345,12 +345,14 @@ final class GenServerLoop<M, S> implements Loop {
     /// What has come since the state was taken, and who is to get it.
     private static final class Suspension {
         final Ref id;
+        final ReleasedNames names;
         final List<Object> waiting = new ArrayList<>();
 
         @Nullable
         Pid successor;
 
-        Suspension(Ref id) {
+        Suspension(Ref id, ReleasedNames names) {
+            this.names = names;
             this.id = id;
         }
     }
@@ -365,7 +367,9 @@ final class GenServerLoop<M, S> implements Loop {
             case HandOver.Order.Suspend(Ref id, Pid asking) -> {
                 HandOver.Suspended answer = new HandOver.Suspended(self.pid, id, export(state));
                 if (answer.outcome() instanceof HandOver.Outcome.Taken) {
-                    suspension = new Suspension(id);
+                    ReleasedNames names = new ReleasedNames(self);
+                    names.release();
+                    suspension = new Suspension(id, names);
                 }
                 self.node.send(asking, answer);
                 yield state;
@@ -435,6 +439,7 @@ final class GenServerLoop<M, S> implements Loop {
     }
 
     private void resume(Suspension since) throws Exception {
+        since.names.reclaim();
         suspension = null;
         for (Object item : since.waiting) {
             handle(item);

@@ -1,6 +1,7 @@
 package dev.pando.core;
 
 import java.time.Duration;
+import java.util.function.Supplier;
 
 /// How a supervisor has a server of its node go on as another process. For supervisors across
 /// nodes; a server itself implements [Handoff].
@@ -40,8 +41,41 @@ public final class HandOver {
         record Refused(ExitReason reason) implements Outcome {}
     }
 
+    /// Implemented by the behaviour of a supervisor whose children may find their names held by an earlier process
+    /// of the same child.
+    public interface NameArbiter {
+
+        /// Decides the outcome for a starting child whose name is taken. Runs in the process that claims the name:
+        /// the child, or a process in the child's supervision tree.
+        ///
+        /// @param claim tries again to register the name
+        Registration taken(Pid child, Via name, Pid holder, Supplier<Registration> claim);
+    }
+
+    /// Runs a claim of a cluster-wide registry. If the calling process claims a name for itself while it starts,
+    /// and the name is taken, the [NameArbiter] that supervises the process decides the outcome.
+    public static Registration register(Via name, Pid pid, Supplier<Registration> claim) {
+        Registration outcome = claim.get();
+        if (!(outcome instanceof Registration.Taken(Pid holder)) || holder.equals(pid)) {
+            return outcome;
+        }
+        LocalProcess child = Self.orNull();
+        if (child == null || !child.pid.equals(pid)) {
+            return outcome;
+        }
+        LocalProcess parent = child.parent().orElse(null);
+        while (parent != null && parent.behaviour instanceof Supervisor) {
+            child = parent;
+            parent = child.parent().orElse(null);
+        }
+        return parent != null && parent.behaviour instanceof NameArbiter arbiter && child.isStarting()
+                ? arbiter.taken(child.pid, name, holder, claim)
+                : outcome;
+    }
+
     /// Makes a server handle nothing more, once it is through with what it handles at the moment,
-    /// and take its state. [Suspended] follows, unless the server ends.
+    /// and take its state. It releases its names in cluster-wide registries, so that its successor can claim them.
+    /// [Suspended] follows, unless the server ends.
     ///
     /// @param id names this suspension, see [Node#newRef]
     /// @param asking gets the answer
@@ -50,6 +84,7 @@ public final class HandOver {
     }
 
     /// Takes a suspension back, answered or not. Nothing happens when the server has another one.
+    /// The server claims its names again before it handles a message.
     public static void resume(Node node, Pid server, Ref id) {
         node.deliverHere(server, new Order.Resume(id));
     }

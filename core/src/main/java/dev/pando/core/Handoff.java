@@ -23,6 +23,9 @@ package dev.pando.core;
 /// monitors and timers do not: set them up again in [#restore]. What the timers have sent, and the process has not
 /// handled, is dropped.
 ///
+/// The process releases its names in cluster-wide registries once its state is exported, so that `restore` can claim
+/// them. If the move fails, it claims them again, with new tokens, before it handles the next message.
+///
 /// @param <S> the state of the server
 /// @param <T> what travels of it: a record, a sealed interface or a JDK value, part of the node's [Protocols]
 public interface Handoff<S, T> {

@@ -55,6 +55,7 @@ final class LocalProcess extends ProcessExecution {
 
     private volatile @Nullable ExitReason ended;
     private boolean ending;
+    private boolean initialized;
     private boolean linkedToParent;
     private @Nullable ReplySlot starter;
     private @Nullable Relations relations;
@@ -132,6 +133,7 @@ final class LocalProcess extends ProcessExecution {
     void ready() {
         ReplySlot waiting = null;
         synchronized (this) {
+            initialized = true;
             if (ended == null) {
                 waiting = starter;
                 starter = null;
@@ -143,6 +145,11 @@ final class LocalProcess extends ProcessExecution {
         if (telling) {
             parent().ifPresent(waits -> waits.deliver(new Initialized(pid)));
         }
+    }
+
+    /// Whether it is in `init`, or has not taken a message yet: a plain process is ready before its body runs.
+    synchronized boolean isStarting() {
+        return !initialized || mailbox.takenCount() == 0;
     }
 
     void trapExits(boolean trap) {

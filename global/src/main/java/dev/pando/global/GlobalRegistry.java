@@ -3,6 +3,7 @@ package dev.pando.global;
 import dev.pando.cluster.Cluster;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitException;
+import dev.pando.core.HandOver;
 import dev.pando.core.Name;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
@@ -157,7 +158,7 @@ public final class GlobalRegistry implements Registry, Supervisable {
 
     /// Does the same as [#register(Object, Pid, Object)], with another limit than 5 seconds.
     public Registration register(Object key, Pid pid, Object value, Duration patience) {
-        return claim(key, pid, value, false, patience);
+        return HandOver.register(via(key), pid, () -> claim(key, pid, value, false, patience));
     }
 
     /// Registers a process under a key, and takes the key from its holder if there is one.

@@ -10,7 +10,7 @@ public enum ChildState {
     PENDING,
     /// It is moving to another node. If its state moves, too, messages to it wait.
     HANDING_OVER,
-    /// It was terminated and is about to end.
+    /// Its process is about to end: it was terminated, is passivated, or has to reload its durable state.
     STOPPING,
     /// It crashed too often in a short time. After a pause, the next request for it starts it again.
     CRASHED,

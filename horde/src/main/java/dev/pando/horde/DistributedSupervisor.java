@@ -27,7 +27,9 @@ import dev.pando.core.Supervisor;
 import dev.pando.core.Via;
 import dev.pando.horde.internal.Retry;
 import dev.pando.horde.internal.supervisor.ChildDirectory;
+import dev.pando.horde.internal.supervisor.ChildNames;
 import dev.pando.horde.internal.supervisor.Server;
+import dev.pando.horde.internal.supervisor.StopReasons;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Ensured;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Terminated;
@@ -57,7 +59,8 @@ import org.slf4j.LoggerFactory;
 /// **During a partition** each side starts the children of the other side, so there are two copies. When the
 /// sides meet, one copy stays: the one that was never taken over, or else the older one. The other copy ends with
 /// `NameConflict`. So a child is unique after convergence, not at every moment. What must not happen twice needs
-/// an idempotency key where it happens.
+/// an idempotency key where it happens. If the copy that stays is a [dev.pando.core.DurableServer], it is restarted to
+/// read what the other one has stored.
 ///
 /// **With a [Quorum]**, a node that sees too few voters stops its children. Until it sees enough of them again,
 /// it finds no children, and refuses with `NoQuorum` to start or terminate any. Then it starts those that no
@@ -67,6 +70,10 @@ import org.slf4j.LoggerFactory;
 /// take over at once from a node that was stopped in order or was started again. So two copies of a child run
 /// only until the cut is detected. There is one exception: two nodes that do not see each other, while both see
 /// the majority, may start the same child. One copy stays when they meet.
+///
+/// **Names.** A child that registers a name while it starts, in a [HordeRegistry] or a `GlobalRegistry`, gets the name
+/// back after a move, a failover or a partition. `register` waits while the holder has exited, is unreachable, or is
+/// another copy of the child. After 2 seconds it throws `NameConflict`, and the start fails with an external cause.
 ///
 /// **Restarts** follow the child's [dev.pando.core.Restart], as with a [Supervisor]:
 ///
@@ -160,7 +167,10 @@ public final class DistributedSupervisor implements Supervisable {
     private Supervisor behaviour() {
         return Supervisor.of(
                         Strategy.ONE_FOR_ALL,
-                        ChildSpec.of("server", new Server(cluster, server, options, directory, succession))
+                        ChildSpec.of(
+                                        "server",
+                                        new Server(
+                                                cluster, server, options, directory, new ChildNames(node), succession))
                                 .name(server)
                                 .shutdown(Duration.ofSeconds(30)),
                         ChildSpec.of("drain", new Drain(this))
@@ -174,6 +184,10 @@ public final class DistributedSupervisor implements Supervisable {
     /// When this returns, [#lookup] on this node finds the child, and the loss of a single node does not lose it:
     /// two nodes have its record, unless this one is alone.
     ///
+    /// If the child is being passivated, this waits for its end and returns a successor. Other nodes learn of a
+    /// passivation some milliseconds late, and any process can end just after this returns: use [Router] for
+    /// messages that must not be lost.
+    ///
     /// @throws ExitException if the child could not be started: with the reason for which its `init` failed, with
     ///     `NoQuorum`, with `Timeout`, or with `Overloaded` while it is paused because it crashed too often. After
     ///     a `Timeout` the child may have been started. It is safe to ask again.
@@ -184,7 +198,7 @@ public final class DistributedSupervisor implements Supervisable {
 
     /// As [#startOrGet(ChildSpec)], with another limit for the waiting time.
     public Start startOrGet(ChildSpec spec, Duration timeout) {
-        Optional<Pid> known = lookup(spec.id());
+        Optional<Pid> known = lookup(spec.id()).filter(pid -> !directory.mayEnd(pid));
         if (known.isPresent()) {
             return new Start.AlreadyStarted(known.get());
         }
@@ -253,6 +267,15 @@ public final class DistributedSupervisor implements Supervisable {
             }
             Retry.pause(node, MOMENT);
         }
+    }
+
+    /// Whether the reason that a child's `terminate` gets means that the child goes on on another node: after
+    /// [#move], [#redistribute] or [#drain], which includes a graceful shutdown of its node.
+    ///
+    /// The reason is `Moved` for a [dev.pando.core.Handoff] that keeps its state, and otherwise a shutdown with the
+    /// value `"moved"`. [#terminate] stops a child with a plain `Shutdown`.
+    public static boolean isMove(ExitReason reason) {
+        return reason instanceof ExitReason.Moved || reason.equals(StopReasons.MOVE);
     }
 
     /// Moves all children that the placement would put on another node now. Returns how many will move, without

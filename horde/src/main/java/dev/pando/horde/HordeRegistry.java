@@ -2,6 +2,7 @@ package dev.pando.horde;
 
 import dev.pando.cluster.Cluster;
 import dev.pando.core.ExitException;
+import dev.pando.core.HandOver;
 import dev.pando.core.LocalRegistry;
 import dev.pando.core.Pid;
 import dev.pando.core.Registration;
@@ -80,7 +81,7 @@ public final class HordeRegistry extends ReplicatedEntries implements Registry {
     /// @throws dev.pando.core.wire.WireException if the key or the value cannot be sent
     @Override
     public Registration register(Object key, Pid pid, Object value) {
-        return names.register(key, pid, value);
+        return HandOver.register(via(key), pid, () -> names.register(key, pid, value));
     }
 
     @Override

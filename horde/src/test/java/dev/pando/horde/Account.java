@@ -17,6 +17,9 @@ record Account(String id) implements DurableServer<Account.Message, Long> {
 
     record Balance() implements Message, Call<Long> {}
 
+    /// Changes nothing, and keeps the child from being passivated.
+    record Touch() implements Message, Cast {}
+
     record Stop(ExitReason reason) implements Message, Cast {}
 
     static ChildSpec spec(String id) {
@@ -39,6 +42,7 @@ record Account(String id) implements DurableServer<Account.Message, Long> {
             case Deposit deposit when deposit.cents() < 0 -> throw new IllegalArgumentException("negative deposit");
             case Deposit deposit -> Step.reply(deposit, cents + deposit.cents(), cents + deposit.cents());
             case Balance balance -> Step.reply(balance, cents, cents);
+            case Touch() -> Step.noReply(cents);
             case Stop(ExitReason reason) -> Step.stop(reason, cents);
         };
     }

@@ -128,7 +128,7 @@ class MovesTest {
             awaitOn(herd, supervisors, "c0", to);
             assertThat(herd.census.ends("c0")).singleElement().satisfies(end -> {
                 assertThat(end.pid()).isEqualTo(before);
-                assertThat(end.reason()).isEqualTo(ExitReason.shutdown());
+                assertThat(end.reason()).isEqualTo(ExitReason.shutdown("moved"));
             });
             assertThat(herd.copies("c0")).hasSize(1);
         }
@@ -435,7 +435,7 @@ class MovesTest {
             assertThat(herd.census.tries(id)).containsExactly(new Census.Try(id, herd.name(0)));
             assertThat(herd.census.ends(id)).singleElement().satisfies(end -> {
                 assertThat(end.pid()).isEqualTo(before);
-                assertThat(end.reason()).isEqualTo(ExitReason.shutdown());
+                assertThat(end.reason()).isEqualTo(ExitReason.shutdown("moved"));
             });
             assertThat(herd.census.births(id)).hasSize(2);
         }

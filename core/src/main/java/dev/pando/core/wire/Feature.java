@@ -42,6 +42,9 @@ public enum Feature {
     /// A distributed supervisor starts a child that crashed too often again on demand.
     PAUSED_CHILDREN,
 
+    /// A server that is suspended for a move releases its names for its successor.
+    NAME_HANDOVER,
+
     /// A message may have the context of a distributed trace beside it.
     TRACES,
 

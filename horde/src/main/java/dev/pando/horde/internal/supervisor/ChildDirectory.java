@@ -8,6 +8,7 @@ import dev.pando.horde.Child;
 import dev.pando.horde.ChildNotice;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,8 @@ public final class ChildDirectory {
     private final String supervisor;
     private final Listeners listeners;
     private final ConcurrentMap<String, Entry> entries = new ConcurrentHashMap<>();
+    /// Children of this node that have been asked to passivate, and have not refused.
+    private final Set<Pid> mayEnd = ConcurrentHashMap.newKeySet();
 
     public ChildDirectory(String supervisor, Listeners listeners) {
         this.supervisor = supervisor;
@@ -42,6 +45,19 @@ public final class ChildDirectory {
     /// The process of a child that can be sent to.
     public Optional<Pid> process(String id) {
         return get(id).filter(Entry::serves).flatMap(Entry::pid);
+    }
+
+    /// Whether a process may have decided to passivate, which its record does not show yet.
+    public boolean mayEnd(Pid pid) {
+        return mayEnd.contains(pid);
+    }
+
+    void setMayEnd(Pid pid, boolean may) {
+        if (may) {
+            mayEnd.add(pid);
+        } else {
+            mayEnd.remove(pid);
+        }
     }
 
     /// How a child came to its node.
@@ -77,5 +93,6 @@ public final class ChildDirectory {
     /// Forgets all children, and tells no listener: the server starts or ends, and the children go on.
     void clear() {
         entries.clear();
+        mayEnd.clear();
     }
 }

@@ -69,7 +69,7 @@ final class GracefulShutdown {
     void answerIfDone() {
         if (!waiting.isEmpty() && moves.isIdle() && losers.isIdle() && !merges.isWaiting()) {
             List<Entry> left = records.mine();
-            if (left.stream().noneMatch(entry -> entry.state() == ChildState.STARTING)) {
+            if (left.stream().noneMatch(entry -> entry.state() == ChildState.STARTING || children.mayRestart(entry))) {
                 peers.flush();
                 logLeft(left.size());
                 waiting.forEach(from -> from.reply(left.size()));

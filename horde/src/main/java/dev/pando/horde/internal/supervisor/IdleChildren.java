@@ -31,6 +31,7 @@ final class IdleChildren {
 
     private final Node node;
     private final RecordStore records;
+    private final ChildDirectory directory;
     private final long afterNanos;
     /// In the order in which they are due.
     private final Deque<Look> looks = new ArrayDeque<>();
@@ -55,9 +56,10 @@ final class IdleChildren {
     }
 
     /// @param after zero to let children live
-    IdleChildren(Node node, RecordStore records, Duration after) {
+    IdleChildren(Node node, RecordStore records, ChildDirectory directory, Duration after) {
         this.node = node;
         this.records = records;
+        this.directory = directory;
         this.afterNanos = after.compareTo(Node.FOREVER) < 0 ? after.toNanos() : 0;
     }
 
@@ -110,6 +112,7 @@ final class IdleChildren {
             later(child, now);
         } else {
             asked.put(child.pid, child);
+            directory.setMayEnd(child.pid, true);
             Passivation.ask(node, child.pid, child.handled, Self.pid());
         }
     }
@@ -133,6 +136,7 @@ final class IdleChildren {
                         .orElse(Node.FOREVER);
                 ending.put(child.pid, now + shutdown.toNanos());
             } else {
+                directory.setMayEnd(child.pid, false);
                 child.idleSinceNanos = now;
                 later(child, now);
             }
@@ -163,5 +167,6 @@ final class IdleChildren {
     void forget(Pid pid) {
         asked.remove(pid);
         ending.remove(pid);
+        directory.setMayEnd(pid, false);
     }
 }

@@ -35,6 +35,7 @@ final class LocalChildren {
     private final Node node;
     private final SupervisorOptions options;
     private final PausedChildren paused;
+    private final ChildNames names;
     private final RecordStore records;
     private final PendingStarts pending;
     private final Merges merges;
@@ -81,6 +82,7 @@ final class LocalChildren {
             Moves moves,
             IdleChildren idle,
             PausedChildren paused,
+            ChildNames names,
             GroupedLog news) {
         this.node = node;
         this.options = options;
@@ -91,6 +93,7 @@ final class LocalChildren {
         this.moves = moves;
         this.idle = idle;
         this.paused = paused;
+        this.names = names;
         this.news = news;
     }
 
@@ -142,6 +145,7 @@ final class LocalChildren {
     /// does not crash its way through the nodes.
     void startTakenOver(Entry orphan) {
         Payload key = orphan.key();
+        names.copyOn(orphan.id(), orphan.claim().owner());
         if (orphan.crashed() && local(key).requesters.isEmpty()) {
             paused.awaitDemand(records.get(key).orElseThrow(), Duration.ZERO);
         } else {
@@ -170,6 +174,7 @@ final class LocalChildren {
         Local local = local(key);
         local.hasRun = true;
         local.merged = adopt.merged();
+        adopt.former().pid().ifPresent(pid -> names.movedFrom(adopt.former().id(), pid));
         launch(key, adopt.inheritance());
     }
 
@@ -283,7 +288,7 @@ final class LocalChildren {
         }
         Entry entry = records.get(key).orElseThrow();
         if (!moves.ended(key, reason)) {
-            if (wasIdle && entry.state() != ChildState.STOPPING) {
+            if (wasIdle && !isTerminated(key)) {
                 passivated(entry);
             } else {
                 ended(entry, reason);
@@ -299,19 +304,57 @@ final class LocalChildren {
         if (merges.isWaiting(entry.key())) {
             launch(entry.key());
         } else {
-            forget(entry.key());
+            Local local = forget(entry.key());
             records.passivate(entry.key());
+            if (local != null && !local.requesters.isEmpty()) {
+                // The requesters have to know of the end before they ask for a successor.
+                records.flush();
+                local.requesters.forEach(server -> Self.cast(server, new SupervisorProtocol.AskAgain(entry.id())));
+            }
         }
+    }
+
+    /// A child has decided to passivate. Requests for it wait for its successor from now on.
+    void passivating(Payload key) {
+        records.mine(key)
+                .filter(entry -> entry.state() == ChildState.RUNNING)
+                .ifPresent(entry -> records.change(entry, ChildState.STOPPING, entry.pid()));
+    }
+
+    /// Stops a running child and starts it again. That is not counted as a crash.
+    void reload(Entry entry) {
+        stop(entry, entry.pid().orElseThrow(), StopReasons.RELOAD);
+    }
+
+    /// Whether a child stops for a reload or for passivation, and not for good.
+    boolean mayRestart(Entry entry) {
+        return entry.state() == ChildState.STOPPING && !isTerminated(entry.key());
+    }
+
+    private boolean isTerminated(Payload key) {
+        return !local(key).terminators.isEmpty();
+    }
+
+    private void stop(Entry entry, Pid pid, ExitReason reason) {
+        records.change(entry, ChildState.STOPPING, Optional.of(pid));
+        Self.exit(pid, reason);
+        Self.sendAfter(entry.spec().shutdown(), new SupervisorProtocol.Overdue(pid));
     }
 
     private void ended(Entry entry, ExitReason reason) {
         Payload key = entry.key();
         switch (entry.state()) {
             case STARTING -> notStarted(entry, reason);
-            case STOPPING -> end(key);
+            case STOPPING -> {
+                if (isTerminated(key)) {
+                    end(key);
+                } else {
+                    launch(key);
+                }
+            }
             case RUNNING, HANDING_OVER, PENDING, CRASHED, SUSPENDED, LOST_OWNER -> {
-                if (reason instanceof ExitReason.NameConflict) {
-                    lostAName(entry, reason);
+                if (reason instanceof ExitReason.NameConflict conflict) {
+                    lostAName(entry, conflict);
                 } else if (RestartHistory.isExternal(reason) && !entry.isTemporary()) {
                     retryAfter(local(key).restarts.delayAfterExternalExit(now()), entry, reason);
                 } else if (!entry.spec().restart().after(reason)) {
@@ -329,11 +372,12 @@ final class LocalChildren {
 
     /// The child has lost a name of its own to another process. That is a copy of itself, as a rule, whose
     /// claim this server is about to hear of. If that copy ends, this one is needed.
-    private void lostAName(Entry entry, ExitReason reason) {
+    private void lostAName(Entry entry, ExitReason.NameConflict conflict) {
         if (entry.isTemporary()) {
             withdraw(entry.key());
         } else {
-            postpone(entry, reason);
+            names.lostTo(entry.id(), conflict.winner());
+            retryAfter(local(entry.key()).restarts.delayAfterLostName(now()), entry, conflict);
         }
     }
 
@@ -416,9 +460,7 @@ final class LocalChildren {
         local(entry.key()).terminators.add(from);
         Optional<Pid> pid = entry.pid();
         if (pid.isPresent()) {
-            records.change(entry, ChildState.STOPPING, pid);
-            Self.exit(pid.get(), ExitReason.shutdown());
-            Self.sendAfter(entry.spec().shutdown(), new SupervisorProtocol.Overdue(pid.get()));
+            stop(entry, pid.get(), ExitReason.shutdown());
         } else {
             end(entry.key());
         }
@@ -450,6 +492,7 @@ final class LocalChildren {
         }
         mine.pid().ifPresent(pid -> {
             release(pid);
+            names.predecessor(mine.id(), pid);
             ConflictLosers.end(pid, ExitReason.shutdown(), mine.spec().shutdown());
         });
     }
@@ -488,12 +531,13 @@ final class LocalChildren {
         if (entry.state() == ChildState.CRASHED) {
             return;
         }
-        if (entry.state() == ChildState.STOPPING) {
+        if (entry.state() == ChildState.STOPPING && isTerminated(entry.key())) {
             entry.pid().ifPresent(pid -> guard.hurry(pid, shutdown));
             return;
         }
         entry.pid().ifPresent(pid -> {
             release(pid);
+            names.predecessor(entry.id(), pid);
             guard.stop(pid, shutdown);
         });
         if (entry.state() == ChildState.STARTING && !local(entry.key()).hasRun) {

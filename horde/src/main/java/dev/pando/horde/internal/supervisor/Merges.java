@@ -168,8 +168,8 @@ final class Merges {
     /// Passes on what can be passed on now, and gives up what has waited for too long; to be called every
     /// second.
     ///
-    /// @return children that are to be started again: they were passivated, or crashed too often, before the state of
-    ///     a copy arrived
+    /// @return children to start again: they were passivated, or crashed too often, before the state of a copy
+    ///     arrived
     List<ChildSpec> tick() {
         long now = node.host().clock().nanos();
         for (Map.Entry<Payload, List<Held>> each : List.copyOf(held.entrySet())) {

@@ -257,7 +257,7 @@ final class Moves {
     }
 
     private static void stop(ChildSpec spec, Pid pid) {
-        Self.exit(pid, ExitReason.shutdown());
+        Self.exit(pid, StopReasons.MOVE);
         Self.sendAfter(spec.shutdown(), new SupervisorProtocol.Overdue(pid));
     }
 

@@ -52,9 +52,11 @@ final class RestartHistory {
             case ExitReason.NotStarted notStarted -> isExternal(notStarted.reason());
             case ExitReason.Crash crash -> crash.type().equals(StateStoreException.class.getName());
             case ExitReason.Other _ ->
-                StateNotStored.in(reason)
-                        .filter(why -> why.outcome() != StateNotStored.Outcome.REFUSED)
-                        .isPresent();
+                reason.equals(StopReasons.MOVE)
+                        || reason.equals(StopReasons.RELOAD)
+                        || StateNotStored.in(reason)
+                                .filter(why -> why.outcome() != StateNotStored.Outcome.REFUSED)
+                                .isPresent();
         };
     }
 
@@ -98,6 +100,12 @@ final class RestartHistory {
         }
         int before = externalExits++;
         return before == 0 ? Duration.ZERO : RETRY.delay(before - 1);
+    }
+
+    /// Never zero: the winner is usually another copy, and this one is about to be withdrawn.
+    Duration delayAfterLostName(long nowNanos) {
+        Duration delay = delayAfterExternalExit(nowNanos);
+        return delay.isZero() ? RETRY.min() : delay;
     }
 
     /// The configured back-off. It starts from its minimum again when the child has run for longer than its maximum.

@@ -13,21 +13,34 @@ import dev.pando.core.Name;
 import dev.pando.core.Notice;
 import dev.pando.core.Passivation;
 import dev.pando.core.Pid;
+import dev.pando.core.Registration;
 import dev.pando.core.Signal;
 import dev.pando.core.Step;
+import dev.pando.core.Via;
 import dev.pando.horde.SupervisorOptions;
+import java.util.function.Supplier;
 
 /// The process of a distributed supervisor on one node: passes messages and signals to its [SupervisorState].
 ///
 /// @param name what the servers of the supervisor are called on all nodes
 public record Server(
-        Cluster cluster, Name name, SupervisorOptions options, ChildDirectory directory, Succession succession)
-        implements GenServer<SupervisorProtocol, SupervisorState> {
+        Cluster cluster,
+        Name name,
+        SupervisorOptions options,
+        ChildDirectory directory,
+        ChildNames names,
+        Succession succession)
+        implements GenServer<SupervisorProtocol, SupervisorState>, HandOver.NameArbiter {
+
+    @Override
+    public Registration taken(Pid child, Via wanted, Pid holder, Supplier<Registration> claim) {
+        return names.taken(child, wanted, holder, claim);
+    }
 
     @Override
     public SupervisorState init() {
         return succession.begin(() -> {
-            SupervisorState state = new SupervisorState(cluster, name, options, directory);
+            SupervisorState state = new SupervisorState(cluster, name, options, directory, names);
             state.start();
             return state;
         });

@@ -54,6 +54,7 @@ final class SupervisorState implements Moves.Context {
 
     private final Node node;
     private final ChildDirectory directory;
+    private final ChildNames names;
     private final Replica replica = new Replica();
     private final Peers peers;
     private final RecordStore records;
@@ -68,14 +69,17 @@ final class SupervisorState implements Moves.Context {
     private final Adoptions adoptions;
     private final PendingStarts pending = new PendingStarts();
     private final LocalChildren children;
+    private final FencedChildren fenced;
     private final Optional<QuorumGuard> guard;
     private final Failover failover;
     private final StartRouter router;
     private final GracefulShutdown shutdown;
 
-    SupervisorState(Cluster cluster, Name server, SupervisorOptions options, ChildDirectory directory) {
+    SupervisorState(
+            Cluster cluster, Name server, SupervisorOptions options, ChildDirectory directory, ChildNames names) {
         this.node = cluster.node();
         this.directory = directory;
+        this.names = names;
         String supervisor = directory.supervisor();
         Optional<Quorum> quorum = options.placement().required();
         this.peers = new Peers(cluster, server, replica, quorum.isPresent(), SupervisorProtocol.Synced::new);
@@ -89,7 +93,7 @@ final class SupervisorState implements Moves.Context {
         this.news = new GroupedLog(
                 log, node, node.host().clock(), "child", "children", "of supervisor '" + supervisor + "'");
         this.placer = new Placer(cluster, options, peers, replica, news);
-        this.idle = new IdleChildren(node, records, options.passivateAfter());
+        this.idle = new IdleChildren(node, records, directory, options.passivateAfter());
         this.paused = new PausedChildren(node, options, records, news);
         this.merges = new Merges(node, replica, peers, idle, news);
         this.losers = new ConflictLosers(node, merges, options.handOver(), news);
@@ -97,7 +101,8 @@ final class SupervisorState implements Moves.Context {
         this.rebalancer = new Rebalancer(options.redistribution(), moves, records, peers, placer);
         this.adoptions = new Adoptions(node, records, replica, peers, placer);
         this.children =
-                new LocalChildren(node, options, records, pending, merges, adoptions, moves, idle, paused, news);
+                new LocalChildren(node, options, records, pending, merges, adoptions, moves, idle, paused, names, news);
+        this.fenced = new FencedChildren(records, children);
         this.failover = new Failover(
                 node,
                 records,
@@ -291,7 +296,12 @@ final class SupervisorState implements Moves.Context {
     /// A child that had nothing to do ends, or goes on.
     void answered(Passivation.Answer answer) {
         idle.answered(answer);
-        children.key(answer.server()).ifPresent(merges::settle);
+        children.key(answer.server()).ifPresent(key -> {
+            if (idle.isEnding(answer.server())) {
+                children.passivating(key);
+            }
+            merges.settle(key);
+        });
     }
 
     /// Drops the record of a crashed child, see [PausedChildren].
@@ -405,6 +415,7 @@ final class SupervisorState implements Moves.Context {
     private void told(Sync.Told told) {
         peers.told(told.server());
         records.told(told.server());
+        fenced.synced(told.server());
         guard.ifPresent(one -> one.here(told.server()));
         if (peers.isInformed()) {
             settleAll();
@@ -485,6 +496,8 @@ final class SupervisorState implements Moves.Context {
 
     /// This node's claim of a child has won against that of another node.
     private void won(Entry mine, Entry loser) {
+        names.copyOn(mine.id(), loser.claim().owner());
+        fenced.suspect(mine);
         if (mine.state() == ChildState.CRASHED && !loser.crashed() && failover.hasQuorum()) {
             // A running copy ends in favour of this one.
             children.launch(mine.key());
@@ -511,6 +524,7 @@ final class SupervisorState implements Moves.Context {
             });
             change.after().ifPresent(children::settle);
         });
+        fenced.restart(tombstone.key());
     }
 
     // ---- nodes that come and go
@@ -524,6 +538,9 @@ final class SupervisorState implements Moves.Context {
             lost(server);
             if (!(down.reason() instanceof ExitReason.NoConnection)) {
                 guard.ifPresent(one -> one.ended(server));
+            } else if (guard.isEmpty()) {
+                // With a quorum, a child that another node takes over has been stopped here.
+                fenced.unreachable(server);
             }
         });
         settleAll();
@@ -564,6 +581,8 @@ final class SupervisorState implements Moves.Context {
         router.askOverdue();
         merges.tick().forEach(router::ask);
         idle.tick();
+        names.tick();
+        fenced.restartAll();
         shutdown.answerIfDone();
         failover.claimOrphans();
         news.tick();

@@ -21,6 +21,9 @@
 /// - [Moves], [Adoptions]: hand children over to other nodes, and take theirs
 /// - [Rebalancer]: moves children to where placement wants them
 /// - [ConflictLosers], [Merges]: end the copy that loses after a partition, and save its state
+/// - [FencedChildren]: restarts the durable copy that stays, so that it reads its state again
+/// - [ChildNames]: gets a starting child the names that an earlier process of it holds
+/// - [StopReasons]: tell a child that it goes on as another process
 /// - [GracefulShutdown]: empties a node before it stops
 /// - [Refusal]: tells another node why something was refused
 ///

@@ -5,6 +5,7 @@ import dev.pando.core.ExitReason;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.Token;
+import dev.pando.horde.DistributedSupervisor;
 import dev.pando.proof.chaos.testbed.ChaosInjectedBug;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -102,6 +103,7 @@ public final class ChaosChildLog {
             }
             // It goes on elsewhere, as a process that its new node writes down.
             case ExitReason.Moved _ -> lives.remove(life.pid);
+            case ExitReason.Other _ when DistributedSupervisor.isMove(reason) -> life.stopped();
             default -> fault(life.pid + ", child " + life.id + ", was told " + reason);
         }
     }

@@ -1,0 +1,70 @@
+package dev.pando.horde.internal.supervisor;
+
+import dev.pando.core.DurableServer;
+import dev.pando.core.NodeName;
+import dev.pando.core.Pid;
+import dev.pando.core.wire.Payload;
+import dev.pando.horde.ChildState;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Restarts durable children whose state another copy may have changed. Confined to the server's process.
+///
+/// After a partition the supervisor keeps the older copy, while the store has fenced that copy in favour of the
+/// newer one. The survivor would answer reads from its stale state until its next write fails.
+final class FencedChildren {
+
+    private final RecordStore records;
+    private final LocalChildren children;
+    private final Set<Payload> suspects = new LinkedHashSet<>();
+    /// The last server of each node that became unreachable.
+    private final Map<NodeName, Pid> unreachable = new LinkedHashMap<>();
+
+    FencedChildren(RecordStore records, LocalChildren children) {
+        this.records = records;
+        this.children = children;
+    }
+
+    /// Another copy of a child of this node has run. A temporary child is never restarted.
+    void suspect(Entry mine) {
+        if (mine.spec().behaviour() instanceof DurableServer && !mine.isTemporary()) {
+            suspects.add(mine.key());
+        }
+    }
+
+    /// A server is unreachable, and may take over the children of this node.
+    void unreachable(Pid server) {
+        unreachable.put(server.node(), server);
+    }
+
+    /// A server has sent all its records. If it is back from a partition, it may have run any child of this node,
+    /// including those of which it has no record any more.
+    void synced(Pid server) {
+        if (server.equals(unreachable.remove(server.node()))) {
+            records.mine().forEach(this::suspect);
+            restartAll();
+        }
+    }
+
+    /// To be called every second.
+    void restartAll() {
+        List.copyOf(suspects).forEach(this::restart);
+    }
+
+    /// Restarts a suspect once the other copies have been withdrawn; until then they could fence it again.
+    void restart(Payload key) {
+        if (!suspects.contains(key) || records.isContested(key)) {
+            return;
+        }
+        Optional<Entry> mine = records.mine(key);
+        if (mine.filter(entry -> entry.state() == ChildState.STARTING || entry.state() == ChildState.HANDING_OVER)
+                .isEmpty()) {
+            suspects.remove(key);
+            mine.filter(entry -> entry.state() == ChildState.RUNNING).ifPresent(children::reload);
+        }
+    }
+}
