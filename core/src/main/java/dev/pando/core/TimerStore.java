@@ -45,7 +45,8 @@ public interface TimerStore {
             String application, long holder, SequencedMap<String, Integer> receivers, Instant now, Instant leaseEnd);
 
     /// Records what became of claimed timers. It ignores a timer that has another request id by now. It also ignores
-    /// one that has another holder, unless that timer is [Settlement.Delivered]. So it can be repeated after a failure.
+    /// one that has another holder, unless that timer is [Settlement.Delivered]. So it can be repeated after a
+    /// failure.
     ///
     /// @return the settlements to repeat later, because another transaction has locked their timers
     List<Settlement> settle(String application, long holder, List<Settlement> settlements);
@@ -121,7 +122,7 @@ public interface TimerStore {
 
         /// The timer that retries this request once, with its former due time and request id.
         ///
-        /// @param idIsTaken whether another timer has the id by now. That one is not replaced, nor is a schedule
+        /// @param idIsTaken whether another timer has the id by now. The retry then gets another id
         public Timer asTimer(boolean idIsTaken) {
             String id = idIsTaken || !timer.schedule().isEmpty() ? "dead-letter/" + number : timer.id();
             return new Timer(id, timer.due(), timer.receiver(), timer.request(), timer.requestId(), "");

@@ -140,11 +140,11 @@ public final class DurableTimers implements Supervisable {
                         + " keeps no timers; use a SqlStateStore, a SimulatedStateStore or a DataSource"));
     }
 
-    /// These timers with another retry policy. By default a timer has 10 attempts, with a back-off from 2 seconds to 5
-    /// minutes. Later timers of the same receiver wait meanwhile.
+    /// These timers with another retry policy. By default a timer has 10 attempts, with a back-off from 2 seconds to
+    /// 5 minutes. Later timers of the same receiver wait meanwhile.
     ///
-    /// @param attemptsMax how many attempts may fail before a timer becomes a dead letter. Those that fail because of
-    ///     an outage or a timeout do not count
+    /// @param attemptsMax how many attempts may fail before a timer becomes a dead letter. Those that fail because
+    ///     of an outage or a timeout do not count
     public DurableTimers retries(int attemptsMax, BackOff backOff) {
         return new DurableTimers(store, application, receivers, new TimerRetries(attemptsMax, backOff));
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The example of `docs/durable-state.md`, compiled and killed.
+/// The examples of `docs/durable-state.md` and `docs/timers.md`, compiled and run.
 final class DurableStateGuideIT {
 
     private static final Pattern SAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
@@ -31,16 +31,30 @@ final class DurableStateGuideIT {
     @Test
     @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void theAccountSurvivesAKill() throws Exception {
-        compile();
+        compile("durable-state.md");
 
         assertThat(answerAndKill("500")).isEqualTo("500");
         assertThat(answerAndKill("200")).isEqualTo("700");
         assertThat(answerAndKill("50")).isEqualTo("750");
     }
 
-    private void compile() throws IOException {
+    @Test
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void theSubscriptionChargesItself() throws Exception {
+        compile("timers.md");
+
+        Process billing = start("Billing");
+        try (BufferedReader out = billing.inputReader()) {
+            assertThat(out.lines().limit(2)).containsExactly("ada has paid period 1", "ada has paid period 2");
+        } finally {
+            billing.destroyForcibly();
+            assertThat(billing.waitFor(30, TimeUnit.SECONDS)).isTrue();
+        }
+    }
+
+    private void compile(String page) throws IOException {
         List<String> arguments = new ArrayList<>(List.of("-cp", classPath(), "-d", folder.toString()));
-        Matcher samples = SAMPLE.matcher(Files.readString(Path.of("..", "docs", "durable-state.md")));
+        Matcher samples = SAMPLE.matcher(Files.readString(Path.of("..", "docs", page)));
         while (samples.find()) {
             Matcher type = TYPE.matcher(samples.group(1));
             assertThat(type.find()).as(samples.group(1)).isTrue();
@@ -56,19 +70,23 @@ final class DurableStateGuideIT {
         return System.getProperty("java.class.path");
     }
 
-    /// Runs the program until it has answered one deposit, and ends it as `kill -9` does.
-    private String answerAndKill(String cents) throws IOException, InterruptedException {
+    private Process start(String main) throws IOException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Process bank = new ProcessBuilder(
+        return new ProcessBuilder(
                         java,
                         "-Xmx128m",
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
                         folder + System.getProperty("path.separator") + classPath(),
-                        "Bank",
+                        main,
                         folder.resolve("bank").toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
+    }
+
+    /// Runs the program until it has answered one deposit, and ends it as `kill -9` does.
+    private String answerAndKill(String cents) throws IOException, InterruptedException {
+        Process bank = start("Bank");
         try (BufferedReader out = bank.inputReader();
                 Writer in = bank.outputWriter()) {
             in.write(cents + "\n");
