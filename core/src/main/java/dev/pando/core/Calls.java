@@ -528,7 +528,8 @@ final class Calls {
 
     /// The return address of a call, for an answer by whoever holds it.
     <R> From<R> from(LocalProcess server, Request request) {
-        if (server.loop() instanceof GenServerLoop<?, ?> loop && loop.leaveOpen(request) instanceof OpenCall call) {
+        OpenCall call = server.loop() instanceof GenServerLoop<?, ?> loop ? loop.leaveOpen(request) : null;
+        if (call != null) {
             return new From<>(call.address, server.pid);
         }
         Ref ref = request.ref();

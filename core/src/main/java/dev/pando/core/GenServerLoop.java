@@ -275,11 +275,11 @@ final class GenServerLoop<M, S> implements Loop {
 
     /// What the caller of an unanswered request learns after the server has ended.
     ///
-    /// As in OTP, that is the server's reason. But a router must not give up on a request because of another one,
-    /// so it learns that it can try again.
+    /// As in OTP, that is the server's reason. But a request with an id must not fail because of another one, so
+    /// its caller learns that it can try again.
     ExitReason unanswered(Request request, ExitReason end) {
         Request.Repeatable repeatable = request.repeatable();
-        if (repeatable == null || repeatable.retention() == AnswerRetention.RECENT || end instanceof ExitReason.Moved) {
+        if (repeatable == null || end instanceof ExitReason.Moved) {
             return end;
         }
         if (durable != null && durable.isStored(request)) {

@@ -396,7 +396,8 @@ public final class Node implements AutoCloseable {
     /// If the server has left the request open, a repeated one waits for the same answer.
     ///
     /// @param id from [#newRef] or [Ref#ofKey]
-    /// @throws ExitException also with `Overloaded` while the server keeps 100,000 answers that have not arrived
+    /// @throws ExitException also with `Overloaded` while the server keeps 100,000 answers that have not arrived,
+    ///     and with `NoProcess` if the server has ended before it came to the request
     public <R> R callOnce(Ref id, Dest to, Call<R> request, Duration timeout) {
         return callOnce(id, to, request, timeout, timeout);
     }
@@ -419,8 +420,9 @@ public final class Node implements AutoCloseable {
                 Self.orNull(), to, request, timeout, new Request.Repeatable(id, deadline(repeats), retention));
     }
 
-    /// Sends a cast with an id, and waits until the server has handled it. Under the same id it can be sent again, as
-    /// with [#callOnce(Ref, Dest, Call, Duration, Duration, AnswerRetention)] and [AnswerRetention#UNTIL_RECEIVED].
+    /// Sends a cast with an id, and waits until the server has handled it. Under the same id it can be sent again,
+    /// as with [#callOnce(Ref, Dest, Call, Duration, Duration, AnswerRetention)] and
+    /// [AnswerRetention#UNTIL_RECEIVED].
     ///
     /// A node of release 0.2 or older cannot confirm a cast. It gets an ordinary one, and this returns at once.
     ///
@@ -698,7 +700,8 @@ public final class Node implements AutoCloseable {
         return new Payload(message);
     }
 
-    /// Whether [#close] was called: no process starts here any more.
+    /// Whether [#close] was called. From then on only the node's own processes can start others: plain ones, until
+    /// the shutdown is over.
     public boolean isClosed() {
         return starter.isClosed();
     }

@@ -35,6 +35,9 @@ final class ProcessStarter {
 
     private volatile boolean closed;
 
+    /// The roots have stopped, and what is left is killed.
+    private volatile boolean stopped;
+
     ProcessStarter(Node node, ProcessTable<LocalProcess> processes, ConcurrentHashMap<Name, LocalProcess> names) {
         this.node = node;
         this.processes = processes;
@@ -146,7 +149,7 @@ final class ProcessStarter {
 
     /// Makes a process that can be found, linked and sent messages, and does not run yet.
     private LocalProcess make(Launch launch, @Nullable ReplySlot starter) {
-        if (closed) {
+        if (refuses(launch.behaviour())) {
             throw new IllegalStateException("node " + node.name() + " is closed");
         }
         int mailboxMax = launch.behaviour().mailboxMax();
@@ -194,7 +197,7 @@ final class ProcessStarter {
             }
             throw e;
         }
-        if (closed) {
+        if (refuses(launch.behaviour())) {
             process.kill();
         }
     }
@@ -228,6 +231,14 @@ final class ProcessStarter {
         return closed;
     }
 
+    /// Servers go on handling messages while the node shuts down, and their handlers may need plain processes.
+    private boolean refuses(Behaviour behaviour) {
+        return closed
+                && (stopped
+                        || !(behaviour instanceof ProcessBody)
+                        || !(Self.orNull() instanceof LocalProcess caller && node.isHere(caller.pid)));
+    }
+
     /// Stops the roots, last started first, and runs `then`. Does nothing when the node is closed already.
     ///
     /// A caller that is a process of this node, and is stopped by this, exits at once; the rest goes on without
@@ -245,28 +256,30 @@ final class ProcessStarter {
             closer = make(Launch.of(stopping), null);
             closed = true;
         }
-        ReplySlot stopped = new ReplySlot();
-        closer.addEnder(stopped);
+        ReplySlot end = new ReplySlot();
+        closer.addEnder(end);
         run(closer, closer.behaviour);
         try {
-            awaitEnd(Self.orNull(), stopped);
+            awaitEnd(Self.orNull(), end);
         } catch (ExitException told) {
             node.host().scheduler().start(closer.kind(), () -> closeAfter(closer, then));
             throw told;
         }
+        stopped = true;
         then.run();
     }
 
     private void closeAfter(LocalProcess closer, Runnable then) {
-        ReplySlot stopped = new ReplySlot();
-        if (closer.addEnder(stopped)) {
-            awaitEnd(null, stopped);
+        ReplySlot end = new ReplySlot();
+        if (closer.addEnder(end)) {
+            awaitEnd(null, end);
         }
+        stopped = true;
         then.run();
     }
 
-    private void awaitEnd(@Nullable LocalProcess caller, ReplySlot stopped) {
-        node.calls().awaitEnd(caller, stopped, node.deadline(CLOSE.plusSeconds(1)));
+    private void awaitEnd(@Nullable LocalProcess caller, ReplySlot end) {
+        node.calls().awaitEnd(caller, end, node.deadline(CLOSE.plusSeconds(1)));
     }
 
     private void stop(List<Pid> started, long deadline) {

@@ -34,7 +34,8 @@ class ReplyCacheTest {
         long now = 0;
         for (int i = 0; i < 1_500; i++) {
             now += random.nextLong(MINUTE / 50);
-            all.add(add(AnswerRetention.values()[random.nextInt(2)], now, now + random.nextLong(3 * MINUTE)));
+            var retention = random.nextBoolean() ? AnswerRetention.RECENT : AnswerRetention.UNTIL_RECEIVED;
+            all.add(add(retention, now, now + random.nextLong(3 * MINUTE)));
             all.get(Math.max(0, i - random.nextInt(5))).received();
 
             int recent = 0;

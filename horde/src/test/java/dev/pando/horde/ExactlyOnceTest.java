@@ -136,7 +136,7 @@ class ExactlyOnceTest {
     @Test
     void aChangeThatALaterCallbackMakesForAnOpenRequestIsNotMadeTwice() {
         Pid first = wallets.pid("a");
-        wallets.begin(() -> router.call("a", new Wallet.AddLater(7), TIMEOUT));
+        var _ = wallets.begin(() -> router.call("a", new Wallet.AddLater(7), TIMEOUT));
         wallets.nodes.runFor(Duration.ofSeconds(1));
 
         wallets.run(() -> node.exit(first, ExitReason.killed()));

@@ -70,9 +70,11 @@ class RouterRetryTest {
         var bad = wallets.begin(() -> router.call(key, new Wallet.Fail(Duration.ofSeconds(7)), TIMEOUT));
         wallets.nodes.runFor(Duration.ofSeconds(4));
         var good = wallets.begin(() -> router.call(key, new Wallet.Add(1), TIMEOUT));
+        var keyed = wallets.begin(() -> router.callOnce("k", key, new Wallet.Read(), TIMEOUT));
 
         wallets.nodes.runFor(Duration.ofSeconds(5));
 
+        assertThat(keyed.getNow("none")).isInstanceOf(Wallet.State.class);
         assertThat(bad.getNow("none")).isInstanceOf(ExitReason.Crash.class);
         assertThat(good).isCompletedWithValue(1);
     }
@@ -111,6 +113,20 @@ class RouterRetryTest {
         wallets.nodes.runFor(TIMEOUT);
 
         assertThat(wallets.coins("a")).isEmpty();
+    }
+
+    @Test
+    void aHandlerCanSpawnWhileItsNodeShutsDown() {
+        String key = wallets.keyOn("n2");
+        var _ = wallets.begin(() -> router.call(key, new Wallet.AddSlowly(1, Duration.ofSeconds(2)), TIMEOUT));
+        wallets.nodes.runFor(Duration.ofSeconds(1));
+        var answer = wallets.begin(() -> router.call(key, new Wallet.AddByWorker(2, Duration.ZERO), TIMEOUT));
+        wallets.nodes.runFor(Duration.ofMillis(100));
+
+        wallets.nodes.shutDown("n2");
+        wallets.nodes.runFor(TIMEOUT);
+
+        assertThat(answer).isCompletedWithValue(2);
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.pando.core.Self;
 import dev.pando.core.Step;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,20 +32,12 @@ public final class CastQueues<K> {
 
     private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
 
-    /// Tries for a while to have one cast handled.
-    @FunctionalInterface
-    public interface Delivery {
-
-        /// @throws ExitException if the time is up, or another try cannot help
-        void attempt();
-    }
-
     /// @param pending casts that are in the mailbox or on their way into it
     private record Queue(Pid process, int pending) {}
 
     private sealed interface Message {}
 
-    private record Deliver(Cast cast, Retry retry, Delivery delivery) implements Message, Cast {}
+    private record Deliver(Cast cast, Retry retry, Runnable attempt) implements Message, Cast {}
 
     private record Flush() implements Message, Call<Void> {}
 
@@ -59,12 +52,13 @@ public final class CastQueues<K> {
 
     /// Puts a cast at the end of its key's queue.
     ///
-    /// @param retry says after which failures the delivery is attempted again
+    /// @param retry says after which failures there is another attempt
+    /// @param attempt tries for a while to have the cast handled, and throws if it was not
     /// @throws ExitException with `Overloaded` if the queue stays full for 5 seconds
-    public void add(K key, Cast cast, Retry retry, Delivery delivery) {
+    public void add(K key, Cast cast, Retry retry, Runnable attempt) {
         Pid process = reserve(key);
         try {
-            node.cast(process, new Deliver(cast, retry, delivery));
+            node.cast(process, new Deliver(cast, retry, attempt));
         } catch (RuntimeException e) {
             release(key, process);
             throw e;
@@ -101,7 +95,7 @@ public final class CastQueues<K> {
         }
         // A start waits, so it cannot happen inside of the map's lock.
         Queue started = new Queue(node.start(new CastQueue(key)), 1);
-        Pid chosen = queues.merge(key, started, (found, _) -> reserved(found) instanceof Queue more ? more : started)
+        Pid chosen = queues.merge(key, started, (found, _) -> Objects.requireNonNullElse(reserved(found), started))
                 .process();
         if (!chosen.equals(started.process())) {
             node.cast(started.process(), new End());
@@ -164,7 +158,7 @@ public final class CastQueues<K> {
             long warnAt = now() + WARNING_INTERVAL.toNanos();
             while (true) {
                 try {
-                    deliver.delivery().attempt();
+                    deliver.attempt().run();
                     return true;
                 } catch (RuntimeException e) {
                     Self.checkpoint();
