@@ -82,7 +82,7 @@ export const FATE_ORDER = Object.keys(FATES) as Fate[];
 
 const DOWN: Partial<Record<ChildState, string>> = {
     PENDING: "Its start failed, and is tried again",
-    CRASHED: "It failed too often, and is not started again",
+    CRASHED: "It crashed too often, and starts again on demand after a pause",
     SUSPENDED: "Stopped: its node sees no majority",
     LOST_OWNER: "Its node is lost, and no other has taken it over yet",
 };

@@ -96,11 +96,11 @@ return`${Math.round(100*e)} %`}function xn(e){let t=Math.max(0,Math.round(e/1e3)
 t/3600)} h`:`${Math.round(t/86400)} days`}function Ze(e){if(!e)return"–";let t=new Date(e);return t.toDateString()===new Date().toDateString()?nc.format(t):oc.
 format(t)}var ol=new Set;function Xr(e){let t=new Set;ol=new Set;for(let n of e.map(ei))(t.has(n)?ol:t).add(n)}function ee(e){let t=ei(e);return t&&!ol.has(t)?t:
 e}function ei(e){return e.split("@")[0]}var sn={DOWN:"not running",TAKEN_OVER:"taken over",DRAINED:"handed over",MOVED:"moved",REDISTRIBUTED:"redistributed",STARTED:"\
-started"},xo=Object.keys(sn),ti={PENDING:"Its start failed, and is tried again",CRASHED:"It failed too often, and is not started again",SUSPENDED:"Stopped: its \
-node sees no majority",LOST_OWNER:"Its node is lost, and no other has taken it over yet"};function St(e){return e.state&&ti[e.state]?"DOWN":e.cause??"STARTED"}function Zn(e){
-let t=e.state&&ti[e.state];if(t)return t;let n=e.from&&ee(e.from);switch(e.cause){case"STARTED":return"Started on request";case"TAKEN_OVER":return`Taken over: ${n??
-"its former node"} was lost or stopped`;case"DRAINED":return`Handed over by ${n??"its former node"} before it stopped`;case"MOVED":return`Moved${n?` from ${n}`:
-""} on request`;case"REDISTRIBUTED":return`Redistributed${n?` from ${n}`:""}`;default:return"Unknown"}}var sc=6,lc=1800,ni=5e3,rc=20,sl=class{constructor(t){this.supervisor=t}supervisor;byId=new Map;version=0;#e=[];#t=-1;#n=new Map;change({reset:t,changed:n=[],gone:o=[]}){
+started"},xo=Object.keys(sn),ti={PENDING:"Its start failed, and is tried again",CRASHED:"It crashed too often, and starts again on demand after a pause",SUSPENDED:"\
+Stopped: its node sees no majority",LOST_OWNER:"Its node is lost, and no other has taken it over yet"};function St(e){return e.state&&ti[e.state]?"DOWN":e.cause??
+"STARTED"}function Zn(e){let t=e.state&&ti[e.state];if(t)return t;let n=e.from&&ee(e.from);switch(e.cause){case"STARTED":return"Started on request";case"TAKEN_O\
+VER":return`Taken over: ${n??"its former node"} was lost or stopped`;case"DRAINED":return`Handed over by ${n??"its former node"} before it stopped`;case"MOVED":
+return`Moved${n?` from ${n}`:""} on request`;case"REDISTRIBUTED":return`Redistributed${n?` from ${n}`:""}`;default:return"Unknown"}}var sc=6,lc=1800,ni=5e3,rc=20,sl=class{constructor(t){this.supervisor=t}supervisor;byId=new Map;version=0;#e=[];#t=-1;#n=new Map;change({reset:t,changed:n=[],gone:o=[]}){
 t&&(this.#n=new Map(this.byId),this.byId.clear());for(let s of n){let r=this.byId.get(s.id)??this.#n.get(s.id);this.byId.set(s.id,ic(r,s))}for(let s of o)this.byId.
 delete(s);this.version++}all(){return this.#t!==this.version&&(this.#e=[...this.byId.values()].sort((t,n)=>t.order<n.order?-1:t.order>n.order?1:0),this.#t=this.
 version),this.#e}};function ic(e,t){let n=e?.order??t.id.replace(/\d+/g,c=>c.padStart(12,"0")).toLowerCase(),s=e&&e.node===t.node&&e.since===t.since?e.former:e,
