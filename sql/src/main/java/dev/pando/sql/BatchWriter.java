@@ -1,18 +1,12 @@
 package dev.pando.sql;
 
-import dev.pando.core.Token;
 import dev.pando.core.spi.Host;
 import dev.pando.core.spi.Tracing;
-import java.sql.Connection;
+import dev.pando.sql.Backlog.Batch;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
@@ -49,14 +43,19 @@ import org.slf4j.LoggerFactory;
 /// One transaction runs at a time. Whatever arrives meanwhile is the next batch, so a lone caller never waits for
 /// others. The writer checks the tokens of a batch with a [TokenFence]. A [FencedTable] says how it writes the rows.
 ///
-/// - **A bad write fails alone.** If the database refuses a batch, the writer divides it until the write at fault
-///   is alone, and commits the others.
-/// - **Each write has one outcome.** When the connection is lost during a commit, the writer finds out whether the
-///   batch was committed.
-/// - **The database may be away.** Writes wait for it until their callers' time is up. The writer goes on by itself
-///   when the database is back.
+/// - **A bad write fails alone.** If the database blames a row ([SqlErrors]), the writer divides the batch until the
+///   write at fault is alone, and commits the others.
+/// - **A locked row delays only its key**, on PostgreSQL. The writer retries that write until its deadline, and
+///   commits other keys meanwhile. The writes of one key stay in order.
+/// - **An unknown outcome is never reported as failed.** When the connection is lost during a commit, the writer
+///   asks [FencedTable#known] whether the batch was committed.
+/// - **The database may be unavailable**, read-only or silent. The writer drops its connection and goes on by itself
+///   when it can write again. Writes wait until their deadlines.
 /// - **Back-pressure:** when too many writes wait, callers wait for room, and are refused after
 ///   [BatchConfig#roomTimeout].
+///
+/// On PostgreSQL a statement waits 50 ms for a lock and 10 seconds for an answer, and the server ends a transaction
+/// that is idle for 2 seconds. A transaction takes 20 seconds at most. See "The database" in `docs/durable-state.md`.
 ///
 /// Thread-safe. Use one writer for a table on each node. Writers of several nodes can write the same keys.
 ///
@@ -66,27 +65,26 @@ public final class BatchWriter<W, R> implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(BatchWriter.class);
 
-    private static final int ANSWER_SECONDS = 5;
-    private static final long CLOSE_SECONDS = 10;
+    /// All other keys wait while the writer's thread waits for a lock, so it soon gives up and retries later.
+    private static final Duration LOCK_TIMEOUT = Duration.ofMillis(50);
 
-    /// Writes that have to be carried out before those of the queue.
-    ///
-    /// @param tries how often exactly these writes were tried
-    /// @param again whether they may be in the table, from a commit whose answer was lost
-    private record Batch<W, R>(List<QueuedWrite<W, R>> writes, int tries, boolean again) {}
+    private static final Duration PROBE_LOCK_TIMEOUT = Duration.ofMillis(500);
 
+    private final Host host;
     private final String name;
     private final DataSource source;
     private final FencedTable<W, R> table;
     private final WriteQueue<W, R> queue;
-    private final Deque<Batch<W, R>> begun = new ArrayDeque<>();
+    private final Backlog<W, R> backlog = new Backlog<>();
     private final CountDownLatch ended = new CountDownLatch(1);
+    private boolean durabilityChecked;
 
-    private BatchWriter(String name, DataSource source, FencedTable<W, R> table, WriteQueue<W, R> queue) {
+    private BatchWriter(Host host, String name, DataSource source, FencedTable<W, R> table, BatchConfig config) {
+        this.host = host;
         this.name = name;
         this.source = source;
         this.table = table;
-        this.queue = queue;
+        this.queue = new WriteQueue<>(config, host.clock());
     }
 
     /// Starts a writer with a thread of its own.
@@ -95,7 +93,7 @@ public final class BatchWriter<W, R> implements AutoCloseable {
     /// @param source of connections; the writer uses one at a time
     public static <W, R> BatchWriter<W, R> start(
             Host host, String name, DataSource source, FencedTable<W, R> table, BatchConfig config) {
-        var writer = new BatchWriter<>(name, source, table, new WriteQueue<W, R>(config, host.clock()));
+        var writer = new BatchWriter<>(host, name, source, table, config);
         host.scheduler().start("batch writer of " + name, writer::run);
         return writer;
     }
@@ -118,13 +116,14 @@ public final class BatchWriter<W, R> implements AutoCloseable {
         return queued;
     }
 
-    /// Whether the database answers within the time. Returns at once when it is known to be away.
+    /// Whether the database shows within the time that it accepts writes. Returns at once when it is known to be
+    /// unavailable.
     public boolean isAvailable(Duration within) {
         return queue.isReachable(within);
     }
 
-    /// For how long the database has not answered. Returns at once. While nothing is written, the writer has the
-    /// database asked once a second at most, as often as this is called.
+    /// For how long the database has been unavailable or has not answered. Returns at once. While nothing is
+    /// committed, a call makes the writer probe the database, once a second at most.
     public Duration silence() {
         return queue.silence();
     }
@@ -135,7 +134,7 @@ public final class BatchWriter<W, R> implements AutoCloseable {
     public void close() {
         queue.close();
         try {
-            var _ = ended.await(CLOSE_SECONDS, TimeUnit.SECONDS);
+            var _ = ended.await(WriteQueue.CLOSE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -143,149 +142,112 @@ public final class BatchWriter<W, R> implements AutoCloseable {
 
     private void run() {
         try {
-            while (queue.awaitWork()) {
+            while (queue.awaitWork(backlog.keys(), backlog.dueNanos(now()))) {
                 contact();
+                backlog.expire();
             }
         } finally {
             queue.close();
-            begun.forEach(batch -> batch.writes().forEach(write -> write.giveUp("the writer is closed")));
-            for (var rest = queue.take(); !rest.isEmpty(); rest = queue.take()) {
-                rest.forEach(write -> write.giveUp("the writer is closed"));
-            }
+            backlog.writes().forEach(write -> write.giveUp("the writer is closed"));
+            queue.takeAll().forEach(write -> write.giveUp("the writer is closed"));
             ended.countDown();
         }
     }
 
+    /// Borrows a connection for as long as there is work.
     private void contact() {
-        try (Connection connection = source.getConnection()) {
-            if (queue.isInDoubt()) {
-                if (!connection.isValid(ANSWER_SECONDS)) {
-                    throw new SQLException("no answer within " + ANSWER_SECONDS + " s");
+        try (Session session = Session.open(host, source)) {
+            boolean busy = true;
+            while (busy && !queue.isOverdue()) {
+                backlog.expire();
+                if (queue.needsProbe()) {
+                    probe(session);
                 }
-                reached();
-            }
-            connection.setAutoCommit(false);
-            for (Batch<W, R> batch = next(); !batch.writes().isEmpty(); batch = next()) {
-                traced(connection, batch);
+                // New writes, halves of failed batches and retries take turns, so that none starves the others.
+                busy = carryOut(session, Optional.of(Batch.of(queue.take(backlog.keys()))));
+                busy |= carryOut(session, backlog.pollReady());
+                busy |= carryOut(session, backlog.pollDelayed(now()));
             }
         } catch (SQLException | RuntimeException e) {
-            if (queue.tell(e)) {
+            if (queue.report(e)) {
                 log.warn("{} cannot be reached, and writes wait for it: {}", name, Failures.line(e));
             }
         }
     }
 
+    /// Finds out whether a write could be done, without changing anything.
+    private void probe(Session session) throws SQLException {
+        try {
+            begin(session, PROBE_LOCK_TIMEOUT);
+            table.fence().probe(session.connection());
+            table.probe(session.connection());
+            session.rollBack();
+        } catch (SQLException | RuntimeException e) {
+            var _ = session.recover(e);
+            throw e;
+        }
+        // A full disk passes the probe. While a write waits that has met such an error, only a commit ends the outage.
+        if (!queue.isUnavailable() || !backlog.sawOutage()) {
+            reached();
+        }
+    }
+
+    private void begin(Session session, Duration lockTimeout) throws SQLException {
+        session.begin(lockTimeout);
+        if (!durabilityChecked) {
+            if (session.dialect().commitsAsynchronously(session.connection())) {
+                log.warn(
+                        "{} has synchronous_commit=off, so a crash of PostgreSQL loses writes that were confirmed."
+                                + " Set synchronous_commit=on for this user or database",
+                        name);
+            }
+            durabilityChecked = true;
+        }
+    }
+
     private void reached() {
-        if (queue.tell(null)) {
+        if (queue.report(null)) {
             log.info("{} can be reached again", name);
         }
     }
 
-    private Batch<W, R> next() {
-        Batch<W, R> first = begun.poll();
-        return first != null ? first : new Batch<>(queue.take(), 0, false);
-    }
-
-    private void traced(Connection connection, Batch<W, R> batch) throws SQLException {
-        Tracing.together("commit writes", batch.writes(), QueuedWrite::context, () -> carryOut(connection, batch));
-    }
-
-    /// Carries out a batch, or leaves it to be tried again.
-    ///
-    /// @throws SQLException if the connection is of no more use
-    private void carryOut(Connection connection, Batch<W, R> batch) throws SQLException {
-        boolean committing = false;
-        try {
-            List<QueuedWrite<W, R>> written = new ArrayList<>();
-            List<R> answers = write(connection, batch, written);
-            committing = true;
-            connection.commit();
-            reached();
-            for (int i = 0; i < answers.size(); i++) {
-                written.get(i).answer(answers.get(i));
-            }
-        } catch (SQLException | RuntimeException | Error thrown) {
-            Exception cause = Failures.first(thrown);
-            Batch<W, R> next = new Batch<>(batch.writes(), batch.tries() + 1, batch.again() || committing);
-            if (!next.again()) {
-                next.writes().forEach(QueuedWrite::undo);
-            }
-            if (!rollBack(connection)) {
-                begun.addFirst(next);
-                throw new SQLException(Failures.line(cause), cause);
-            }
-            isolate(next, cause);
-        }
-    }
-
-    /// @param written those that the answers belong to
-    private List<R> write(Connection connection, Batch<W, R> batch, List<QueuedWrite<W, R>> written)
-            throws SQLException {
-        SortedMap<String, QueuedWrite<W, R>> open = new TreeMap<>();
-        batch.writes().stream().filter(QueuedWrite::start).forEach(write -> open.put(write.key(), write));
-        answerKnown(connection, open, batch.again());
-        refuse(connection, open, batch.again());
-        written.addAll(open.values());
-        return open.isEmpty() ? List.of() : table.write(connection, writes(open));
-    }
-
-    private void answerKnown(Connection connection, SortedMap<String, QueuedWrite<W, R>> open, boolean again)
-            throws SQLException {
-        if (!open.isEmpty()) {
-            table.known(connection, writes(open), again).forEach((key, answer) -> {
-                QueuedWrite<W, R> write = open.remove(key);
-                if (write != null) {
-                    write.answer(answer);
-                }
-            });
-        }
-    }
-
-    /// What a later holder has just written may be the very same, so the refused ask the table once more.
-    private void refuse(Connection connection, SortedMap<String, QueuedWrite<W, R>> open, boolean again)
-            throws SQLException {
-        if (open.isEmpty()) {
-            return;
-        }
-        SortedMap<String, Token> tokens = new TreeMap<>();
-        open.forEach((key, write) -> tokens.put(key, write.token()));
-        SortedMap<String, Admission> admissions = table.fence().admitAll(connection, tokens);
-        SortedMap<String, QueuedWrite<W, R>> refused = new TreeMap<>(open);
-        refused.keySet().removeIf(key -> admissions.get(key) instanceof Admission.Admitted);
-        open.keySet().removeAll(refused.keySet());
-        answerKnown(connection, refused, again);
-        refused.forEach((key, write) -> {
-            if (admissions.get(key) instanceof Admission.Refused refusal) {
-                write.answer(table.refused(write.write(), refusal));
-            }
-        });
-    }
-
-    private static <W, R> List<W> writes(Map<String, QueuedWrite<W, R>> open) {
-        return open.values().stream().map(QueuedWrite::write).toList();
-    }
-
-    /// Whether the connection can be used for the next transaction.
-    private static boolean rollBack(Connection connection) {
-        try {
-            connection.rollback();
-            return connection.isValid(ANSWER_SECONDS);
-        } catch (SQLException _) {
+    /// @return whether there was anything to try
+    private boolean carryOut(Session session, Optional<Batch<W, R>> next) throws SQLException {
+        if (next.isEmpty() || next.get().writes().isEmpty()) {
             return false;
         }
+        Batch<W, R> batch = next.get();
+        Tracing.together("commit writes", batch.writes(), QueuedWrite::context, () -> commit(session, batch));
+        return true;
     }
 
-    /// Halves a batch that the database has refused, until the write at fault is alone.
-    private void isolate(Batch<W, R> batch, Exception cause) {
-        int half = batch.writes().size() / 2;
-        if (batch.tries() < Failures.triesOf(cause)) {
-            begun.addFirst(batch);
-        } else if (half == 0) {
-            batch.writes().forEach(write -> write.fail(cause));
-        } else {
-            List<QueuedWrite<W, R>> writes = batch.writes();
-            begun.addFirst(new Batch<>(writes.subList(half, writes.size()), 0, batch.again()));
-            begun.addFirst(new Batch<>(writes.subList(0, half), 0, batch.again()));
+    /// Commits a batch, or leaves it in the backlog.
+    ///
+    /// @throws SQLException if the database is unavailable
+    private void commit(Session session, Batch<W, R> batch) throws SQLException {
+        var transaction = new BatchTransaction<>(session, table, batch);
+        try {
+            begin(session, LOCK_TIMEOUT);
+            transaction.run(this::reached);
+            backlog.locked(batch.with(transaction.locked()), now());
+        } catch (SQLException | RuntimeException | Error thrown) {
+            Exception cause = Failures.first(thrown);
+            Dialect.Fault fault = session.recover(cause);
+            List<QueuedWrite<W, R>> committing = transaction.committing();
+            boolean isRolledBack = cause instanceof SQLException && fault != Dialect.Fault.UNAVAILABLE;
+            if (committing.isEmpty() || isRolledBack) {
+                backlog.failed(batch, fault, cause, now());
+            } else {
+                backlog.failed(batch.with(committing).doubted(), fault, cause, now());
+                backlog.locked(batch.with(transaction.locked()), now());
+            }
+            if (fault == Dialect.Fault.UNAVAILABLE) {
+                throw new SQLException(Failures.line(cause), cause);
+            }
         }
+    }
+
+    private long now() {
+        return host.clock().nanos();
     }
 }

@@ -38,6 +38,20 @@ enum Dialect {
                 }
             }
         }
+
+        @Override
+        boolean commitsAsynchronously(Connection connection) throws SQLException {
+            return text(connection, "show synchronous_commit").equals("off");
+        }
+
+        @Override
+        <T> T withIndexScans(Connection connection, Transactions.Work<T> work) throws SQLException {
+            String former = text(
+                    connection, "select current_setting('enable_seqscan'), set_config('enable_seqscan', 'off', true)");
+            T result = work.run(connection, this);
+            var _ = text(connection, "select set_config('enable_seqscan', '" + former + "', true)");
+            return result;
+        }
     },
 
     /// Also stands for any other database.
@@ -54,7 +68,8 @@ enum Dialect {
     };
 
     /// PostgreSQL ends a transaction whose client is silent for this long, and so frees the locks of a frozen node.
-    static final Duration IDLE_IN_TRANSACTION_TIMEOUT = Duration.ofSeconds(3);
+    /// It is below the 3 seconds that a durable server waits for its store by default.
+    static final Duration IDLE_IN_TRANSACTION_TIMEOUT = Duration.ofSeconds(2);
 
     private static final String READ_ONLY = "25006";
 
@@ -87,4 +102,21 @@ enum Dialect {
     ///
     /// @throws SQLException also if the database is read-only: a standby may lag, so even its reads are of no use
     abstract void begin(Connection connection, Duration lockTimeout) throws SQLException;
+
+    /// Whether the database confirms a commit before it is on disk.
+    boolean commitsAsynchronously(Connection connection) throws SQLException {
+        return false;
+    }
+
+    /// Runs statements without sequential scans in a transaction of the application, and restores its setting.
+    <T> T withIndexScans(Connection connection, Transactions.Work<T> work) throws SQLException {
+        return work.run(connection, this);
+    }
+
+    private static String text(Connection connection, String query) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(query)) {
+            return row.next() ? row.getString(1) : "";
+        }
+    }
 }

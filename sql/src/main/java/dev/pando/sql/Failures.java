@@ -4,14 +4,10 @@ import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import java.util.Objects;
 
-/// What the errors of a database say to a [BatchWriter].
+/// Unwraps and describes the errors of a database. [Dialect] classifies them.
 final class Failures {
 
     private static final String UNIQUE_VIOLATION = "23505";
-    private static final String ROLLBACK = "40";
-
-    /// H2 refuses a transaction that another one has overtaken.
-    private static final String H2_CONCURRENT_UPDATE = "90131";
 
     private Failures() {}
 
@@ -25,13 +21,10 @@ final class Failures {
         };
     }
 
-    /// How often the same writes are to be tried before they are taken for wrong. If another transaction may have
-    /// been faster, that is several times: each try can meet another row that a node has just written.
+    /// How often to try writes whose row the database blames. A unique violation may only mean that another node was
+    /// faster, and each try can meet another row that a node has just written.
     static int triesOf(Exception failure) {
-        String state = failure instanceof SQLException e ? Objects.requireNonNullElse(e.getSQLState(), "") : "";
-        boolean wasOvertaken =
-                state.startsWith(ROLLBACK) || state.equals(H2_CONCURRENT_UPDATE) || state.equals(UNIQUE_VIOLATION);
-        return wasOvertaken ? 5 : 1;
+        return failure instanceof SQLException e && UNIQUE_VIOLATION.equals(e.getSQLState()) ? 5 : 1;
     }
 
     /// The innermost message on one line: pools wrap the driver's reason in their own.

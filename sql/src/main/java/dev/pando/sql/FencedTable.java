@@ -8,7 +8,8 @@ import java.util.Map;
 
 /// Says how a [BatchWriter] writes to a table whose rows belong to the holders of keys.
 ///
-/// All methods are called on the writer's thread. Those with a connection must neither commit nor close it.
+/// Methods with a connection run on the writer's thread, and must neither commit nor close it. On PostgreSQL they
+/// run with `enable_seqscan=off` and without named prepared statements, and must not pause for 2 seconds or more.
 ///
 /// @param <W> what is written
 /// @param <R> what the caller is told
@@ -34,10 +35,15 @@ public interface FencedTable<W, R> {
     /// Writes a batch whose tokens are admitted, in the order of the keys.
     ///
     /// If this throws, the transaction is rolled back, and the batch is tried again in two halves, until the
-    /// write at fault is alone.
+    /// write at fault is alone. That write fails if the error blames its row ([SqlErrors]) or is no `SQLException`.
+    /// Otherwise it is retried until its deadline.
     ///
     /// @return the answer to each write, which its caller gets after the commit
     List<R> write(Connection connection, List<W> writes) throws SQLException;
+
+    /// Throws if the table cannot be written, for [BatchWriter#isAvailable]. Run a statement that needs the locks and
+    /// privileges of [#write] and changes no row. The writer checks the fence's table itself, and rolls back.
+    default void probe(Connection connection) throws SQLException {}
 
     /// The answer to a write whose token is refused.
     R refused(W write, Admission.Refused refusal);

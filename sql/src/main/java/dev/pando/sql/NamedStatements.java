@@ -12,7 +12,7 @@ final class NamedStatements {
 
     private NamedStatements() {}
 
-    /// Turns them off for a connection to PostgreSQL.
+    /// Turns them off, if the connection is one of that driver.
     ///
     /// @return restores the former setting
     static Runnable turnOff(Connection connection) throws SQLException {

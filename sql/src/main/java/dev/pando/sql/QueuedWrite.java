@@ -1,6 +1,5 @@
 package dev.pando.sql;
 
-import dev.pando.core.Token;
 import dev.pando.core.spi.TraceContext;
 import dev.pando.core.spi.Tracing;
 import dev.pando.sql.WriteException.Reason;
@@ -9,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// One write on its way. It ends once: on the writer's thread, or with its caller's patience.
+/// One write on its way. It ends once: on the writer's thread, or at its deadline.
 final class QueuedWrite<W, R> implements PendingWrite<R> {
 
     private sealed interface State<R> {
@@ -27,7 +26,6 @@ final class QueuedWrite<W, R> implements PendingWrite<R> {
 
     private final W write;
     private final String key;
-    private final Token token;
     private final long deadline;
     private final WriteQueue<W, R> queue;
     private final @Nullable TraceContext context = Tracing.here();
@@ -38,7 +36,6 @@ final class QueuedWrite<W, R> implements PendingWrite<R> {
     QueuedWrite(W write, FencedTable<W, R> table, long deadline, WriteQueue<W, R> queue) {
         this.write = write;
         this.key = table.key(write);
-        this.token = table.token(write);
         this.deadline = deadline;
         this.queue = queue;
     }
@@ -57,17 +54,18 @@ final class QueuedWrite<W, R> implements PendingWrite<R> {
         return key;
     }
 
-    Token token() {
-        return token;
-    }
-
     /// Says that the write is carried out from now on; `false` when it has ended, also because its time is up.
     boolean start() {
+        expire();
+        return state.updateAndGet(now -> now instanceof State.Waiting<R> ? new State.Running<>() : now)
+                instanceof State.Running<R>;
+    }
+
+    /// Ends the write if its deadline has passed.
+    void expire() {
         if (queue.nanosUntil(deadline) <= 0) {
             giveUp("the time was up");
         }
-        return state.updateAndGet(now -> now instanceof State.Waiting<R> ? new State.Running<>() : now)
-                instanceof State.Running<R>;
     }
 
     /// Says that the write has not reached the table, and waits again.
@@ -79,8 +77,15 @@ final class QueuedWrite<W, R> implements PendingWrite<R> {
         end(new State.Answered<>(answer));
     }
 
-    void fail(Exception cause) {
-        end(new State.Failed<>(new WriteException(Reason.FAILED, "the database refuses the write", cause)));
+    /// @param inDoubt whether an earlier try may be committed. That can be the very reason for the refusal
+    void fail(Exception cause, boolean inDoubt) {
+        end(new State.Failed<>(
+                inDoubt
+                        ? new WriteException(
+                                Reason.UNCONFIRMED,
+                                "the answer to the commit was lost, and the database refuses to repeat the write",
+                                cause)
+                        : new WriteException(Reason.FAILED, "the database refuses the write", cause)));
     }
 
     private void end(State<R> end) {

@@ -6,18 +6,13 @@ import dev.pando.core.TimerStore;
 import dev.pando.core.Token;
 import dev.pando.core.spi.Host;
 import dev.pando.sql.StateRequest.Outcome;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
-import org.flywaydb.core.Flyway;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Keeps the states of durable servers in a SQL database: PostgreSQL or H2.
 ///
@@ -35,12 +30,12 @@ import org.slf4j.LoggerFactory;
 /// most in H2. See `docs/durable-state.md`.
 public final class SqlStateStore implements StateStore, AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger(SqlStateStore.class);
     private static final TokenFence FENCE = TokenFence.in("durable_fence");
 
     private final Host host;
     private final BatchWriter<StateRequest, Outcome> writer;
     private final TimerStore timers;
+    private final AtomicLong pages = new AtomicLong();
 
     private SqlStateStore(Host host, DataSource source, BatchWriter<StateRequest, Outcome> writer) {
         this.timers = new SqlTimerStore(host, source);
@@ -55,45 +50,10 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
     /// @param source of connections whose user may create tables. In H2 it has to be the administrator, because
     ///     the database is also told to write each commit at once
     public static void migrate(DataSource source) {
-        Flyway.configure(SqlStateStore.class.getClassLoader())
-                .dataSource(source)
-                .locations("classpath:db/durable")
-                .table("durable_history")
-                .baselineOnMigrate(true)
-                .baselineVersion("0")
-                .loggers("slf4j")
-                .load()
-                .migrate();
-        try (Connection connection = source.getConnection()) {
-            if (connection.getMetaData().getDatabaseProductName().equals("H2")) {
-                writeAtOnce(connection);
-                warnOfReusedSpace(connection);
-            }
-        } catch (SQLException e) {
-            throw new IllegalStateException("the database cannot be told to write each commit at once", e);
-        }
+        StateMigration.migrate(source);
     }
 
-    /// By itself H2 writes a commit up to half a second later.
-    private static void writeAtOnce(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("set write_delay 0");
-        }
-    }
-
-    /// After a kill, H2 2.5.252 misses the last commits in reused space. Only the URL can turn that off.
-    private static void warnOfReusedSpace(Connection connection) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery("select setting_value from information_schema.settings"
-                        + " where setting_name = 'REUSE_SPACE' and database_path() is not null")) {
-            if (row.next() && row.getBoolean(1)) {
-                log.warn("H2 can lose the last changes of durable states when its process is killed."
-                        + " Add ;REUSE_SPACE=FALSE to its URL, or use PostgreSQL");
-            }
-        }
-    }
-
-    /// Opens a store whose tables exist ([#migrate]). The database may be away for the moment.
+    /// Opens a store whose tables exist ([#migrate]). The database may be unavailable for the moment.
     ///
     /// @param source of connections; the store uses one at a time
     public static SqlStateStore open(DataSource source) {
@@ -114,7 +74,7 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
         return switch (ask(new StateRequest.Open(key, token), timeout)) {
             case Outcome.Opened(Opening.Opened content) -> content;
             case Outcome.Refused(Token highest) -> new Opening.Refused(highest);
-            case Outcome.Written _ -> throw new IllegalStateException("'" + key + "' was written, not read");
+            case Outcome other -> throw unexpected(other);
         };
     }
 
@@ -134,28 +94,79 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
         return Optional.of(timers);
     }
 
+    /// One `select` for all keys that are checked at the same time, without a lock, a write or a commit. A read-only
+    /// database counts as unavailable, because a standby may not have the latest token yet.
+    @Override
+    public boolean isCurrent(String key, Token token, Duration timeout) {
+        return !(ask(new StateRequest.Highest(key), timeout) instanceof Outcome.Held(Token highest))
+                || highest.compareTo(token) <= 0;
+    }
+
+    /// On PostgreSQL the order is that of the keys' bytes, whatever the collation of the database is.
+    @Override
+    public List<String> keys(String prefix, String after, int max, Duration timeout) {
+        if (max < 1) {
+            throw new IllegalArgumentException("a page of " + max + " keys: use 1 or more");
+        }
+        var request = new StateRequest.Keys("\0page " + pages.incrementAndGet(), prefix, after, max);
+        return switch (ask(request, timeout)) {
+            case Outcome.Page(List<String> keys) -> keys;
+            case Outcome other -> throw unexpected(other);
+        };
+    }
+
+    /// The key's row in `durable_fence` stays. Timers are not deleted.
+    @Override
+    public boolean delete(String key, Duration timeout) {
+        long deadline = host.clock().nanos() + timeout.toNanos();
+        Outcome outcome = ask(new StateRequest.Highest(key), timeout);
+        while (true) {
+            Duration left = Duration.ofNanos(deadline - host.clock().nanos());
+            switch (outcome) {
+                case Outcome.NeverOpened _ -> {
+                    return false;
+                }
+                case Outcome.Deleted(boolean existed) -> {
+                    return existed;
+                }
+                case Outcome.Held(Token highest) -> outcome = deleteAfter(key, highest, left);
+                case Outcome.Refused(Token highest) -> outcome = deleteAfter(key, highest, left);
+                case Outcome other -> throw unexpected(other);
+            }
+        }
+    }
+
+    /// Deletes under the next possible token, which fences the last holder and no later one.
+    private Outcome deleteAfter(String key, Token highest, Duration timeout) {
+        Token next = highest.incarnation() == Long.MAX_VALUE
+                ? new Token(highest.stamp() + 1, highest.node(), Long.MIN_VALUE)
+                : new Token(highest.stamp(), highest.node(), highest.incarnation() + 1);
+        return ask(new StateRequest.Delete(key, next), timeout);
+    }
+
+    private static IllegalStateException unexpected(Outcome outcome) {
+        return new IllegalStateException(outcome.getClass().getSimpleName() + " is the outcome of another request");
+    }
+
     private Outcome ask(StateRequest request, Duration timeout) {
         try {
             return writer.write(request, timeout);
         } catch (WriteException e) {
             boolean refused = e.reason() == WriteException.Reason.FAILED;
-            throw new StateStoreException(refused ? refusal(e) : describe(e), !refused, e);
+            throw new StateStoreException(describe(e), !refused, e);
         }
     }
 
+    /// The messages of errors that blame a row quote it, so only their SQLState is reported.
     private static String describe(WriteException e) {
-        return e.getCause() instanceof Exception cause
-                ? e.getMessage() + ": " + Failures.line(cause)
-                : Objects.requireNonNullElse(e.getMessage(), "");
+        return switch (e.getCause()) {
+            case SQLException error when SqlErrors.blamesRow(error) -> "SQLState " + error.getSQLState();
+            case Exception cause -> e.getMessage() + ": " + Failures.line(cause);
+            case null, default -> Objects.requireNonNullElse(e.getMessage(), "");
+        };
     }
 
-    /// The messages of data and constraint errors quote the row, so only their state is told.
-    private static String refusal(WriteException e) {
-        String state = e.getCause() instanceof SQLException sql ? String.valueOf(sql.getSQLState()) : "";
-        return state.startsWith("22") || state.startsWith("23") ? "SQLState " + state : describe(e);
-    }
-
-    /// Whether the database answers within the time. For readiness checks.
+    /// Whether the database shows within the time that it accepts writes. For readiness checks.
     public boolean isAvailable(Duration within) {
         return writer.isAvailable(within);
     }

@@ -1,8 +1,10 @@
 package dev.pando.sql;
 
-import dev.pando.core.StateStore;
 import dev.pando.core.StateStore.Opening;
 import dev.pando.core.Token;
+import dev.pando.sql.StateRequest.Delete;
+import dev.pando.sql.StateRequest.Highest;
+import dev.pando.sql.StateRequest.Keys;
 import dev.pando.sql.StateRequest.Open;
 import dev.pando.sql.StateRequest.Outcome;
 import dev.pando.sql.StateRequest.Write;
@@ -10,6 +12,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +31,35 @@ record StateTable(TokenFence fence) implements FencedTable<StateRequest, Outcome
 
     @Override
     public Token token(StateRequest request) {
-        return request.token();
+        if (request instanceof StateRequest.Fenced fenced) {
+            return fenced.token();
+        }
+        throw new IllegalArgumentException(request + " is answered before the fence");
+    }
+
+    /// Answers the requests that only read. A batch with no others takes no lock and is not committed.
+    @Override
+    public Map<String, Outcome> known(Connection connection, List<StateRequest> requests, boolean again)
+            throws SQLException {
+        Map<String, Outcome> outcomes = new LinkedHashMap<>();
+        List<String> keys =
+                only(Highest.class, requests).stream().map(Highest::key).toList();
+        if (!keys.isEmpty()) {
+            keys.forEach(key -> outcomes.put(key, new Outcome.NeverOpened()));
+            fence.highest(connection, keys).forEach((key, token) -> outcomes.put(key, new Outcome.Held(token)));
+        }
+        for (Keys page : only(Keys.class, requests)) {
+            outcomes.put(page.key(), new Outcome.Page(keys(connection, page)));
+        }
+        List<Delete> deletes = only(Delete.class, requests);
+        if (again && !deletes.isEmpty()) {
+            Map<String, Token> highest =
+                    fence.highest(connection, deletes.stream().map(Delete::key).toList());
+            deletes.stream()
+                    .filter(delete -> delete.token().equals(highest.get(delete.key())))
+                    .forEach(delete -> outcomes.put(delete.key(), new Outcome.Deleted(true)));
+        }
+        return outcomes;
     }
 
     @Override
@@ -36,16 +67,28 @@ record StateTable(TokenFence fence) implements FencedTable<StateRequest, Outcome
         List<Write> writes = only(Write.class, requests);
         if (!writes.isEmpty()) {
             TimerEffects.apply(connection, writes);
-            write(connection, writes, Upserts.of(connection));
+            new StateWrites(connection, Dialect.of(connection)).write(writes);
         }
         Map<String, Opening.Opened> opened = read(
                 connection, only(Open.class, requests).stream().map(Open::key).toList());
         List<Outcome> outcomes = new ArrayList<>();
         for (StateRequest request : requests) {
             Opening.Opened content = opened.get(request.key());
-            outcomes.add(content == null ? new Outcome.Written() : new Outcome.Opened(content));
+            if (request instanceof Delete) {
+                outcomes.add(new Outcome.Deleted(delete(connection, request.key())));
+            } else {
+                outcomes.add(content == null ? new Outcome.Written() : new Outcome.Opened(content));
+            }
         }
         return outcomes;
+    }
+
+    @Override
+    public void probe(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.executeUpdate("update durable_state set state = state where 1 = 0");
+            statement.executeUpdate("update durable_answer set answer = answer where 1 = 0");
+        }
     }
 
     private static <T extends StateRequest> List<T> only(Class<T> type, List<StateRequest> requests) {
@@ -65,12 +108,12 @@ record StateTable(TokenFence fence) implements FencedTable<StateRequest, Outcome
         }
         if (connection.getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED) {
             // The transaction would not see what the predecessor has written while this one waited for its lock.
-            throw new SQLException("durable states need connections with the isolation READ COMMITTED", "25001");
+            throw new IllegalStateException("durable states need connections with the isolation READ COMMITTED");
         }
         Map<String, byte[]> states = new LinkedHashMap<>();
         try (PreparedStatement select =
                 connection.prepareStatement("select state_key, state from durable_state where state_key = any(?)")) {
-            select.setArray(1, connection.createArrayOf("varchar", keys.toArray()));
+            SqlArrays.setTexts(select, 1, keys, key -> key);
             try (ResultSet row = select.executeQuery()) {
                 while (row.next()) {
                     states.put(row.getString(1), row.getBytes(2));
@@ -88,7 +131,7 @@ record StateTable(TokenFence fence) implements FencedTable<StateRequest, Outcome
         Map<String, List<byte[]>> answers = new LinkedHashMap<>();
         try (PreparedStatement select = connection.prepareStatement(
                 "select state_key, answer from durable_answer where state_key = any(?) order by nr")) {
-            select.setArray(1, connection.createArrayOf("varchar", keys.toArray()));
+            SqlArrays.setTexts(select, 1, keys, key -> key);
             try (ResultSet row = select.executeQuery()) {
                 while (row.next()) {
                     answers.computeIfAbsent(row.getString(1), _ -> new ArrayList<>())
@@ -99,76 +142,38 @@ record StateTable(TokenFence fence) implements FencedTable<StateRequest, Outcome
         return answers;
     }
 
-    // ---- writing
-
-    /// How a database replaces a row, or inserts it if there is none.
-    private enum Upserts {
-        POSTGRES(
-                "insert into durable_state (state_key, state, written_at) values (?, ?, current_timestamp)"
-                        + " on conflict (state_key) do update set state = excluded.state,"
-                        + " written_at = excluded.written_at",
-                "insert into durable_answer (state_key, request, answer) values (?, ?, ?)"
-                        + " on conflict (state_key, request) do update set answer = excluded.answer"),
-        OTHER(
-                "merge into durable_state (state_key, state, written_at) key (state_key)"
-                        + " values (?, ?, current_timestamp)",
-                "merge into durable_answer (state_key, request, answer) key (state_key, request) values (?, ?, ?)");
-
-        final String state;
-        final String answer;
-
-        Upserts(String state, String answer) {
-            this.state = state;
-            this.answer = answer;
-        }
-
-        static Upserts of(Connection connection) throws SQLException {
-            return connection.getMetaData().getDatabaseProductName().equals("PostgreSQL") ? POSTGRES : OTHER;
-        }
-    }
-
-    private static void write(Connection connection, List<Write> writes, Upserts dialect) throws SQLException {
-        try (PreparedStatement change = connection.prepareStatement(dialect.state)) {
-            for (Write write : writes) {
-                change.setString(1, write.key());
-                change.setBytes(2, write.change().state());
-                change.addBatch();
-            }
-            change.executeBatch();
-        }
-        if (writes.stream().anyMatch(write -> !write.change().answers().isEmpty())) {
-            writeAnswers(connection, writes, dialect);
-        }
-        if (writes.stream().anyMatch(write -> !write.change().forgotten().isEmpty())) {
-            forgetAnswers(connection, writes);
-        }
-    }
-
-    private static void writeAnswers(Connection connection, List<Write> writes, Upserts dialect) throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(dialect.answer)) {
-            for (Write write : writes) {
-                for (StateStore.Answer answer : write.change().answers()) {
-                    insert.setString(1, write.key());
-                    insert.setString(2, answer.id());
-                    insert.setBytes(3, answer.content());
-                    insert.addBatch();
+    /// The collation "C" is that of the index `durable_state_prefix`.
+    private static List<String> keys(Connection connection, Keys page) throws SQLException {
+        String key = Dialect.of(connection) == Dialect.POSTGRES ? "state_key collate \"C\"" : "state_key";
+        try (PreparedStatement select = connection.prepareStatement("""
+            select state_key from durable_state where %1$s like ? escape '!' and %1$s > ? order by %1$s limit ?
+            """.formatted(key))) {
+            select.setString(1, page.prefix().replaceAll("[!%_]", "!$0") + "%");
+            select.setString(2, page.after());
+            select.setInt(3, page.max());
+            List<String> keys = new ArrayList<>();
+            try (ResultSet row = select.executeQuery()) {
+                while (row.next()) {
+                    keys.add(row.getString(1));
                 }
             }
-            insert.executeBatch();
+            return List.copyOf(keys);
         }
     }
 
-    private static void forgetAnswers(Connection connection, List<Write> writes) throws SQLException {
-        try (PreparedStatement delete =
-                connection.prepareStatement("delete from durable_answer where state_key = ? and request = ?")) {
-            for (Write write : writes) {
-                for (String request : write.change().forgotten()) {
-                    delete.setString(1, write.key());
-                    delete.setString(2, request);
-                    delete.addBatch();
-                }
-            }
-            delete.executeBatch();
+    // ---- deleting
+
+    /// Whether there was a state.
+    private static boolean delete(Connection connection, String key) throws SQLException {
+        var _ = deleteFrom(connection, "durable_answer", key);
+        var _ = deleteFrom(connection, "durable_effect", key);
+        return deleteFrom(connection, "durable_state", key) > 0;
+    }
+
+    private static int deleteFrom(Connection connection, String table, String key) throws SQLException {
+        try (PreparedStatement delete = connection.prepareStatement("delete from " + table + " where state_key = ?")) {
+            delete.setString(1, key);
+            return delete.executeUpdate();
         }
     }
 }

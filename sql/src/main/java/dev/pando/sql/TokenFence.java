@@ -102,6 +102,49 @@ public final class TokenFence {
     public SortedMap<String, Admission> admitAll(Connection connection, Map<String, Token> holders)
             throws SQLException {
         requireUsable(connection, holders.keySet());
+        return Dialect.of(connection).withIndexScans(connection, (_, _) -> admitWaiting(connection, holders));
+    }
+
+    /// As [#admitAll], but on PostgreSQL the result leaves out the keys that another transaction has locked.
+    SortedMap<String, Admission> admitUnlocked(Session session, SortedMap<String, Token> holders) throws SQLException {
+        Connection connection = session.connection();
+        requireUsable(connection, holders.keySet());
+        if (session.dialect() != Dialect.POSTGRES) {
+            return admitWaiting(connection, holders);
+        }
+        var rows = new PostgresFence(connection, table);
+        SortedMap<String, Token> highest = rows.lock(holders);
+        SortedMap<String, Token> held = new TreeMap<>(holders);
+        held.keySet().retainAll(highest.keySet());
+        rows.raise(higher(held, highest));
+        return decide(held, highest);
+    }
+
+    /// The highest tokens of those keys that have one. Takes no lock.
+    SortedMap<String, Token> highest(Connection connection, List<String> keys) throws SQLException {
+        SortedMap<String, Token> highest = new TreeMap<>();
+        try (PreparedStatement select = connection.prepareStatement(
+                "select fence_key, stamp, node, incarnation from " + table + " where fence_key = any(?)")) {
+            SqlArrays.setTexts(select, 1, keys, key -> key);
+            try (ResultSet row = select.executeQuery()) {
+                while (row.next()) {
+                    highest.put(row.getString("fence_key"), token(row));
+                }
+            }
+        }
+        return highest;
+    }
+
+    /// Throws if the table cannot be written. Changes nothing.
+    void probe(Connection connection) throws SQLException {
+        try (PreparedStatement update =
+                connection.prepareStatement("update " + table + " set stamp = stamp where 1 = 0")) {
+            update.executeUpdate();
+        }
+    }
+
+    private SortedMap<String, Admission> admitWaiting(Connection connection, Map<String, Token> holders)
+            throws SQLException {
         SortedMap<String, Token> highest = new TreeMap<>();
         SortedMap<String, Token> unknown = new TreeMap<>(holders);
         find(connection, unknown, highest);
@@ -113,7 +156,8 @@ public final class TokenFence {
                         "40001");
             }
         }
-        return decide(connection, new TreeMap<>(holders), highest);
+        raise(connection, higher(holders, highest));
+        return decide(holders, highest);
     }
 
     private void requireUsable(Connection connection, Set<String> keys) throws SQLException {
@@ -130,21 +174,23 @@ public final class TokenFence {
     }
 
     /// The order of tokens is that of Java, not of the database: text sorts there by its collation.
-    private SortedMap<String, Admission> decide(
-            Connection connection, SortedMap<String, Token> holders, SortedMap<String, Token> highest)
-            throws SQLException {
+    private static SortedMap<String, Admission> decide(Map<String, Token> holders, Map<String, Token> highest) {
         SortedMap<String, Admission> admissions = new TreeMap<>();
-        SortedMap<String, Token> higher = new TreeMap<>();
         holders.forEach((key, token) -> {
             Token before = highest.getOrDefault(key, token);
-            int order = token.compareTo(before);
-            admissions.put(key, order < 0 ? new Admission.Refused(key, token, before) : new Admission.Admitted());
-            if (order > 0) {
-                higher.put(key, token);
-            }
+            admissions.put(
+                    key,
+                    token.compareTo(before) < 0 ? new Admission.Refused(key, token, before) : new Admission.Admitted());
         });
-        raise(connection, higher);
         return admissions;
+    }
+
+    private static SortedMap<String, Token> higher(Map<String, Token> holders, Map<String, Token> highest) {
+        SortedMap<String, Token> higher = new TreeMap<>(holders);
+        higher.entrySet()
+                .removeIf(holder ->
+                        holder.getValue().compareTo(highest.getOrDefault(holder.getKey(), holder.getValue())) <= 0);
+        return higher;
     }
 
     /// Locks the rows of those keys that have one, and moves the keys to the highest tokens. Whether there were any.
@@ -184,7 +230,7 @@ public final class TokenFence {
         return found;
     }
 
-    private static Token token(ResultSet row) throws SQLException {
+    static Token token(ResultSet row) throws SQLException {
         return new Token(row.getLong("stamp"), NodeName.of(row.getString("node")), row.getLong("incarnation"));
     }
 
@@ -205,8 +251,7 @@ public final class TokenFence {
     /// PostgreSQL gives up a transaction that had an error. Others undo the statement, and do not
     /// know this clause.
     private static String otherwise(Connection connection) throws SQLException {
-        boolean postgres = connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
-        return postgres ? " on conflict do nothing" : "";
+        return Dialect.of(connection) == Dialect.POSTGRES ? " on conflict do nothing" : "";
     }
 
     /// A batch has an exception for each statement that failed.

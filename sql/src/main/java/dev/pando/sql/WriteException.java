@@ -13,10 +13,10 @@ public final class WriteException extends RuntimeException {
         FAILED,
         /// Too many writes are waiting. It is not in the table and never will be.
         OVERLOADED,
-        /// The database could not be reached within the caller's time, or the writer is closed. It is not in the table
-        /// and never will be.
+        /// The database was unavailable or the row was locked until the deadline, or the writer is closed. It is not in
+        /// the table and never will be.
         UNAVAILABLE,
-        /// The caller's time was up while the write was carried out. It may be in the table.
+        /// The deadline passed during the transaction, or the answer to its commit was lost. It may be in the table.
         UNCONFIRMED
     }
 

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -17,8 +18,11 @@ import org.jspecify.annotations.Nullable;
 /// What callers and the thread of a [BatchWriter] share: the waiting writes, and whether the database can be reached.
 final class WriteQueue<W, R> {
 
-    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final long ASK_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /// How long the writer goes on after it is closed.
+    static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final long RECONNECT_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final BatchConfig config;
     private final Clock clock;
@@ -31,6 +35,7 @@ final class WriteQueue<W, R> {
     private final Condition contact = lock.newCondition();
     private final Set<QueuedWrite<W, R>> writes = new LinkedHashSet<>();
     private boolean closed;
+    private long closedNanos;
 
     /// Somebody wants to know whether the database can be reached.
     private boolean asked;
@@ -47,10 +52,14 @@ final class WriteQueue<W, R> {
     /// When the database has last answered, or was first asked since.
     private long contactNanos;
 
+    /// When the database was last found available or unavailable.
+    private long reportNanos;
+
     WriteQueue(BatchConfig config, Clock clock) {
         this.config = config;
         this.clock = clock;
         this.contactNanos = clock.nanos();
+        this.reportNanos = contactNanos;
     }
 
     long deadline(Duration within) {
@@ -105,13 +114,15 @@ final class WriteQueue<W, R> {
     }
 
     /// The oldest writes, one of each key.
-    List<QueuedWrite<W, R>> take() {
+    ///
+    /// @param retried the keys of earlier writes that are still to be retried
+    List<QueuedWrite<W, R>> take(Set<String> retried) {
         lock.lock();
         try {
             List<QueuedWrite<W, R>> taken = new ArrayList<>();
-            Set<String> keys = new TreeSet<>();
+            Set<String> keys = new TreeSet<>(retried);
             Iterator<QueuedWrite<W, R>> oldest = writes.iterator();
-            while (oldest.hasNext() && taken.size() < config.writesMax()) {
+            while (oldest.hasNext() && taken.size() < config.writesMax() && hasRoomFor(retried)) {
                 QueuedWrite<W, R> write = oldest.next();
                 if (keys.add(write.key())) {
                     taken.add(write);
@@ -125,19 +136,50 @@ final class WriteQueue<W, R> {
         }
     }
 
-    /// Waits until the database is to be asked for something; `false` once nothing more is to be done.
-    boolean awaitWork() {
+    /// Retries are bounded like waiting writes, so that back-pressure reaches the callers.
+    private boolean hasRoomFor(Set<String> retried) {
+        return retried.size() < config.waitingMax();
+    }
+
+    List<QueuedWrite<W, R>> takeAll() {
         lock.lock();
         try {
-            long pause = trouble == null ? 0 : RETRY_NANOS;
-            while (!closed && pause > 0) {
-                pause = work.awaitNanos(pause);
+            List<QueuedWrite<W, R>> all = List.copyOf(writes);
+            writes.clear();
+            return all;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Waits until the writer needs a connection; `false` once it is to end.
+    ///
+    /// @param retried as for [#take]
+    /// @param dueNanos of the next retry, if there is one
+    boolean awaitWork(Set<String> retried, OptionalLong dueNanos) {
+        lock.lock();
+        try {
+            if (trouble != null) {
+                long pause = RECONNECT_DELAY_NANOS;
+                while (!closed && pause > 0) {
+                    pause = work.awaitNanos(pause);
+                }
+                return !closed;
             }
-            while (!closed && writes.isEmpty() && !asked && trouble == null) {
+            while (!asked && !canTake(retried)) {
                 owes = false;
-                work.await();
+                if (dueNanos.isPresent()) {
+                    if (work.awaitNanos(nanosUntil(dueNanos.getAsLong())) <= 0) {
+                        break;
+                    }
+                } else if (closed) {
+                    return false;
+                } else {
+                    work.await();
+                }
             }
-            return !closed || (!writes.isEmpty() && trouble == null);
+            owe();
+            return !isOverdue();
         } catch (InterruptedException e) {
             throw new IllegalStateException("nobody interrupts the writer's thread", e);
         } finally {
@@ -145,8 +187,21 @@ final class WriteQueue<W, R> {
         }
     }
 
-    /// Whether the state of the database is in doubt, so that it has to be asked.
-    boolean isInDoubt() {
+    private boolean canTake(Set<String> retried) {
+        return hasRoomFor(retried) && writes.stream().anyMatch(write -> !retried.contains(write.key()));
+    }
+
+    /// Whether the writer was closed, and its time for the remaining writes is up.
+    boolean isOverdue() {
+        lock.lock();
+        try {
+            return closed && clock.nanos() - closedNanos >= CLOSE_TIMEOUT.toNanos();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    boolean needsProbe() {
         lock.lock();
         try {
             return asked || trouble != null;
@@ -155,26 +210,36 @@ final class WriteQueue<W, R> {
         }
     }
 
-    /// The database has answered, or has not. Whether that is news.
-    boolean tell(@Nullable Exception problem) {
+    boolean isUnavailable() {
         lock.lock();
         try {
-            boolean news = (problem == null) != (trouble == null);
+            return trouble != null;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Notes that the database accepts writes, or why it does not. Returns whether that is a change.
+    boolean report(@Nullable Exception problem) {
+        lock.lock();
+        try {
+            boolean changed = (problem == null) != (trouble == null);
             trouble = problem;
             if (problem == null) {
                 owes = !writes.isEmpty();
                 contactNanos = clock.nanos();
             }
             asked = false;
+            reportNanos = clock.nanos();
             contacts++;
             contact.signalAll();
-            return news;
+            return changed;
         } finally {
             lock.unlock();
         }
     }
 
-    /// Whether the database answers within the time; at once when it is known to be away.
+    /// Whether the database answers within the time; at once when it is known to be unavailable.
     boolean isReachable(Duration within) {
         lock.lock();
         try {
@@ -199,11 +264,11 @@ final class WriteQueue<W, R> {
         work.signal();
     }
 
-    /// For how long the database has not answered. Has it asked if there was nothing to answer for a second.
+    /// For how long the database has not answered. Asks for a probe if the last report is a second old.
     Duration silence() {
         lock.lock();
         try {
-            if (!owes && clock.nanos() - contactNanos >= ASK_NANOS) {
+            if (clock.nanos() - reportNanos >= PROBE_INTERVAL_NANOS) {
                 ask();
             }
             return owes ? Duration.ofNanos(clock.nanos() - contactNanos) : Duration.ZERO;
@@ -225,6 +290,7 @@ final class WriteQueue<W, R> {
     void close() {
         lock.lock();
         try {
+            closedNanos = closed ? closedNanos : clock.nanos();
             closed = true;
             work.signalAll();
             room.signalAll();

@@ -6,11 +6,16 @@
 /// - [BatchWriter] commits the writes of many callers in one transaction, under their tokens. A [FencedTable]
 ///   says how a table is written. [BatchConfig] has the limits, and a [WriteException] says why a write did not
 ///   succeed.
+/// - [SqlErrors] says whether an error blames a row, another transaction or the database.
 ///
 /// Behind [DurableTimers], a `TimerServer` runs the `TimerDispatcher`, which has the design note. `DueReceivers`
 /// chooses whose timers it claims, a `TimerDelivery` sends them, and `TimerRetries` decides what follows a failure.
 /// `SqlTimerStore` runs the statements of `TimerTable`, `TimerQueues` and `DeadLetterTable`. `TimerEffects` commits
 /// timers with a state.
+///
+/// Behind [BatchWriter], callers share a `WriteQueue` with the writer's thread, which runs a `BatchTransaction` at a
+/// time. The `Backlog` has the design note on retries. A `Session` bounds every wait on a connection, and `Dialect`
+/// classifies errors.
 @NullMarked
 package dev.pando.sql;
 

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -96,30 +97,22 @@ class BatchWriterTest {
 
         @Test
         void whatArrivesDuringATransactionIsCommittedTogetherInTheNextOne() throws SQLException {
-            List<PendingWrite<String>> others;
-            PendingWrite<String> first;
-            try (Connection blocking = database.connect()) {
-                blocking.setAutoCommit(false);
-                FENCE.admit(blocking, "p-0", payout("p-0", 1).token());
-                first = writer.submit(payout("p-0", 1), LIMIT);
-                awaitHeld();
-                others = IntStream.rangeClosed(1, 500)
-                        .mapToObj(i -> writer.submit(payout("p-" + i, i), LIMIT))
-                        .toList();
-                blocking.rollback();
-            }
+            var others = new CompletableFuture<List<PendingWrite<String>>>();
+            source.beforeCommit(() -> {
+                if (!others.isDone()) {
+                    others.complete(IntStream.rangeClosed(1, 500)
+                            .mapToObj(i -> writer.submit(payout("p-" + i, i), LIMIT))
+                            .toList());
+                }
+            });
+
+            PendingWrite<String> first = writer.submit(payout("p-0", 1), LIMIT);
 
             assertThat(first.await()).isEqualTo("paid");
-            assertThat(others).allSatisfy(other -> assertThat(other.await()).isEqualTo("paid"));
+            assertThat(others.join())
+                    .allSatisfy(other -> assertThat(other.await()).isEqualTo("paid"));
             assertThat(payers()).hasSize(501);
             assertThat(source.commits()).isEqualTo(2);
-        }
-
-        private void awaitHeld() throws SQLException {
-            long deadline = System.nanoTime() + LIMIT.toNanos();
-            while (strings(database.held()).equals(List.of("0"))) {
-                assertThat(System.nanoTime()).as("nobody is held up").isLessThan(deadline);
-            }
         }
 
         @Test
