@@ -22,6 +22,7 @@ import dev.pando.core.Resources;
 import dev.pando.core.Self;
 import dev.pando.core.StateNotStored;
 import dev.pando.core.StateNotStored.Outcome;
+import dev.pando.core.StateStore;
 import dev.pando.core.Step;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisor;
@@ -484,6 +485,60 @@ class SqlStateStoreTest {
                     .isEqualTo("3 coins of ada");
 
             assertThat(node.call(node.start(new Vault(MINE)), new Count())).isEqualTo(3);
+        }
+
+        @Test
+        void isCurrentCommitsNothingAndSeesALaterToken() {
+            try (SqlStateStore store = SqlStateStore.open(source)) {
+                put(store, "a", 2);
+                int commits = source.commits();
+
+                assertThat(store.isCurrent("a", stamped(2), LIMIT)).isTrue();
+                assertThat(store.isCurrent("a", stamped(1), LIMIT)).isFalse();
+                assertThat(source.commits()).isEqualTo(commits);
+            }
+        }
+
+        @Test
+        void keysArePagedByAPrefixWhoseWildcardsAreLiteral() {
+            try (SqlStateStore store = SqlStateStore.open(source)) {
+                List.of("a_%!\\b", "a_%!\\B", "a_%!\\ c", "ax%!\\b", "a_x!\\b", "A_%!\\b")
+                        .forEach(key -> put(store, key, 1));
+
+                assertThat(store.keys("a_%!\\", "", 2, LIMIT)).containsExactly("a_%!\\ c", "a_%!\\B");
+                assertThat(store.keys("a_%!\\", "a_%!\\B", 2, LIMIT)).containsExactly("a_%!\\b");
+                assertThat(store.keys("", "", 10, LIMIT)).hasSize(6);
+            }
+        }
+
+        @ParameterizedTest
+        @EnumSource
+        void deleteRemovesStateAndAnswersAndFencesTheWriter(Unsteady.Loss loss) {
+            try (SqlStateStore store = SqlStateStore.open(source)) {
+                put(store, "a", 1);
+                source.lose(loss);
+
+                assertThat(store.delete("a", LIMIT)).isTrue();
+
+                assertThat(store.isCurrent("a", stamped(1), LIMIT)).isFalse();
+                assertThat(store.write(
+                                "a", stamped(1), new StateStore.Change(new byte[1], List.of(), List.of()), LIMIT))
+                        .isFalse();
+                assertThat(store.delete("a", LIMIT)).isFalse();
+                assertThat(store.delete("never opened", LIMIT)).isFalse();
+                assertThat(store.open("a", stamped(2), LIMIT))
+                        .isEqualTo(new StateStore.Opening.Opened(Optional.empty(), List.of()));
+            }
+        }
+
+        private static void put(SqlStateStore store, String key, long stamp) {
+            var change =
+                    new StateStore.Change(new byte[1], List.of(new StateStore.Answer("1", new byte[1])), List.of());
+            assertThat(store.write(key, stamped(stamp), change, LIMIT)).isTrue();
+        }
+
+        private static Token stamped(long stamp) {
+            return new Token(stamp, NodeName.of("alpha"), 1);
         }
 
         @Test

@@ -26,6 +26,7 @@ final class Unsteady implements DataSource {
     private final AtomicInteger commits = new AtomicInteger();
     private final AtomicReference<Runnable> beforeCommit = new AtomicReference<>(() -> {});
     private volatile boolean away;
+    private volatile boolean keepsOpen;
 
     Unsteady(Database database) {
         this.database = database;
@@ -33,6 +34,11 @@ final class Unsteady implements DataSource {
 
     void away(boolean away) {
         this.away = away;
+    }
+
+    /// Makes `close` leave the connection open, as a pool does.
+    void keepOpen() {
+        keepsOpen = true;
     }
 
     void lose(Loss loss) {
@@ -56,6 +62,9 @@ final class Unsteady implements DataSource {
         Connection real = database.connect();
         return (Connection) Proxy.newProxyInstance(
                 Unsteady.class.getClassLoader(), new Class<?>[] {Connection.class}, (_, method, arguments) -> {
+                    if (keepsOpen && method.getName().equals("close")) {
+                        return null;
+                    }
                     boolean commits = method.getName().equals("commit");
                     if (commits) {
                         beforeCommit.get().run();
