@@ -13,6 +13,7 @@ import org.joda.money.Money;
 record Adjustments(Handle handle) {
 
     private static final int TRIES_MAX = 100;
+    private static final String SAVEPOINT = "adjustment";
 
     /// A donation before its next adjustment.
     private record Balance(Money left, int adjustments) {}
@@ -32,12 +33,20 @@ record Adjustments(Handle handle) {
             if (!left.isSameCurrency(adjustment.amount()) || left.isLessThan(adjustment.amount())) {
                 return new Adjusting.TooMuch(left);
             }
+            // PostgreSQL gives up a transaction that had an error.
+            boolean needsSavepoint = handle.isInTransaction();
+            if (needsSavepoint) {
+                handle.savepoint(SAVEPOINT);
+            }
             try {
                 insert(adjustment, balance.get().adjustments() + 1);
                 return new Adjusting.Adjusted(left.minus(adjustment.amount()));
             } catch (UnableToExecuteStatementException e) {
                 if (tries == TRIES_MAX || !LedgerException.isUniqueViolation(e)) {
                     throw e;
+                }
+                if (needsSavepoint) {
+                    handle.rollbackToSavepoint(SAVEPOINT);
                 }
             }
         }

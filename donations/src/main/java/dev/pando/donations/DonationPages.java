@@ -18,7 +18,7 @@ import org.jdbi.v3.core.Handle;
 /// A page looks for the groups that fit, which `donation_total` lists, and reads one after the other until it is full.
 record DonationPages(Handle handle) {
 
-    /// Nodes of release 0.1 count no donations, so `donation_total` may not have their groups.
+    /// `donation_total` may not have the groups of donations that are not counted.
     private static final String GROUPS = """
         select counted, source, currency, region from (
             select true as counted, source, currency, region from donation_total

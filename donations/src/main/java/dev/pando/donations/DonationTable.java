@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Collections;
@@ -15,16 +16,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /// Writes the ledger's donations. The table's key decides which donation is recorded.
-record DonationTable(TokenFence fence) implements FencedTable<Entry, Recording> {
+record DonationTable(TokenFence fence, GroupTotals totals) implements FencedTable<Entry, Recording> {
 
     private static final String INSERT = """
         insert into donation
           (id, donor, amount, currency, zakat, region, donated_at, source, node, worker, token, counted)
         values
-          (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, true)
+          (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
         """;
+
+    DonationTable(TokenFence fence) {
+        this(fence, new GroupTotals());
+    }
 
     @Override
     public String key(Entry entry) {
@@ -42,7 +48,10 @@ record DonationTable(TokenFence fence) implements FencedTable<Entry, Recording> 
         SortedMap<String, Entry> sought = new TreeMap<>();
         entries.forEach(entry -> sought.put(key(entry), entry));
         SortedMap<String, Recording> known = new TreeMap<>();
-        try (PreparedStatement select = connection.prepareStatement("select * from donation where id = any(?)")) {
+        // The order selects the primary key. For a table that it takes for empty, PostgreSQL would as soon read all of
+        // donation_group, which ends with the id.
+        try (PreparedStatement select =
+                connection.prepareStatement("select * from donation where id = any(?) order by id")) {
             select.setArray(
                     1, connection.createArrayOf("varchar", sought.keySet().toArray()));
             try (ResultSet row = select.executeQuery()) {
@@ -74,7 +83,7 @@ record DonationTable(TokenFence fence) implements FencedTable<Entry, Recording> 
     /// writes the pages that other transactions have changed, too, and would write those twice.
     @Override
     public List<Recording> write(Connection connection, List<Entry> entries) throws SQLException {
-        GroupTotals.add(connection, entries);
+        Predicate<Entry> isCounted = totals.add(connection, entries);
         try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
             for (Entry entry : entries) {
                 Donation donation = entry.donation();
@@ -90,11 +99,20 @@ record DonationTable(TokenFence fence) implements FencedTable<Entry, Recording> 
                 insert.setString(9, entry.node());
                 insert.setString(10, entry.worker());
                 insert.setString(11, entry.token().toString());
+                insert.setBoolean(12, isCounted.test(entry));
                 insert.addBatch();
             }
             insert.executeBatch();
         }
         return Collections.nCopies(entries.size(), new Recording.Recorded());
+    }
+
+    @Override
+    public void probe(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.executeUpdate("insert into donation (id) select id from donation where 1 = 0");
+            statement.executeUpdate("update donation_total set donations = donations where 1 = 0");
+        }
     }
 
     @Override

@@ -1,20 +1,31 @@
 package dev.pando.donations;
 
+import dev.pando.sql.SqlErrors;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jdbi.v3.core.Handle;
 
 /// Keeps the sums of the ledger by currency, region and source. Each transaction that records donations adds them, so
 /// the sums are exact, and reading them takes no longer when the ledger grows.
+///
+/// All nodes share the row of a group. While another transaction keeps it locked on PostgreSQL, donations are
+/// recorded as not counted, as by release 0.1. Readers of every release add those to the sums.
 final class GroupTotals {
+
+    /// Of the writer's lock timeout each: half a second in all, far more than other nodes need for a commit.
+    private static final int LOCK_TRIES = 10;
 
     private record Group(String currency, String region, String source) {
 
@@ -41,13 +52,64 @@ final class GroupTotals {
         }
     }
 
-    private GroupTotals() {}
+    /// Groups whose rows were locked for too long, and are not waited for. Only the writer's thread uses it.
+    private final Set<Group> blocked = new TreeSet<>(Group.ORDER);
 
     /// Adds donations that the same transaction records. If another node adds the first of a group at the same time,
     /// this fails with a violated key, and the transaction is to be tried again.
-    static void add(Connection connection, List<Entry> entries) throws SQLException {
+    ///
+    /// @return which donations were added
+    Predicate<Entry> add(Connection connection, List<Entry> entries) throws SQLException {
         SortedMap<Group, Sum> sums = new TreeMap<>(Group.ORDER);
         entries.forEach(entry -> sums.merge(Group.of(entry), Sum.of(entry), Sum::plus));
+        if (!connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+            add(connection, sums);
+            return _ -> true;
+        }
+        Savepoint before = connection.setSavepoint();
+        if (!blocked.isEmpty()) {
+            blocked.retainAll(locked(connection, blocked, before));
+            sums.keySet().removeAll(blocked);
+        }
+        for (int tries = 0; tries < LOCK_TRIES; tries++) {
+            try {
+                add(connection, sums);
+                return entry -> sums.containsKey(Group.of(entry));
+            } catch (SQLException e) {
+                if (!SqlErrors.isConflict(e)) {
+                    throw e;
+                }
+                connection.rollback(before);
+            }
+        }
+        blocked.addAll(locked(connection, sums.keySet(), before));
+        return _ -> false;
+    }
+
+    /// The groups whose rows another transaction has locked. Keeps no lock itself.
+    private static Set<Group> locked(Connection connection, Set<Group> groups, Savepoint before) throws SQLException {
+        Set<Group> locked = new TreeSet<>(Group.ORDER);
+        try (PreparedStatement select = connection.prepareStatement("""
+            select 1 from donation_total t where currency = ? and region = ? and source = ? and not exists (
+                select 1 from donation_total where currency = t.currency and region = t.region and source = t.source
+                for update skip locked)
+            """)) {
+            for (Group group : groups) {
+                select.setString(1, group.currency());
+                select.setString(2, group.region());
+                select.setString(3, group.source());
+                try (ResultSet row = select.executeQuery()) {
+                    if (row.next()) {
+                        locked.add(group);
+                    }
+                }
+            }
+        }
+        connection.rollback(before);
+        return locked;
+    }
+
+    private static void add(Connection connection, SortedMap<Group, Sum> sums) throws SQLException {
         int[] known = execute(connection, sums, """
             update donation_total set donations = donations + ?, amount = amount + ?, zakat = zakat + ?
             where currency = ? and region = ? and source = ?

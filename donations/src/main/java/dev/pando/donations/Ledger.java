@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.HandleCallback;
@@ -33,14 +32,17 @@ import org.jdbi.v3.core.statement.StatementExceptions.MessageRendering;
 /// against workers that have lost it. Thread-safe. Every operation blocks, at most for the
 /// configured timeout when the database cannot be reached, and throws [LedgerException] when it
 /// fails. A failed [#record] may or may not have reached the table, so it is simply tried again.
-/// After the database was away, each connection of the pool can fail once more when it reads.
+/// After an outage, each connection of the pool can fail once more when it reads.
 public final class Ledger implements AutoCloseable {
 
     static final TokenFence FENCE = TokenFence.in("token_fence");
 
     private static final Duration ANSWER = Duration.ofSeconds(1);
     private static final int FETCH_ROWS = 1_000;
-    private static final String LOCK_TIMEOUT = "LOCK_TIMEOUT";
+
+    /// Local to the transaction, so that they reach no other client of PgBouncer.
+    private static final String POSTGRES_TIMEOUTS =
+            "set local lock_timeout = '2s'; set local idle_in_transaction_session_timeout = '5s'";
 
     private final LedgerConfig config;
     private final HikariDataSource pool;
@@ -63,26 +65,16 @@ public final class Ledger implements AutoCloseable {
     }
 
     /// Creates the tables or brings them up to date. Needs a user that may create tables; safe to run from
-    /// several processes at once, and again. The ledger of a [LedgerServer] is already migrated.
+    /// several processes at once, and again. The ledger of a [LedgerServer] is already migrated. The tables can be
+    /// in the schema of an application: Flyway keeps their history apart, in `donation_history`.
     public static void migrate(LedgerConfig config) {
         H2Loopback.prefer();
         try {
-            Flyway.configure(Ledger.class.getClassLoader())
-                    .dataSource(patientUrl(config), config.user(), config.password())
-                    .locations("classpath:db/donations")
-                    .loggers("slf4j")
-                    .load()
-                    .migrate();
+            LedgerMigration.migrate(config);
             H2Durability.writeAtOnce(config);
         } catch (FlywayException e) {
             throw LedgerException.of(config, "cannot be migrated", e);
         }
-    }
-
-    /// H2 would wait for another node that creates the tables for two seconds only.
-    private static String patientUrl(LedgerConfig config) {
-        String url = H2Durability.url(config);
-        return url.startsWith("jdbc:h2:") && !url.contains(LOCK_TIMEOUT) ? url + ";" + LOCK_TIMEOUT + "=60000" : url;
     }
 
     /// Opens a migrated ledger.
@@ -138,9 +130,14 @@ public final class Ledger implements AutoCloseable {
 
     /// One snapshot, so that the figures agree with each other while others go on recording.
     private LedgerReport report(String where, Map<String, String> bindings) {
-        return run(
-                "cannot be read",
-                handle -> handle.inTransaction(REPEATABLE_READ, snapshot -> report(snapshot, where, bindings)));
+        return run("cannot be read", handle -> {
+            if (!config.isPostgres()) {
+                return handle.inTransaction(REPEATABLE_READ, snapshot -> report(snapshot, where, bindings));
+            }
+            // JDBC would set the isolation of the session, which PgBouncer shares with others.
+            handle.execute("set transaction isolation level repeatable read");
+            return report(handle, where, bindings);
+        });
     }
 
     private static LedgerReport report(Handle handle, String where, Map<String, String> bindings) {
@@ -245,13 +242,13 @@ public final class Ledger implements AutoCloseable {
         });
     }
 
-    /// Whether the database answers, within a second. For readiness checks.
+    /// Whether the database shows within a second that it accepts writes. For readiness checks.
     public boolean isAvailable() {
         return writer.isAvailable(ANSWER);
     }
 
-    /// Whether the database has not answered for as long as an operation waits for it ([LedgerConfig#timeout]). Returns
-    /// at once, and has the database asked if nobody else does.
+    /// Whether the database has been silent or unable to write for as long as an operation waits for it
+    /// ([LedgerConfig#timeout]). Returns at once, and starts a probe if nothing is being recorded.
     public boolean isCutOff() {
         return writer.silence().compareTo(config.timeout()) >= 0;
     }
@@ -278,7 +275,13 @@ public final class Ledger implements AutoCloseable {
 
     private <T> T run(Jdbi jdbi, String problem, HandleCallback<T, RuntimeException> work) {
         try {
-            return jdbi.withHandle(work);
+            if (!config.isPostgres()) {
+                return jdbi.withHandle(work);
+            }
+            return jdbi.inTransaction(handle -> {
+                handle.execute(POSTGRES_TIMEOUTS);
+                return work.withHandle(handle);
+            });
         } catch (JdbiException e) {
             throw LedgerException.of(config, problem, e);
         }

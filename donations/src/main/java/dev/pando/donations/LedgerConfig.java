@@ -36,6 +36,10 @@ public record LedgerConfig(String url, String user, String password, int connect
         return new LedgerConfig(url, user, password, connections, timeout);
     }
 
+    boolean isPostgres() {
+        return url.startsWith("jdbc:postgresql:");
+    }
+
     /// The URL without its parameters, which may hold a password.
     String place() {
         return url.replaceFirst("[?;].*", "");

@@ -1,9 +1,10 @@
 package dev.pando.donations;
 
+import dev.pando.sql.SqlErrors;
 import dev.pando.sql.WriteException;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
-import java.sql.SQLTransientConnectionException;
+import java.util.List;
 import java.util.Optional;
 
 /// The ledger could not do its work: the database is out of reach, refused, or not migrated. The message is one
@@ -13,11 +14,19 @@ public final class LedgerException extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private static final String UNIQUE_VIOLATION = "23505";
 
+    /// SQLState classes: an unsupported feature, a wrong password, a missing database, schema, table or privilege,
+    /// and H2's own errors.
+    private static final List<String> SET_UP_ERRORS = List.of("0A", "28", "3D", "3F", "42", "90");
+
     private final boolean temporary;
 
     LedgerException(String message) {
+        this(message, false);
+    }
+
+    private LedgerException(String message, boolean temporary) {
         super(message);
-        temporary = false;
+        this.temporary = temporary;
     }
 
     LedgerException(String message, Throwable cause) {
@@ -25,7 +34,8 @@ public final class LedgerException extends RuntimeException {
         temporary = isTemporary(cause);
     }
 
-    /// Whether the database was out of reach, or too much was to be recorded at once. The same call can succeed later.
+    /// Whether the same call can succeed later: the database was unavailable or read-only, a row was locked, or too
+    /// much was to be recorded at once.
     public boolean isTemporary() {
         return temporary;
     }
@@ -35,10 +45,16 @@ public final class LedgerException extends RuntimeException {
             return true;
         }
         return rootSqlException(cause)
-                .filter(e -> e instanceof SQLTransientConnectionException
-                        || e instanceof SQLNonTransientConnectionException
-                        || String.valueOf(e.getSQLState()).startsWith("08"))
+                .filter(e -> SqlErrors.isConflict(e) || isOutage(e))
                 .isPresent();
+    }
+
+    /// Whether an error blames neither a row, nor another transaction, nor the set-up.
+    static boolean isOutage(SQLException e) {
+        String state = String.valueOf(e.getSQLState());
+        boolean blamesSetUp = !(e instanceof SQLNonTransientConnectionException)
+                && SET_UP_ERRORS.stream().anyMatch(state::startsWith);
+        return !SqlErrors.blamesRow(e) && !SqlErrors.isConflict(e) && !blamesSetUp;
     }
 
     /// The messages of data and constraint errors (SQLState classes 22 and 23) quote the row, so only their state
@@ -48,7 +64,7 @@ public final class LedgerException extends RuntimeException {
         Optional<SQLException> sql = rootSqlException(thrown);
         String state = sql.map(SQLException::getSQLState).orElse("");
         if (state.startsWith("22") || state.startsWith("23")) {
-            return new LedgerException(what + "SQLState " + state);
+            return new LedgerException(what + "SQLState " + state, isTemporary(thrown));
         }
         String detail = String.valueOf(sql.isPresent() ? sql.get().getMessage() : thrown.getMessage());
         return new LedgerException(what + detail.lines().findFirst().orElse(""), thrown);

@@ -5,8 +5,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.SQLExceptionOverride;
 import com.zaxxer.hikari.pool.HikariPool.PoolInitializationException;
 import java.sql.SQLException;
-import java.sql.SQLNonTransientConnectionException;
-import java.sql.SQLTimeoutException;
 import java.time.Duration;
 
 /// The connections of one process to the ledger: few, and no wait of theirs without a limit.
@@ -25,10 +23,19 @@ final class LedgerPool {
         }
     }
 
+    /// On PostgreSQL the driver prepares no named statements, unless the URL says otherwise. They would not work
+    /// through PgBouncer, and would keep a plan that was made for an empty table.
+    static String url(LedgerConfig config) {
+        String url = H2Durability.url(config);
+        return config.isPostgres() && !url.contains("prepareThreshold=")
+                ? url + (url.contains("?") ? "&" : "?") + "prepareThreshold=0"
+                : url;
+    }
+
     private static HikariConfig settings(LedgerConfig config) {
         var pool = new HikariConfig();
         pool.setPoolName("ledger");
-        pool.setJdbcUrl(H2Durability.url(config));
+        pool.setJdbcUrl(url(config));
         pool.setUsername(config.user());
         pool.setPassword(config.password());
         pool.setMaximumPoolSize(config.connections());
@@ -37,25 +44,20 @@ final class LedgerPool {
         pool.setExceptionOverride(new EvictBroken());
         if (config.url().startsWith("jdbc:h2:tcp:")) {
             pool.addDataSourceProperty("NETWORK_TIMEOUT", Long.toString(NETWORK_TIMEOUT.toMillis()));
-        } else if (config.url().startsWith("jdbc:postgresql:")) {
+        } else if (config.isPostgres()) {
             pool.addDataSourceProperty("socketTimeout", Long.toString(NETWORK_TIMEOUT.toSeconds()));
-            // Or else a node that hangs in a transaction would hold up all others. H2 has such a limit by itself.
-            pool.setConnectionInitSql("set lock_timeout = '2s'");
+            // One statement for many rows, because the server plans each statement anew.
+            pool.addDataSourceProperty("reWriteBatchedInserts", "true");
         }
         return pool;
     }
 
-    /// H2 reports a broken connection by SQLStates of its own, which the pool does not know: without this it
-    /// would go on handing out the connection. A wait for a lock that took too long breaks none.
+    /// By itself the pool would go on handing out a read-only connection, and one that H2 reports as broken.
     private static final class EvictBroken implements SQLExceptionOverride {
 
         @java.lang.Override
         public Override adjudicate(SQLException e) {
-            return switch (e) {
-                case SQLNonTransientConnectionException _ -> Override.MUST_EVICT;
-                case SQLTimeoutException _ -> Override.DO_NOT_EVICT;
-                default -> Override.CONTINUE_EVICT;
-            };
+            return LedgerException.isOutage(e) ? Override.MUST_EVICT : Override.DO_NOT_EVICT;
         }
     }
 }

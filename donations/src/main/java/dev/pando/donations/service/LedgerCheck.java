@@ -4,7 +4,7 @@ import dev.pando.donations.Ledger;
 import dev.pando.observer.http.ReadinessCheck;
 import java.util.Optional;
 
-/// Holds while the node reaches the ledger.
+/// Holds while the node can write to the ledger.
 public record LedgerCheck(Ledger ledger) implements ReadinessCheck {
 
     @Override
