@@ -39,9 +39,15 @@ final class Calls {
 
     private final OpenCalls open = new OpenCalls();
 
+    private volatile @Nullable CallObserver observer;
+
     Calls(Node node, Distribution distribution) {
         this.node = node;
         this.distribution = distribution;
+    }
+
+    void observe(@Nullable CallObserver next) {
+        observer = next;
     }
 
     OpenCalls open() {
@@ -53,6 +59,27 @@ final class Calls {
     /// @param caller the process that calls; null for a thread that runs none
     /// @param repeatable null for a request that is sent once
     <R> R call(
+            @Nullable LocalProcess caller,
+            Dest to,
+            Call<R> message,
+            Duration timeout,
+            Request.@Nullable Repeatable repeatable) {
+        CallObserver observing = observer;
+        if (observing == null) {
+            return traced(caller, to, message, timeout, repeatable);
+        }
+        long start = node.host().clock().nanos();
+        try {
+            R answer = traced(caller, to, message, timeout, repeatable);
+            observing.called(message.getClass(), node.host().clock().nanos() - start, null);
+            return answer;
+        } catch (ExitException e) {
+            observing.called(message.getClass(), node.host().clock().nanos() - start, e.reason());
+            throw e;
+        }
+    }
+
+    private <R> R traced(
             @Nullable LocalProcess caller,
             Dest to,
             Call<R> message,

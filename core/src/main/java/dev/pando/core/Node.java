@@ -262,6 +262,13 @@ public final class Node implements AutoCloseable {
         });
     }
 
+    /// Reports each later call of this node's threads and processes to an observer, which replaces the previous one.
+    ///
+    /// @param observer `null` for none, which is the default
+    public void observeCalls(@Nullable CallObserver observer) {
+        calls.observe(observer);
+    }
+
     /// The last 100 processes of this node that have ended with a failure, oldest first.
     public List<Crash> crashes() {
         return crashes.all();

@@ -30,6 +30,9 @@ public enum Feature {
     /// The node understands what the consoles of a cluster ask each other, whether it runs one or not.
     CONSOLE,
 
+    /// The node's console reports health problems and meters, and a drained supervisor can take children again.
+    HEALTH,
+
     /// The node does not count a shutdown reason with a value as a failure.
     SHUTDOWN_VALUES,
 
