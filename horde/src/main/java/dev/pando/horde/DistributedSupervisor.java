@@ -306,8 +306,8 @@ public final class DistributedSupervisor implements Supervisable {
         return replies.replies().values().stream().mapToInt(Integer::intValue).sum();
     }
 
-    /// Hands the children of this node over to other nodes, and takes no more, until the supervisor is started again
-    /// on this node. For a node that is about to stop: its children then move ahead of that.
+    /// Hands the children of this node over to other nodes, and takes no more until [#undrain] or a restart of the
+    /// supervisor on this node. For a node that is about to stop: its children then move ahead of that.
     ///
     /// A temporary child stays, unless it is a [dev.pando.core.Handoff].
     ///
@@ -315,6 +315,24 @@ public final class DistributedSupervisor implements Supervisable {
     /// @throws ExitException with `Timeout` if that takes longer. The children move on all the same.
     public int drain(Duration timeout) {
         return node.call(server, new SupervisorProtocol.Leave(), timeout);
+    }
+
+    /// Lets this node take children again after [#drain]. Children that have moved stay where they are, unless
+    /// [Redistribution] or [#redistribute] brings them back. Does nothing on a node that is not drained.
+    ///
+    /// @throws IllegalStateException while children are still moving, or if a node of release 0.2 or earlier runs
+    ///     this supervisor. Such a node counts this one as drained until the supervisor restarts here
+    public void undrain(Duration timeout) {
+        node.call(server, new SupervisorProtocol.Undrain(), timeout).ifPresent(refusal -> {
+            throw new IllegalStateException(node.name() + " stays drained: " + refusal);
+        });
+    }
+
+    /// Which nodes run this supervisor and which of them are drained, as this node sees it.
+    ///
+    /// @throws ExitException if the supervisor does not run on this node, or does not answer in time
+    public SupervisorMembers members(Duration timeout) {
+        return node.call(server, new SupervisorProtocol.Members(), timeout);
     }
 
     private void drain() {

@@ -65,6 +65,23 @@ class ArrivalTest {
     }
 
     @Test
+    void allNodesSeeADrainAndAnUndrainedNodeTakesChildrenAgain() {
+        try (Herd herd = new Herd(2, Purse.class)) {
+            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
+            String id = Supervisors.placedOn(herd, 0, 1).getFirst();
+            DistributedSupervisor peer = supervisors.get(1);
+
+            supervisors.getFirst().drain(LIMIT);
+            Eventually.holds(() -> assertThat(peer.members(LIMIT))
+                    .isEqualTo(new SupervisorMembers(List.of(herd.name(1)), List.of(herd.name(0)), true)));
+
+            supervisors.getFirst().undrain(LIMIT);
+            Eventually.holds(() -> assertThat(peer.members(LIMIT).drained()).isEmpty());
+            assertThat(peer.startOrGet(Purse.spec(id)).pid().node()).isEqualTo(herd.name(0));
+        }
+    }
+
+    @Test
     void aDrainedNodeGivesItsChildrenAwayAndTakesNoMore() {
         try (Herd herd = new Herd(3, Purse.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);

@@ -4,6 +4,7 @@ import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
 import dev.pando.core.From;
 import dev.pando.core.Node;
+import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.horde.ChildState;
@@ -63,6 +64,29 @@ final class GracefulShutdown {
         records.mine().forEach(moves::wantIfLeaving);
         moves.advance();
         answerIfDone();
+    }
+
+    /// Reverts [#begin], and returns the reason if that is not possible now.
+    Optional<String> undrain() {
+        if (!peers.isLeaving()) {
+            return Optional.empty();
+        }
+        if (!moves.isIdle()) {
+            return Optional.of("its children are still moving; try again when they have");
+        }
+        List<NodeName> older = peers.unableToUndrain();
+        if (!older.isEmpty()) {
+            return Optional.of("the release of " + older + " cannot undo a drain; restart the drained node instead");
+        }
+        peers.undrain();
+        List<Entry> left = records.mine();
+        waiting.forEach(from -> from.reply(left.size()));
+        waiting.clear();
+        // A drained node does not restart a child whose move has failed.
+        left.stream()
+                .filter(entry -> entry.state() == ChildState.PENDING)
+                .forEach(entry -> children.launch(entry.key(), Optional.empty()));
+        return Optional.empty();
     }
 
     /// Answers once nothing more can go elsewhere; to be called whenever something has.

@@ -12,6 +12,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Self;
 import dev.pando.core.Token;
+import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// The supervisor's servers on other nodes. Each is sent all records first, and then batches of changes.
 /// Confined to the server's process.
@@ -86,6 +88,33 @@ final class Peers {
             left.add(server);
             able.clear();
         }
+    }
+
+    /// Notifies the peers that this node takes children again.
+    void undrain() {
+        leaving = false;
+        able.clear();
+        servers().forEach(server -> Self.cast(server, envelope.apply(new Sync.Undrained(Self.pid()))));
+    }
+
+    void undrained(Pid server) {
+        left.remove(server);
+        able.clear();
+    }
+
+    /// The peers that would not understand [#undrain].
+    List<NodeName> unableToUndrain() {
+        return servers().stream()
+                .map(Pid::node)
+                .filter(other -> !node.understands(other, Feature.HEALTH))
+                .toList();
+    }
+
+    /// The nodes that take no children, this one included, in order of their names.
+    List<NodeName> drained() {
+        return Stream.concat(left.stream().map(Pid::node), leaving ? Stream.of(node.name()) : Stream.empty())
+                .sorted()
+                .toList();
     }
 
     boolean isLeaving() {

@@ -15,6 +15,7 @@ import dev.pando.core.wire.Requires;
 import dev.pando.core.wire.WireName;
 import dev.pando.horde.Arrival;
 import dev.pando.horde.Child;
+import dev.pando.horde.SupervisorMembers;
 import dev.pando.horde.SupervisorStatus;
 import java.util.List;
 import java.util.Optional;
@@ -73,6 +74,13 @@ public sealed interface SupervisorProtocol {
     /// children that are left.
     @WireName("dev.pando.horde.SupervisorProtocol$Leave")
     record Leave() implements SupervisorProtocol, Call<Integer> {}
+
+    /// Reverts [Leave]. The answer is the reason for a refusal.
+    @Requires(Feature.HEALTH)
+    record Undrain() implements SupervisorProtocol, Call<Optional<String>> {}
+
+    @Requires(Feature.HEALTH)
+    record Members() implements SupervisorProtocol, Call<SupervisorMembers> {}
 
     /// A caller asks for the move of a child to another node.
     @WireName("dev.pando.horde.SupervisorProtocol$Move")

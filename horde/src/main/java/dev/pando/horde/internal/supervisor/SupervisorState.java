@@ -21,6 +21,7 @@ import dev.pando.core.wire.Payload;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Quorum;
+import dev.pando.horde.SupervisorMembers;
 import dev.pando.horde.SupervisorOptions;
 import dev.pando.horde.SupervisorStatus;
 import dev.pando.horde.internal.GroupedLog;
@@ -148,6 +149,16 @@ final class SupervisorState implements Moves.Context {
                 rebalancer.stop();
                 shutdown.begin(Self.from(leave));
             }
+            case SupervisorProtocol.Undrain undrain -> {
+                Self.from(undrain).reply(shutdown.undrain());
+                capacityChanged();
+            }
+            case SupervisorProtocol.Members members ->
+                Self.from(members)
+                        .reply(new SupervisorMembers(
+                                peers.with(List.of()),
+                                peers.drained(),
+                                refusal().isEmpty()));
             case SupervisorProtocol.Move move -> move(move);
             case SupervisorProtocol.Redistribute redistribute ->
                 Self.from(redistribute).reply(rebalancer.redistribute(redistribute.dry()));
@@ -168,6 +179,10 @@ final class SupervisorState implements Moves.Context {
             case SupervisorProtocol.Synced(Sync.Leaving(Pid server)) -> {
                 peers.leaves(server);
                 settleAll();
+            }
+            case SupervisorProtocol.Synced(Sync.Undrained(Pid server)) -> {
+                peers.undrained(server);
+                capacityChanged();
             }
             case SupervisorProtocol.Synced(Sync.Introduction introduction) -> met(introduction);
             case SupervisorProtocol.Synced(Sync.News news) -> news(news);
@@ -563,6 +578,11 @@ final class SupervisorState implements Moves.Context {
         moves.advanceEarly();
         rebalancer.membersChanged();
         guard.ifPresent(one -> one.lost(server));
+    }
+
+    private void capacityChanged() {
+        rebalancer.membersChanged();
+        settleAll();
     }
 
     private void settleAll() {

@@ -1,6 +1,8 @@
 package dev.pando.horde.internal.supervisor;
 
 import dev.pando.core.Pid;
+import dev.pando.core.wire.Feature;
+import dev.pando.core.wire.Requires;
 import dev.pando.core.wire.WireName;
 import java.util.List;
 
@@ -20,6 +22,10 @@ sealed interface Sync {
     /// The sender's node stops and takes no children any more.
     @WireName("dev.pando.horde.Sync$Leaving")
     record Leaving(Pid server) implements Sync {}
+
+    /// Reverts [Leaving]: the sender takes children again.
+    @Requires(Feature.HEALTH)
+    record Undrained(Pid server) implements Sync {}
 
     /// Records of children that the sender owns or nobody does, and tombstones: all of them at first, and later
     /// what has changed. The receiver takes the tombstones in first.
