@@ -179,7 +179,10 @@ export class MockCluster {
                 links: peers.map((peer) => ({ peer, sentBytes: node.traffic * 210, receivedBytes: node.traffic * 190, sentSignals: node.traffic, receivedSignals: node.traffic, queuedBytes: 0, waiting: 0 })),
             };
         });
-        return { time: now(), nodes, supervisors: [{ name: SUPERVISOR, children: this.#children.size, placement: "available", quorum: true }], discovery: [] };
+        for (const node of nodes.filter((each) => each.ready)) node.load = { cpu: node.cpu, heap: node.heapUsed, processes: node.processes };
+        const lost = nodes.filter((node) => node.state === "lost").map((node) => node.name);
+        const problems = lost.length > 0 ? [{ severity: "warning", check: "node", nodes: lost, reason: "lost" }] : [];
+        return { time: now(), nodes, problems, supervisors: [{ name: SUPERVISOR, children: this.#children.size, placement: "available", quorum: true }], discovery: [] };
     }
 
     #registry() {

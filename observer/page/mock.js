@@ -85,6 +85,7 @@ async function answer(request, response) {
     if (what === "session") {
         return json(response, 200, { ...cluster.session(), user: "anna", role, loopback: roles.size === 0 });
     }
+    if (what === "history") return json(response, 200, { samples: [] });
     if (what === "live") return live(request, response);
     if (what === "actions") {
         if (role !== "operate") throw new Refusal(403, "your token may only read: an action needs the role 'operate'");

@@ -3,7 +3,7 @@
 import { get } from "./api";
 import { follow, type Message } from "./live";
 import { nameNodes } from "./text";
-import type { Child, ChildrenChange, Cluster, ClusterEvent, ClusterNode, Session } from "./types";
+import type { Child, ChildrenChange, Cluster, ClusterEvent, ClusterNode, History, Load, Session } from "./types";
 
 const RECENT_MAX = 6;
 /** Half an hour. */
@@ -69,13 +69,9 @@ export function cameFrom(child: Child, node: string): boolean {
     return child.from === node && child.node !== node;
 }
 
-/** The numbers that are drawn over time. */
-export interface Load {
-    cpu?: number;
-    heap?: number;
-    processes?: number;
-    /** To other nodes, a second. */
-    messages?: number;
+/** Whether a healthy cluster has such events all the time. */
+export function isRoutine(event: ClusterEvent): boolean {
+    return event.kind === "child-started" || event.kind === "child-ended";
 }
 
 interface Sample {
@@ -84,25 +80,19 @@ interface Sample {
     nodes: Map<string, Load>;
 }
 
-function sample(cluster: Cluster, before: Cluster | undefined): Sample {
-    const load = (node: ClusterNode): Load => ({
-        cpu: node.cpu,
-        heap: node.heapUsed,
-        processes: node.processes,
-        messages: before && node.links?.reduce((sum, { peer }) => sum + (rate(before, cluster, node.name, peer, "sentSignals") ?? 0), 0),
-    });
-    const up = cluster.nodes.filter((node) => node.state === "up");
-    return { time: Date.parse(cluster.time) / 1000, nodes: new Map(up.map((node) => [node.name, load(node)])) };
+function sample(time: string, loads: [string, Load][]): Sample {
+    return { time: Date.parse(time) / 1000, nodes: new Map(loads) };
 }
 
-/** How much went from one node to another between two snapshots, a second. Unknown for a link that is new. */
-export function rate(before: Cluster | undefined, now: Cluster, from: string, to: string, what: "sentBytes" | "sentSignals") {
-    const sent = (cluster?: Cluster) =>
-        cluster?.nodes.find((node) => node.name === from)?.links?.find((link) => link.peer === to)?.[what];
-    const [old, latest] = [sent(before), sent(now)];
-    if (!before || old === undefined || latest === undefined || latest < old) return undefined;
-    const seconds = (Date.parse(now.time) - Date.parse(before.time)) / 1000;
-    return seconds > 0 ? (latest - old) / seconds : undefined;
+/** The bytes a second from one node to another, between two of the sender's reports. Unknown for a link that is new. */
+export function rate(before: Cluster | undefined, now: Cluster, from: string, to: string) {
+    const [old, latest] = [before, now].map((cluster) => {
+        const node = cluster?.nodes.find((each) => each.name === from);
+        const link = node?.links?.find((each) => each.peer === to);
+        return link && { sent: link.sentBytes, seconds: Date.parse(node!.reportedAt ?? cluster!.time) / 1000 };
+    });
+    if (!old || !latest || latest.sent < old.sent || latest.seconds <= old.seconds) return undefined;
+    return (latest.sent - old.sent) / (latest.seconds - old.seconds);
 }
 
 /** What the page knows. Views read it, and only the stream changes it. */
@@ -111,14 +101,15 @@ class Model {
     cluster?: Cluster;
     /** The last few snapshots, the oldest first. */
     recent: Cluster[] = [];
-    /** The load of each node since the page was opened, the oldest first. */
+    /** The load of each node from 15 minutes before the page was opened, the oldest first. */
     history: Sample[] = [];
     readonly supervisors = new Map<string, Children>();
-    /** The oldest first. */
+    /** In the order of time. */
     events: ClusterEvent[] = [];
     connected = false;
     problem?: string;
     #listeners = new Set<() => void>();
+    #lastEventId = 0;
     #due = false;
     #arrived = 0;
 
@@ -136,6 +127,11 @@ class Model {
                 get<Session>("api/session").then(
                     (session) => this.#changed(() => (this.session = session)),
                     (error: Error) => this.#changed(() => (this.problem = error.message)),
+                );
+                // Without it the charts only begin later.
+                get<History>("api/history").then(
+                    (history) => this.#changed(() => this.#takeHistory(history)),
+                    () => {},
                 );
             },
             message: (message) => this.#changed(() => this.#take(message)),
@@ -196,12 +192,21 @@ class Model {
         this.cluster = cluster;
         nameNodes(cluster.nodes.map((node) => node.name));
         this.#arrived = performance.now();
-        this.history.push(sample(cluster, this.recent.at(-1)));
+        this.#addSamples([sample(cluster.time, cluster.nodes.flatMap((node) => (node.load ? [[node.name, node.load] as [string, Load]] : [])))]);
         this.recent.push(cluster);
         if (this.recent.length > RECENT_MAX) this.recent.shift();
-        if (this.history.length > HISTORY_MAX) this.history.shift();
         const names = cluster.supervisors?.map((supervisor) => supervisor.name);
         if (names) for (const name of this.supervisors.keys()) if (!names.includes(name)) this.supervisors.delete(name);
+    }
+
+    #takeHistory({ samples }: History) {
+        this.#addSamples(samples.map(({ time, nodes }) => sample(time, Object.entries(nodes))));
+    }
+
+    /** Charts need ascending times without duplicates. */
+    #addSamples(samples: Sample[]) {
+        const byTime = new Map([...this.history, ...samples].map((each) => [each.time, each]));
+        this.history = [...byTime.values()].sort((a, b) => a.time - b.time).slice(-HISTORY_MAX);
     }
 
     #takeChildren(change: ChildrenChange) {
@@ -212,9 +217,14 @@ class Model {
 
     #takeEvent(event: ClusterEvent) {
         // A server that has started anew counts from the beginning.
-        if (event.id <= (this.events.at(-1)?.id ?? 0)) this.events = [];
-        this.events.push(event);
-        if (this.events.length > EVENTS_MAX) this.events.splice(0, EVENTS_MAX / 10);
+        if (event.id <= this.#lastEventId) this.events = [];
+        this.#lastEventId = event.id;
+        // An event that was reported late has a higher id than younger ones.
+        this.events.splice(this.events.findLastIndex((each) => each.time <= event.time) + 1, 0, event);
+        if (this.events.length > EVENTS_MAX) {
+            const routine = this.events.findIndex(isRoutine);
+            this.events.splice(Math.max(0, routine), 1);
+        }
     }
 
     /** Many changes of one moment are drawn once; nothing is drawn while nobody looks. */

@@ -20,7 +20,7 @@ export interface Link {
 
 export interface ClusterNode {
     name: string;
-    state: "up" | "lost" | "left";
+    state: "up" | "lost" | "left" | "missing";
     since?: string;
     version?: string;
     labels?: Record<string, string>;
@@ -34,6 +34,42 @@ export interface ClusterNode {
     silent?: boolean;
     sees?: string[];
     links?: Link[];
+    voter?: boolean;
+    drained?: boolean;
+    problems?: Problem[];
+    /** The time of its figures, by its own clock. */
+    reportedAt?: string;
+    load?: Load;
+}
+
+/** The values of the charts: current ones, counts per second, and mean times. */
+export interface Load {
+    cpu?: number;
+    heap?: number;
+    processes?: number;
+    messages?: number;
+    requests?: number;
+    requestErrors?: number;
+    requestsMillis?: number;
+    calls?: number;
+    callErrors?: number;
+    callsMillis?: number;
+    commits?: number;
+    commitsMillis?: number;
+    storeQueue?: number;
+    lateTimers?: number;
+    deadTimers?: number;
+}
+
+export interface History {
+    samples: { time: string; nodes: Record<string, Load> }[];
+}
+
+/** A health check that fails. */
+export interface Problem {
+    severity: "critical" | "warning" | "info";
+    check: string;
+    reason: string;
 }
 
 export interface Supervisor {
@@ -57,6 +93,8 @@ export interface Cluster {
     nodes: ClusterNode[];
     supervisors?: Supervisor[];
     discovery?: Lookup[];
+    /** The worst first. */
+    problems?: (Problem & { nodes: string[] })[];
 }
 
 export type Cause = "STARTED" | "TAKEN_OVER" | "DRAINED" | "MOVED" | "REDISTRIBUTED";
@@ -130,6 +168,7 @@ export interface Group {
 
 export interface VotingRegistry {
     name: string;
+    kind?: "registry" | "supervisor";
     leader?: string;
     term?: number;
     quorum?: boolean;

@@ -60,7 +60,7 @@ export function Chart({ title, times, nodes, values, format, max, whole }: Props
         plot.current = new uPlot(options, [times, ...values], ref.current!);
         return () => plot.current?.destroy();
     }, [width, dark, nodes.join()]);
-    useEffect(() => plot.current?.setData([times, ...values]), [times.at(-1)]);
+    useEffect(() => plot.current?.setData([times, ...values]), [times[0], times.at(-1)]);
 
     return (
         <figure class="chart">

@@ -51,7 +51,7 @@ function Sight({ from, to }: { from: ClusterNode; to: ClusterNode }) {
     if (seen === undefined) return <td class="unknown">?</td>;
     if (!seen) return <td class="blind">✕ no</td>;
     const link = from.links?.find((each) => each.peer === to.name);
-    const sent = rate(model.recent[0], model.cluster!, from.name, to.name, "sentBytes");
+    const sent = rate(model.recent[0], model.cluster!, from.name, to.name);
     const queued = link?.queuedBytes ?? 0;
     return (
         <td class="seen" title={link && `${count(link.waiting)} senders wait, ${bytes(queued)} queued`}>

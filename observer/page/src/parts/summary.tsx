@@ -3,36 +3,52 @@
 import { model } from "../model";
 import { blindPairs } from "../sight";
 import { many, short, time } from "../text";
-import type { Cluster } from "../types";
+import type { Cluster, Problem } from "../types";
 
-const PAIRS_MAX = 4;
+const NAMES_MAX = 4;
 
 export function Summary() {
     const { cluster, connected, problem } = model;
-    const problems = cluster ? problemsOf(cluster) : [];
-    if (!connected && problem) {
-        problems.unshift(`No connection: ${problem}.${cluster ? ` You see the state of ${time(cluster.time)}.` : ""}`);
-    }
+    const offline = !connected && problem;
+    const problems = cluster?.problems ?? [];
+    const split = cluster && partition(cluster);
+    const severity = offline || split ? "critical" : problems[0]?.severity;
     return (
-        <div class={problems.length ? "notice" : "unseen"} role="status">
-            {problems.map((each) => (
-                <p key={each}>{each}</p>
+        <div class={severity ? `notice ${severity}` : "unseen"} role="status">
+            {offline && (
+                <p class="headline">
+                    No connection: {problem}.{cluster && ` You see the state of ${time(cluster.time)}.`} Try another node's console.
+                </p>
+            )}
+            {!offline && problems[0] && <p class="headline">{headline(cluster!, problems[0].severity)}</p>}
+            {split && <p>{split}</p>}
+            {problems.map(({ check, reason, nodes }) => (
+                <p key={`${check} ${reason}`}>
+                    <strong>
+                        {check !== "node" && `${check} on `}
+                        {some(nodes.map(short), "other node")}:
+                    </strong>{" "}
+                    {reason}.
+                </p>
             ))}
         </div>
     );
 }
 
-function problemsOf(cluster: Cluster): string[] {
-    const problems = [];
+/** What the problems mean for clients. */
+function headline({ nodes }: Cluster, worst: Problem["severity"]): string {
+    const all = nodes.filter((node) => node.state !== "left").length;
+    const ready = nodes.filter((node) => node.ready).length;
+    if (ready === 0) return "Outage: no node in reach is ready, so requests fail.";
+    if (worst === "info") return "All nodes are ready.";
+    return `Degraded: ${ready} of ${many(all, "node")} ready to serve requests.`;
+}
+
+function partition(cluster: Cluster): string | undefined {
     const pairs = blindPairs(cluster).map(([one, other]) => `${short(one.name)} and ${short(other.name)}`);
-    if (pairs.length > 0) {
-        const others = pairs.length > PAIRS_MAX ? `, and ${many(pairs.length - PAIRS_MAX, "other pair")}` : "";
-        problems.push(`A partition: ${pairs.slice(0, PAIRS_MAX).join(", ")}${others} do not see each other.`);
-    }
-    const lost = cluster.nodes.filter((node) => node.state === "lost").map((node) => short(node.name));
-    if (lost.length > 0) problems.push(`${many(lost.length, "node")} lost: ${lost.join(", ")}. Such a node has died or is cut off.`);
-    for (const { name, quorum } of cluster.supervisors ?? []) {
-        if (quorum === false) problems.push(`${name} sees no majority, so its children are stopped here.`);
-    }
-    return problems;
+    return pairs.length > 0 ? `A partition: ${some(pairs, "other pair")} do not see each other.` : undefined;
+}
+
+function some(names: string[], other: string): string {
+    return names.slice(0, NAMES_MAX).join(", ") + (names.length > NAMES_MAX ? `, and ${many(names.length - NAMES_MAX, other)}` : "");
 }

@@ -20,6 +20,7 @@ export function ClusterView() {
                     <NodeCard key={node.name} node={node} />
                 ))}
             </ul>
+            <Charts />
             <div class="pair">
                 <Links cluster={cluster} />
                 <div>
@@ -27,33 +28,40 @@ export function ClusterView() {
                     <Discovery problems={cluster.discovery ?? []} />
                 </div>
             </div>
-            <Charts />
         </>
     );
 }
 
-const STATES = { up: "Up", lost: "Lost", left: "Left" };
+/** The class and the label of a node's card. */
+function condition(node: ClusterNode, age: string | undefined): [string, string] {
+    if (node.state === "missing") return ["lost", "Missing"];
+    if (node.state !== "up") return [node.state, `${node.state === "lost" ? "Lost" : "Left"}${age ? ` ${age} ago` : ""}`];
+    if (node.silent) return ["up unready", "No report"];
+    if (node.ready === false) return ["up unready", "Not ready"];
+    if (node.drained) return ["up drained", "Drained"];
+    return ["up", `Up${age ? ` for ${age}` : ""}`];
+}
 
 function NodeCard({ node }: { node: ClusterNode }) {
     const age = node.since && duration(model.now() - Date.parse(node.since));
     const queued = node.links?.reduce((sum, each) => sum + each.queuedBytes, 0) ?? 0;
     const skew = node.clockSkewMillis;
     const labels = Object.entries(node.labels ?? {}).map(([name, value]) => `${name} ${value}`);
+    const [style, label] = condition(node, age);
+    const reasons = node.problems?.filter((each) => each.severity === "critical") ?? [];
     return (
-        <li class={`card node ${node.state}`} data-node={node.name}>
+        <li class={`card node ${style}`} data-node={node.name}>
             <header>
                 <h2 title={node.name}>{short(node.name)}</h2>
-                <span class={`state ${node.state}`}>
-                    {STATES[node.state]}
-                    {age && (node.state === "up" ? ` for ${age}` : ` ${age} ago`)}
-                </span>
+                <span class={`state ${style}`}>{label}</span>
             </header>
-            <p class="quiet">{[node.name, node.version, ...labels].filter(Boolean).join(" · ")}</p>
+            <p class="quiet">{[node.name, node.voter && "voter", node.version, ...labels].filter(Boolean).join(" · ")}</p>
             {node.state !== "up" && <Fate node={node} />}
             {node.state === "up" && (
                 <>
                     {node.silent && <p class="problem">It did not answer in time: some numbers are missing.</p>}
-                    {(node.problem || node.ready === false) && <p class="problem">{node.problem ?? "Not ready"}</p>}
+                    {reasons.length > 0 && <p class="problem">Failing: {reasons.map((each) => each.check).join(", ")}</p>}
+                    {reasons.length === 0 && node.problem && <p class="problem">{node.problem}</p>}
                     <Meter name="Processor" share={node.cpu} text={node.cpu === undefined ? "–" : percent(node.cpu)} />
                     <Meter
                         name="Heap"
@@ -86,9 +94,11 @@ function NodeCard({ node }: { node: ClusterNode }) {
                             <dd>{bytes(queued)}</dd>
                         </div>
                     </dl>
-                    <ActionButton
-                        action={{ name: "drain", verb: "Drain", title: `Drain ${node.name}`, body: { node: node.name } }}
-                    />
+                    {node.drained ? (
+                        <ActionButton action={{ name: "undrain", verb: "Undrain", title: `Undrain ${node.name}`, body: { node: node.name } }} />
+                    ) : (
+                        <ActionButton action={{ name: "drain", verb: "Drain", title: `Drain ${node.name}`, body: { node: node.name } }} />
+                    )}
                 </>
             )}
         </li>

@@ -2,6 +2,7 @@
 
 import { useState } from "preact/hooks";
 import { useModel } from "../hooks";
+import { isRoutine } from "../model";
 import { Lanes } from "../parts/lanes";
 import { Search } from "../parts/search";
 import { type Route, setParams } from "../route";
@@ -28,6 +29,8 @@ const KINDS: Record<string, string> = {
     discovery: "Discovery",
     action: "Action",
     "below-expected": "Too few nodes",
+    problem: "Problem",
+    resolved: "Resolved",
 };
 
 export function TimelineView({ params }: Route) {
@@ -40,7 +43,7 @@ export function TimelineView({ params }: Route) {
     const span = SPANS.find((each) => each.text === params.get("span")) ?? SPANS[1]!;
     const found = events.filter(
         (event) =>
-            (!kind || event.kind === kind) &&
+            (kind ? event.kind === kind : text || !isRoutine(event)) &&
             (!node || event.node === node || event.subject === node) &&
             (!text || `${event.text} ${event.subject} ${event.node}`.toLowerCase().includes(text)),
     );
@@ -50,7 +53,7 @@ export function TimelineView({ params }: Route) {
         <>
             <div class="filters">
                 <Search what="Search the events" value={search} onChange={setSearch} />
-                <Choice name="kind" label="Kind" value={kind} options={kinds} text={(each) => KINDS[each] ?? each} />
+                <Choice name="kind" label="Kind" value={kind} options={kinds} all="All but starts and ends of children" text={(each) => KINDS[each] ?? each} />
                 <Choice name="node" label="Node" value={node} options={nodes} text={short} />
                 <div class="switch" role="group" aria-label="Time that is drawn">
                     {SPANS.map((each) => (
@@ -88,6 +91,7 @@ function Entry({ event }: { event: ClusterEvent }) {
             <span class="kind">{KINDS[event.kind] ?? event.kind}</span>
             <span class="text">
                 {event.count !== undefined && event.count > 1 && <strong>{count(event.count)} × </strong>}
+                {(event.kind === "problem" || event.kind === "resolved") && <strong>{event.subject}: </strong>}
                 {event.text}
             </span>
             <span class="quiet node" title={event.node}>
@@ -102,15 +106,16 @@ interface ChoiceProps {
     label: string;
     value: string;
     options: string[];
+    all?: string;
     text: (option: string) => string;
 }
 
-function Choice({ name, label, value, options, text }: ChoiceProps) {
+function Choice({ name, label, value, options, all = "All", text }: ChoiceProps) {
     return (
         <label class="field">
             {label}
             <select value={value} onChange={(event) => setParams({ [name]: event.currentTarget.value })}>
-                <option value="">All</option>
+                <option value="">{all}</option>
                 {options.map((each) => (
                     <option key={each} value={each}>
                         {text(each)}

@@ -1,4 +1,4 @@
-// Registries whose names a majority grants: their voters, and the leases of the nodes that use them.
+// The voters of registries and distributed supervisors, and the leases of the nodes that use a registry.
 
 import { useGet } from "../hooks";
 import { ActionButton } from "../parts/action";
@@ -9,7 +9,7 @@ export function VotersView() {
     const { value, problem } = useGet<{ registries: VotingRegistry[] }>("api/voters", 1_000);
     if (problem) return <p class="problem">{problem}</p>;
     if (!value) return <p class="quiet">Asking the node…</p>;
-    if (value.registries.length === 0) return <p class="quiet">No registry with voters runs here.</p>;
+    if (value.registries.length === 0) return <p class="quiet">No registry or supervisor with voters runs here.</p>;
     return (
         <>
             {value.registries.map((registry) => (
@@ -21,19 +21,20 @@ export function VotersView() {
 
 function Registry({ registry }: { registry: VotingRegistry }) {
     const { name, leader, term, quorum, voters, sessions = [] } = registry;
+    const elects = registry.kind !== "supervisor";
     const up = voters.filter((voter) => voter.state === "up").length;
     return (
         <section class="card">
             <h2>{name}</h2>
             {quorum === false ? (
                 <p class="problem">
-                    No majority: {up} of {many(voters.length, "voter")} up. No name is granted until more come back.
+                    No majority: {up} of {many(voters.length, "voter")} up. {elects ? "No name is granted" : "No child runs"} until more come back.
                 </p>
             ) : (
                 <p>
                     {up} of {many(voters.length, "voter")} up
-                    {leader ? `, led by ${short(leader)}` : ", electing a leader"}
-                    {term !== undefined && ` in term ${count(term)}`}.
+                    {!elects ? "; children run while a majority is" : leader ? `, led by ${short(leader)}` : ", electing a leader"}
+                    {elects && term !== undefined && ` in term ${count(term)}`}.
                 </p>
             )}
             <div class="pair">
@@ -43,9 +44,11 @@ function Registry({ registry }: { registry: VotingRegistry }) {
                         <tr>
                             <th scope="col">Node</th>
                             <th scope="col">State</th>
-                            <th scope="col" class="number">
-                                Entries behind
-                            </th>
+                            {elects && (
+                                <th scope="col" class="number">
+                                    Entries behind
+                                </th>
+                            )}
                             <td />
                         </tr>
                     </thead>
@@ -60,9 +63,9 @@ function Registry({ registry }: { registry: VotingRegistry }) {
                                         {voter.state === "lost" ? "Lost" : voter.node === leader ? "Leader" : "Up"}
                                     </span>
                                 </td>
-                                <td class="number">{count(voter.behind)}</td>
+                                {elects && <td class="number">{count(voter.behind)}</td>}
                                 <td>
-                                    {voter.state === "lost" && (
+                                    {elects && voter.state === "lost" && (
                                         <ActionButton
                                             action={{
                                                 name: "remove-voter",
@@ -77,7 +80,7 @@ function Registry({ registry }: { registry: VotingRegistry }) {
                         ))}
                     </tbody>
                 </table>
-                <table>
+                <table hidden={!elects}>
                     <caption>Nodes that use it</caption>
                     <thead>
                         <tr>

@@ -5,6 +5,9 @@ import dev.pando.cli.Subcommand;
 import dev.pando.cli.UsageException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,6 +36,7 @@ public final class EventsCommand implements Subcommand, Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandSpec spec;
 
+    private final List<JsonNode> unprinted = new ArrayList<>();
     private String last = "";
     private int overviews;
 
@@ -40,6 +44,7 @@ public final class EventsCommand implements Subcommand, Callable<Integer> {
     public Integer call() throws InterruptedException {
         try (ConsoleClient client = console.client()) {
             client.follow(last, this::print);
+            flush();
             while (follow) {
                 spec.commandLine().getErr().println(console.place + " does not answer any more. Trying again");
                 while (!reaches(client)) {
@@ -58,6 +63,7 @@ public final class EventsCommand implements Subcommand, Callable<Integer> {
         } catch (UsageException e) {
             return false;
         }
+        flush();
         return overviews > before;
     }
 
@@ -65,13 +71,21 @@ public final class EventsCommand implements Subcommand, Callable<Integer> {
     private boolean print(ConsoleClient.News news) {
         if (news.name().equals("cluster")) {
             overviews++;
+            flush();
         } else if (news.name().equals("event")) {
             last = news.data().path("id").asText();
-            PrintWriter out = spec.commandLine().getOut();
-            out.println(console.json ? news.data().toString() : text(news.data()));
-            out.flush();
+            unprinted.add(news.data());
         }
         return follow || overviews < 2;
+    }
+
+    /// Events arrive in the order in which they were reported, which is not always the order of time.
+    private void flush() {
+        PrintWriter out = spec.commandLine().getOut();
+        unprinted.sort(Comparator.comparing(event -> event.path("time").asText()));
+        unprinted.forEach(event -> out.println(console.json ? event.toString() : text(event)));
+        unprinted.clear();
+        out.flush();
     }
 
     static String text(JsonNode event) {

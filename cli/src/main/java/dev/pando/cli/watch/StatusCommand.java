@@ -5,8 +5,13 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.pando.cli.Subcommand;
 import dev.pando.cli.UsageException;
 import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.stream.StreamSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,12 +24,9 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         description = {
             "Says how the nodes of a cluster are, as one of them sees it.",
-            "Exits with 0 when all are up and ready, with 1 when one is lost, silent or not ready."
+            "Exits with 0 when all are up and ready, with 1 when one is missing, silent, not ready or has a warning."
         })
 public final class StatusCommand implements Subcommand, Callable<Integer> {
-
-    /// A node that has not answered by then is silent.
-    private static final int LOOKS = 4;
 
     @Mixin
     ConsoleOptions console = new ConsoleOptions();
@@ -33,42 +35,83 @@ public final class StatusCommand implements Subcommand, Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandSpec spec;
 
-    /// The first overview in which each node has told its figures, or the last one of a few seconds.
-    private static final class Looks {
+    /// A console of today waits for fresh reports before its first overview. One of release 0.2, which lists no
+    /// problems, begins with the reports of its previous reader, and has replaced them a second later.
+    private static final class Overviews {
+        private static final Duration FRESH = Duration.ofSeconds(1);
+        private static final Duration SILENCE = Duration.ofSeconds(4);
+
+        private final long startNanos = System.nanoTime();
         private JsonNode last = MissingNode.getInstance();
         private int count;
 
         boolean wantsMore(ConsoleClient.News news) {
-            if (news.name().equals("cluster")) {
-                last = news.data();
-                count++;
+            if (!news.name().equals("cluster")) {
+                return true;
             }
-            boolean complete = !last.isMissingNode()
-                    && StreamSupport.stream(last.path("nodes").spliterator(), false)
-                            .allMatch(node -> node.has("processes")
-                                    || node.has("silent")
-                                    || !node.path("state").asText().equals("up"));
-            return !complete && count < LOOKS;
+            last = news.data();
+            count++;
+            long waited = System.nanoTime() - startNanos;
+            boolean complete = nodes(last).allMatch(node -> node.has("processes") || node.has("silent") || !isUp(node));
+            boolean fresh = count > 1 && waited >= FRESH.toNanos() && complete;
+            return !last.has("problems") && !fresh && waited < SILENCE.toNanos();
         }
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        Looks looks = new Looks();
+        Overviews overviews = new Overviews();
         try (ConsoleClient client = console.client()) {
-            client.follow("", looks::wantsMore);
+            client.follow("", overviews::wantsMore);
         }
-        if (looks.last.isMissingNode()) {
+        JsonNode cluster = overviews.last;
+        if (cluster.isMissingNode()) {
             throw new UsageException(console.place + " has told nothing; its console is being started. Try again");
         }
         PrintWriter out = spec.commandLine().getOut();
-        out.print(console.json ? looks.last + "\n" : text(looks.last));
+        out.print(console.json ? cluster + "\n" : text(cluster));
         out.flush();
-        boolean sound = StreamSupport.stream(looks.last.path("nodes").spliterator(), false)
-                .allMatch(node -> node.path("state").asText().equals("left")
-                        || (node.path("state").asText().equals("up")
-                                && node.path("ready").asBoolean()));
-        return sound ? 0 : 1;
+        return isHealthy(cluster) ? 0 : 1;
+    }
+
+    private static boolean isHealthy(JsonNode cluster) {
+        return cluster.path("problems").valueStream().allMatch(problem -> is(problem, "severity", "info"))
+                && nodes(cluster)
+                        .allMatch(node -> is(node, "state", "left")
+                                || (isUp(node) && node.path("ready").asBoolean()));
+    }
+
+    private static Stream<JsonNode> nodes(JsonNode cluster) {
+        return cluster.path("nodes").valueStream();
+    }
+
+    private static boolean isUp(JsonNode node) {
+        return is(node, "state", "up");
+    }
+
+    private static boolean is(JsonNode object, String field, String value) {
+        return object.path(field).asText().equals(value);
+    }
+
+    private static String state(JsonNode node) {
+        if (node.path("silent").asBoolean()) {
+            return "silent";
+        }
+        return node.path("drained").asBoolean() ? "drained" : Table.text(node.path("state"));
+    }
+
+    /// The names of the checks that fail; their reasons follow below the tables. Release 0.2 has only a text.
+    private static String failing(JsonNode node) {
+        if (!node.has("problems")) {
+            return Table.text(node.path("problem"));
+        }
+        return node.path("problems")
+                .valueStream()
+                .filter(problem -> is(problem, "severity", "critical"))
+                .map(problem -> Table.text(problem.path("check")))
+                .reduce((first, second) -> first + ", " + second)
+                .map(checks -> "not ready: " + checks)
+                .orElse("");
     }
 
     static String text(JsonNode cluster) {
@@ -76,12 +119,14 @@ public final class StatusCommand implements Subcommand, Callable<Integer> {
         for (JsonNode node : cluster.path("nodes")) {
             nodes.add(
                     Table.text(node.path("name")),
-                    node.path("silent").asBoolean() ? "silent" : Table.text(node.path("state")),
+                    state(node),
                     Table.number(node.path("processes")),
                     Table.percent(node.path("cpu")),
                     Table.megabytes(node.path("heapUsed")),
-                    node.has("sees") ? String.valueOf(node.path("sees").size()) : "-",
-                    Table.text(node.path("problem")));
+                    node.has("sees") && isUp(node)
+                            ? String.valueOf(node.path("sees").size())
+                            : "-",
+                    failing(node));
         }
         StringBuilder text = new StringBuilder(nodes.toString());
         if (!cluster.path("supervisors").isEmpty()) {
@@ -95,13 +140,22 @@ public final class StatusCommand implements Subcommand, Callable<Integer> {
             }
             text.append('\n').append(supervisors);
         }
+        List<String> lines = new ArrayList<>();
+        for (JsonNode one : cluster.path("problems")) {
+            lines.add("%s %s (%s): %s"
+                    .formatted(
+                            Table.text(one.path("severity")).toUpperCase(Locale.ROOT),
+                            Table.text(one.path("check")),
+                            one.path("nodes").valueStream().map(Table::text).collect(Collectors.joining(", ")),
+                            Table.text(one.path("reason"))));
+        }
         for (JsonNode one : cluster.path("discovery")) {
-            text.append("\n%s cannot look up nodes (%s): %s"
+            lines.add("%s cannot look up nodes (%s): %s"
                     .formatted(
                             Table.text(one.path("node")),
                             Table.text(one.path("strategy")),
                             Table.text(one.path("problem"))));
         }
-        return text.toString();
+        return lines.isEmpty() ? text.toString() : text + "\n" + String.join("\n", lines) + "\n";
     }
 }

@@ -24,7 +24,7 @@ final class Table {
 
     /// What a node has told, fit for a terminal: names may have characters that would control it.
     static String text(JsonNode value) {
-        return value.asText("").replaceAll("\\p{Cntrl}", "?");
+        return value.asText("").replace("\n", "; ").replaceAll("\\p{Cntrl}", "?");
     }
 
     static String number(JsonNode value) {

@@ -8,6 +8,8 @@ import dev.pando.core.Pid;
 import dev.pando.core.RegistryEntry;
 import dev.pando.core.RemoteName;
 import dev.pando.core.wire.Feature;
+import dev.pando.horde.DistributedSupervisor;
+import dev.pando.horde.Quorum;
 import dev.pando.observer.http.PathHandler.Answer;
 import dev.pando.observer.http.PathHandler.Request;
 import dev.pando.observer.http.Tokens;
@@ -64,6 +66,7 @@ final class Api {
         return json(
                 switch (parts[0] + " " + parts.length) {
                     case "session 1" -> session(client);
+                    case "history 1" -> history();
                     case "names 1" -> names(request);
                     case "groups 1" -> groups();
                     case "voters 1" -> voters();
@@ -75,7 +78,7 @@ final class Api {
     private static Problem nothing() {
         return new Problem(
                 Problem.NOT_FOUND,
-                "there is nothing here; there are session, live, names, groups, voters, nodes/NODE/tree,"
+                "there is nothing here; there are session, live, history, names, groups, voters, nodes/NODE/tree,"
                         + " nodes/NODE/processes, nodes/NODE/processes/PID and actions/NAME");
     }
 
@@ -100,6 +103,18 @@ final class Api {
             return new Answer(OK, new TreeMap<>(), stream).header("Content-Type", "text/event-stream");
         } catch (NumberFormatException e) {
             throw new Problem(Problem.BAD_REQUEST, "Last-Event-ID: '" + last + "' is no id of an event");
+        }
+    }
+
+    private record Samples(List<History.Sample> samples) {}
+
+    private Samples history() throws Problem {
+        try {
+            return new Samples(node.call(Feed.NAME, new Feed.Samples(), ASK));
+        } catch (ExitException e) {
+            throw new Problem(
+                    Problem.UNAVAILABLE,
+                    "the console does not run: " + e.reason().describe());
         }
     }
 
@@ -237,8 +252,10 @@ final class Api {
 
     private record Lease(NodeName node, long leaseMillis) {}
 
+    /// @param kind `registry` or `supervisor`
     private record Voting(
             String name,
+            String kind,
             Optional<NodeName> leader,
             int term,
             boolean quorum,
@@ -261,8 +278,22 @@ final class Api {
                     .replies()
                     .forEach((from, reports) -> told.put(((RemoteName) from).node(), reports));
         }
-        return new Registries(
-                parts.registries().stream().map(one -> voting(one.name(), told)).toList());
+        return new Registries(Stream.concat(
+                        parts.registries().stream().map(one -> voting(one.name(), told)),
+                        parts.supervisors().stream()
+                                .flatMap(one -> one.quorum().map(quorum -> voting(one, quorum)).stream()))
+                .toList());
+    }
+
+    /// The voters of a supervisor elect no leader and keep no log.
+    private Voting voting(DistributedSupervisor supervisor, Quorum quorum) {
+        List<NodeName> present = new ArrayList<>(parts.cluster().nodes());
+        present.add(node.name());
+        List<Voter> voters = quorum.voters().stream()
+                .map(voter -> new Voter(voter, present.contains(voter) ? "up" : "lost", Optional.empty()))
+                .toList();
+        return new Voting(
+                supervisor.name(), "supervisor", Optional.empty(), 0, quorum.isMetBy(present), voters, List.of());
     }
 
     private Voting voting(String registry, Map<NodeName, List<RegistryReport>> told) {
@@ -285,7 +316,7 @@ final class Api {
                 .filter(one -> one.getValue().lease().isPositive())
                 .map(one -> new Lease(one.getKey(), one.getValue().lease().toMillis()))
                 .toList();
-        return new Voting(registry, own.leader(), own.term(), 2 * up > voters.size(), voters, leases);
+        return new Voting(registry, "registry", own.leader(), own.term(), 2 * up > voters.size(), voters, leases);
     }
 
     private static RegistryReport none(String registry) {

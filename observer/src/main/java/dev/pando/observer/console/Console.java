@@ -11,9 +11,11 @@ import dev.pando.core.Supervisor;
 import dev.pando.global.GlobalRegistry;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.ReplicatedEntries;
+import dev.pando.observer.http.HealthChecks;
 import dev.pando.observer.http.PathHandler;
 import dev.pando.observer.http.ReadinessCheck;
 import dev.pando.observer.http.Tokens;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -30,7 +32,7 @@ import java.util.Optional;
 /// ```
 ///
 /// The page is then at `http://127.0.0.1:8080/console/`. Run a console on each node: a node without one is shown with
-/// its name only. A node is asked once a second while somebody watches a page, and otherwise never.
+/// its name only. A node is asked once a second while somebody watches a page, and otherwise every 5 seconds.
 ///
 /// **Who may look:** without [#tokens], programs of this machine, and they can change nothing. With tokens, whoever
 /// shows one, from anywhere; actions need the role [Role#OPERATE]. An address that other machines reach is refused
@@ -91,6 +93,17 @@ public final class Console implements PathHandler, Supervisable {
         return new Console(parts.with(check), tokens);
     }
 
+    /// Shows the problems that these checks find. By default the console checks only its supervisors.
+    public Console health(HealthChecks health) {
+        return new Console(parts.with(health), tokens);
+    }
+
+    /// Draws the requests, calls, commits and timers among these meters. If a [dev.pando.observer.ClusterMonitor] uses
+    /// the registry, lost nodes stay listed while there are fewer than it expects.
+    public Console meters(MeterRegistry registry) {
+        return new Console(parts.with(registry), tokens);
+    }
+
     /// Serves whoever shows one of these tokens, and nobody else.
     public Console tokens(Tokens<Role> needed) {
         return new Console(parts, needed);
@@ -103,7 +116,7 @@ public final class Console implements PathHandler, Supervisable {
                 "console",
                 Supervisor.of(
                         Strategy.ONE_FOR_ONE,
-                        ChildSpec.of(Reporter.NAME.value(), new Reporter(new NodeFacts(parts)))
+                        ChildSpec.of(Reporter.NAME.value(), new Reporter(new NodeFacts(parts, parts.checks())))
                                 .name(Reporter.NAME),
                         ChildSpec.of(Feed.NAME.value(), new Feed(parts)).name(Feed.NAME)));
     }

@@ -25,7 +25,22 @@ record Event(long id, Instant time, NodeName node, Kind kind, String subject, St
         REFUSED,
         DISCOVERY,
         ACTION,
-        BELOW_EXPECTED;
+        BELOW_EXPECTED,
+        PROBLEM,
+        RESOLVED;
+
+        /// Whether it changes the state of the cluster. Such events are never merged, and are evicted last.
+        boolean isMajor() {
+            return switch (this) {
+                case NODE_UP, NODE_DOWN, ACTION, BELOW_EXPECTED, PROBLEM, RESOLVED -> true;
+                case CHILD_MOVED, CHILD_STARTED, CHILD_ENDED, PROCESS_CRASHED, REFUSED, DISCOVERY -> false;
+            };
+        }
+
+        /// Whether a healthy cluster has such events all the time.
+        boolean isRoutine() {
+            return this == CHILD_STARTED || this == CHILD_ENDED;
+        }
 
         @JsonValue
         String text() {
@@ -40,7 +55,8 @@ record Event(long id, Instant time, NodeName node, Kind kind, String subject, St
 
     /// Whether the same has happened at almost the same time.
     boolean isLike(Event other) {
-        return Duration.between(time, other.time).abs().compareTo(Timeline.PAUSE) < 0
+        return !kind.isMajor()
+                && Duration.between(time, other.time).abs().compareTo(Timeline.PAUSE) < 0
                 && kind == other.kind
                 && node.equals(other.node)
                 && subject.equals(other.subject)

@@ -29,22 +29,37 @@ import dev.pando.horde.DistributedSupervisor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
-/// Knows what a page shows live. Asks all nodes once a second while somebody watches; otherwise it only notes which
-/// nodes come and go.
+/// Collects what a page shows. Asks all nodes once a second while somebody watches, and otherwise every 5 seconds, for
+/// the history and the timeline.
+///
+/// Nodes are asked in numbered rounds. A new reader starts a round and gets its first snapshot when every node has
+/// answered or timed out, so it never sees a report that is older than its request. The overview changes only with new
+/// reports or members; a change of children alone republishes the same one.
 record Feed(Parts parts) implements GenServer<Feed.Message, Feed.State> {
 
     static final Name NAME = new Name("pando.console.feed");
 
-    /// How often children are looked at: nobody is told more often.
-    private static final Duration LOOK = Duration.ofMillis(200);
+    /// How often children are compared; no reader is updated more often.
+    private static final Duration TICK = Duration.ofMillis(200);
 
-    private static final Duration ASK = Duration.ofSeconds(1);
+    private static final Duration WATCHED_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration UNWATCHED_INTERVAL = Duration.ofSeconds(5);
+
+    /// Every console asks every node, so large clusters stretch the unwatched interval to 10 questions a second.
+    private static final Duration UNWATCHED_PER_NODE = Duration.ofMillis(100);
+
+    /// Leaves room for health checks, which may take 800 ms.
+    private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(2);
 
     /// Whoever watches asks for the next snapshot as soon as there is one, and there is one each second.
     private static final Duration IDLE = Duration.ofSeconds(5);
@@ -57,8 +72,14 @@ record Feed(Parts parts) implements GenServer<Feed.Message, Feed.State> {
     /// Time to look again.
     record Tick() implements Message, Cast {}
 
-    /// A node has answered.
-    record Told(NodeName node, NodeReport report, Duration skew) implements Message, Cast {}
+    /// Time for a round, unless somebody watches.
+    record Poll() implements Message, Cast {}
+
+    /// Asks for the [History].
+    record Samples() implements Message, Call<List<History.Sample>> {}
+
+    /// A node has answered, or has failed to.
+    record Told(long round, NodeName node, Optional<NodeHealth> health, Duration skew) implements Message, Cast {}
 
     /// Somebody has carried out an action on some node.
     @Requires(Feature.CONSOLE)
@@ -74,7 +95,9 @@ record Feed(Parts parts) implements GenServer<Feed.Message, Feed.State> {
         switch (message) {
             case Next next -> state.next(next.after(), Self.from(next));
             case Tick _ -> state.tick();
-            case Told(NodeName node, NodeReport report, Duration skew) -> state.told(node, report, skew);
+            case Poll _ -> state.poll();
+            case Samples samples -> Self.from(samples).reply(state.history.samples());
+            case Told told -> state.told(told);
             case Acted(Instant time, NodeName node, String subject, String text) ->
                 state.happened(Event.of(time, node, Event.Kind.ACTION, subject, text, 1));
         }
@@ -96,6 +119,10 @@ record Feed(Parts parts) implements GenServer<Feed.Message, Feed.State> {
         return NAME.value();
     }
 
+    /// @param pending the nodes whose answer is outstanding
+    /// @param readers wait for their first snapshot
+    private record Round(Set<NodeName> pending, List<From<Snapshot>> readers) {}
+
     /// Lives in the process.
     static final class State {
 
@@ -107,6 +134,10 @@ record Feed(Parts parts) implements GenServer<Feed.Message, Feed.State> {
         private final Timeline timeline;
         private final List<From<Snapshot>> waiting = new ArrayList<>();
         private Map<String, ChildRows> children = new LinkedHashMap<>();
+        private final History history = new History();
+        private final Map<Long, Round> rounds = new TreeMap<>();
+        private long round;
+        private Overview overview = Overview.NONE;
         private Snapshot last;
         private boolean watched;
         private long wantedNanos;
@@ -125,12 +156,13 @@ record Feed(Parts parts) implements GenServer<Feed.Message, Feed.State> {
             this.timeline = new Timeline(first);
             this.last = new Snapshot(first, Overview.NONE, Map.of(), List.of());
             cluster.monitorNodes(Self.pid());
-            nodes.up(node.name(), cluster.labels(), clock.now(), clock.nanos());
+            nodes.up(node.name(), cluster.labels(), clock.now());
             cluster.nodes().forEach(this::present);
+            Self.sendAfter(UNWATCHED_INTERVAL, new Poll());
         }
 
         private boolean present(NodeName other) {
-            return nodes.up(other, cluster.labels(other).orElseGet(TreeMap::new), clock.now(), clock.nanos());
+            return nodes.up(other, cluster.labels(other).orElseGet(TreeMap::new), clock.now());
         }
 
         // ---- what happens
@@ -162,6 +194,7 @@ record Feed(Parts parts) implements GenServer<Feed.Message, Feed.State> {
 
         void happened(Event event) {
             timeline.add(event);
+            summarize();
             publish();
         }
 
@@ -169,17 +202,15 @@ record Feed(Parts parts) implements GenServer<Feed.Message, Feed.State> {
 
         void next(long after, From<Snapshot> caller) {
             wantedNanos = clock.nanos();
+            boolean fresh = watched && after != Snapshot.NONE.number();
             if (!watched) {
                 watched = true;
-                nodes.beginAsking(clock.nanos());
-                // Its own figures are there at once.
-                ask(node.name());
-                askOthers();
                 lookAtChildren();
-                publish();
-                Self.sendAfter(LOOK, new Tick());
+                Self.sendAfter(TICK, new Tick());
             }
-            if (last.number() > after) {
+            if (!fresh) {
+                askAll(List.of(caller));
+            } else if (last.number() > after) {
                 caller.reply(last);
             } else {
                 waiting.add(caller);
@@ -195,16 +226,13 @@ record Feed(Parts parts) implements GenServer<Feed.Message, Feed.State> {
                 waiting.clear();
                 return;
             }
-            boolean changed = lookAtChildren();
-            boolean due = clock.nanos() - askedNanos >= ASK.toNanos();
-            if (due) {
-                ask(node.name());
-                askOthers();
+            if (clock.nanos() - askedNanos >= WATCHED_INTERVAL.toNanos()) {
+                askAll(List.of());
             }
-            if (changed || due) {
+            if (lookAtChildren()) {
                 publish();
             }
-            Self.sendAfter(LOOK, new Tick());
+            Self.sendAfter(TICK, new Tick());
         }
 
         private boolean lookAtChildren() {
@@ -224,45 +252,79 @@ record Feed(Parts parts) implements GenServer<Feed.Message, Feed.State> {
             return changed;
         }
 
-        private void askOthers() {
+        // ---- rounds
+
+        void poll() {
+            if (!watched) {
+                askAll(List.of());
+            }
+            Duration stretched = UNWATCHED_PER_NODE.multipliedBy(cluster.nodes().size());
+            Self.sendAfter(Collections.max(List.of(UNWATCHED_INTERVAL, stretched)), new Poll());
+        }
+
+        private void askAll(List<From<Snapshot>> readers) {
             askedNanos = clock.nanos();
-            cluster.nodes().stream()
-                    .filter(other -> node.understands(other, Feature.CONSOLE))
-                    .forEach(this::ask);
+            Set<NodeName> all = new TreeSet<>(cluster.nodes());
+            all.add(node.name());
+            round++;
+            rounds.put(round, new Round(all, readers));
+            all.forEach(other -> ask(round, other));
         }
 
         /// In a process of its own, so that a slow node holds up nobody.
-        private void ask(NodeName other) {
+        private void ask(long number, NodeName other) {
             Pid feed = Self.pid();
             long crashes = nodes.crashes(other);
             Self.spawn(() -> {
                 Instant asked = clock.now();
+                Optional<NodeHealth> health = Optional.empty();
                 try {
-                    NodeReport report = Self.call(Reporter.NAME.on(other), new Question.Report(crashes), ASK);
+                    health = report(other, crashes);
+                } finally {
                     Instant middle =
                             asked.plus(Duration.between(asked, clock.now()).dividedBy(2));
-                    Self.cast(feed, new Told(other, report, Duration.between(middle, report.time())));
-                } catch (ExitException e) {
-                    // It runs no console, or is too slow: the page shows it as silent.
+                    Duration skew = health.map(
+                                    one -> Duration.between(middle, one.report().time()))
+                            .orElse(Duration.ZERO);
+                    Self.cast(feed, new Told(number, other, health, skew));
                 }
             });
         }
 
-        void told(NodeName other, NodeReport report, Duration skew) {
-            boolean first = last.cluster().nodes().stream()
-                    .anyMatch(one -> one.name().equals(other) && one.processes().isEmpty());
-            nodes.told(other, report, skew, clock.nanos()).forEach(timeline::add);
-            if (first) {
+        /// Empty if the node runs no console, or is too slow.
+        private Optional<NodeHealth> report(NodeName other, long crashes) {
+            try {
+                if (other.equals(node.name()) || node.understands(other, Feature.HEALTH)) {
+                    return Optional.of(
+                            Self.call(Reporter.NAME.on(other), new Question.Health(crashes), REPORT_TIMEOUT));
+                }
+                return node.understands(other, Feature.CONSOLE)
+                        ? Optional.of(NodeHealth.of(
+                                Self.call(Reporter.NAME.on(other), new Question.Report(crashes), REPORT_TIMEOUT)))
+                        : Optional.empty();
+            } catch (ExitException e) {
+                return Optional.empty();
+            }
+        }
+
+        void told(Told told) {
+            told.health()
+                    .ifPresentOrElse(
+                            health -> nodes.told(told.node(), health, told.skew(), told.round())
+                                    .forEach(timeline::add),
+                            () -> nodes.silent(told.node(), told.round()));
+            Round open = Objects.requireNonNull(rounds.get(told.round()));
+            open.pending().remove(told.node());
+            if (open.pending().isEmpty()) {
+                rounds.remove(told.round());
+                summarize();
+                history.add(overview);
+                waiting.addAll(open.readers());
                 publish();
             }
         }
 
-        private void publish() {
-            if (!watched) {
-                // Events wait, so that those of children come among them in order.
-                return;
-            }
-            timeline.publish(clock.nanos());
+        private void summarize() {
             Instant now = clock.now();
             List<String> withoutQuorum = nodes.withoutQuorum(node.name());
             List<Overview.OfSupervisor> supervisors = parts.supervisors().stream()
@@ -274,7 +336,16 @@ record Feed(Parts parts) implements GenServer<Feed.Message, Feed.State> {
                             one.quorum().isPresent() ? "quorum" : "available",
                             !withoutQuorum.contains(one.name())))
                     .toList();
-            Overview overview = new Overview(now, nodes.view(now, clock.nanos()), supervisors, nodes.discovery());
+            List<Overview.OfNode> view = nodes.view(now, parts.voters(), parts.expected());
+            overview = new Overview(now, view, supervisors, nodes.discovery(), Diagnosis.of(view));
+        }
+
+        private void publish() {
+            if (!watched) {
+                // Events wait, so that those of children come among them in order.
+                return;
+            }
+            timeline.publish(clock.nanos());
             last = new Snapshot(last.number() + 1, overview, children, timeline.last());
             waiting.forEach(caller -> caller.reply(last));
             waiting.clear();

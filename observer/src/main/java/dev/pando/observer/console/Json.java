@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
+import dev.pando.observer.http.HealthProblem;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -30,6 +31,7 @@ final class Json {
             .addModule(new SimpleModule()
                     .addSerializer(NodeName.class, ToStringSerializer.instance)
                     .addSerializer(Pid.class, ToStringSerializer.instance)
+                    .addSerializer(HealthProblem.Severity.class, new Label())
                     .addSerializer(Instant.class, new Time()))
             .defaultPropertyInclusion(
                     JsonInclude.Value.construct(JsonInclude.Include.NON_ABSENT, JsonInclude.Include.NON_ABSENT))
@@ -40,6 +42,14 @@ final class Json {
         @Override
         public void serialize(Instant value, JsonGenerator to, SerializerProvider provider) throws IOException {
             to.writeString(TIME.format(value));
+        }
+    }
+
+    private static final class Label extends JsonSerializer<HealthProblem.Severity> {
+        @Override
+        public void serialize(HealthProblem.Severity value, JsonGenerator to, SerializerProvider provider)
+                throws IOException {
+            to.writeString(value.label());
         }
     }
 

@@ -9,12 +9,16 @@ import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Name;
 import dev.pando.core.Node;
+import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.core.ProcessInfo;
 import dev.pando.core.ProcessRelations;
 import dev.pando.core.Supervisor;
 import dev.pando.global.GlobalStatus;
 import dev.pando.horde.DistributedSupervisor;
+import dev.pando.horde.SupervisorMembers;
+import dev.pando.observer.http.HealthChecks;
+import dev.pando.observer.http.HealthProblem;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -26,21 +30,32 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /// Finds out what a node says of itself.
-record NodeFacts(Parts parts) {
+record NodeFacts(Parts parts, HealthChecks checks) {
 
     /// The most processes of a tree.
     static final int TREE_MAX = 2_000;
 
     private static final Duration STATE = Duration.ofSeconds(2);
     private static final Duration QUORUM = Duration.ofMillis(500);
-    private static final Duration DRAIN = Duration.ofSeconds(30);
     private static final Duration STOP = Duration.ofSeconds(5);
     private static final int STATE_MAX = 4_000;
 
-    NodeReport report(long crashesAfter) {
+    NodeHealth health(long crashesAfter) {
+        NodeName self = parts.node().name();
+        List<HealthProblem> problems = problems();
+        Map<String, SupervisorMembers> members = members();
+        return new NodeHealth(
+                report(crashesAfter, problems, members),
+                problems,
+                members.values().stream().anyMatch(one -> one.drained().contains(self)),
+                parts.meters().map(registry -> Load.read(registry, self)).orElse(Map.of()));
+    }
+
+    private NodeReport report(long crashesAfter, List<HealthProblem> problems, Map<String, SupervisorMembers> members) {
         Cluster cluster = parts.cluster();
         Node node = parts.node();
         Runtime jvm = Runtime.getRuntime();
@@ -56,24 +71,32 @@ record NodeFacts(Parts parts) {
                 Math.max(0, cpu),
                 jvm.totalMemory() - jvm.freeMemory(),
                 jvm.maxMemory(),
-                problem(),
+                notReady(problems),
                 cluster.nodes(),
                 links(),
                 crashes,
                 refused(),
                 discovery(),
-                withoutQuorum());
+                members.keySet().stream()
+                        .filter(name ->
+                                !Objects.requireNonNull(members.get(name)).hasQuorum())
+                        .toList());
     }
 
-    private Optional<String> problem() {
-        if (parts.ready().isEmpty()) {
-            return Optional.empty();
-        }
+    private List<HealthProblem> problems() {
         try {
-            return parts.ready().get().problem();
-        } catch (Exception e) {
-            return Optional.of("the check has failed: " + e);
+            return checks.problems();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("the health checks were interrupted", e);
         }
+    }
+
+    private static Optional<String> notReady(List<HealthProblem> problems) {
+        return problems.stream()
+                .filter(problem -> problem.severity() == HealthProblem.Severity.CRITICAL)
+                .map(problem -> problem.check().equals(NodeHealth.READY) ? problem.reason() : problem.toString())
+                .reduce((first, second) -> first + "\n" + second);
     }
 
     private List<NodeReport.Link> links() {
@@ -112,19 +135,17 @@ record NodeFacts(Parts parts) {
         }
     }
 
-    private List<String> withoutQuorum() {
-        return parts.supervisors().stream()
-                .filter(supervisor -> supervisor.quorum().isPresent() && !hasQuorum(supervisor))
-                .map(DistributedSupervisor::name)
-                .toList();
-    }
-
-    private boolean hasQuorum(DistributedSupervisor supervisor) {
-        try {
-            return supervisor.statusOf(parts.node().name(), QUORUM).hasQuorum();
-        } catch (ExitException e) {
-            return false;
+    /// By the names of the supervisors that answer. One that is stopped says nothing about the majority.
+    private Map<String, SupervisorMembers> members() {
+        Map<String, SupervisorMembers> members = new LinkedHashMap<>();
+        for (DistributedSupervisor supervisor : parts.supervisors()) {
+            try {
+                members.put(supervisor.name(), supervisor.members(QUORUM));
+            } catch (ExitException e) {
+                // The health checks report it.
+            }
         }
+        return members;
     }
 
     // ---- processes
@@ -277,14 +298,6 @@ record NodeFacts(Parts parts) {
     }
 
     // ---- actions
-
-    int drain() {
-        int left = 0;
-        for (DistributedSupervisor supervisor : parts.supervisors()) {
-            left += supervisor.drain(DRAIN);
-        }
-        return left;
-    }
 
     boolean stop(Pid pid) {
         return parts.node().stop(pid, STOP);

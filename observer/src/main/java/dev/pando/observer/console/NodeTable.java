@@ -2,26 +2,28 @@ package dev.pando.observer.console;
 
 import dev.pando.cluster.NodeDown;
 import dev.pando.core.NodeName;
+import dev.pando.observer.http.HealthProblem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The nodes of a cluster: those that are there, and those that were there until a while ago. Knows neither processes
 /// nor a clock; confined to one process.
 final class NodeTable {
 
-    /// How long a node stays in the table after it is gone.
+    /// How long a node stays in the table after it is gone, unless it is expected.
     static final Duration GONE = Duration.ofMinutes(10);
-
-    /// After that long without an answer a node is silent, and what it has said counts no more.
-    static final Duration SILENCE = Duration.ofMillis(2_500);
 
     private static final class Known {
         Overview.State state = Overview.State.UP;
@@ -29,27 +31,34 @@ final class NodeTable {
         SortedMap<String, String> labels;
 
         @Nullable
-        NodeReport report;
+        NodeHealth health;
 
-        long heardNanos;
+        /// The latest round of questions whose outcome is known.
+        long round;
+
+        boolean silent;
+        Map<String, Double> load = Map.of();
         Duration skew = Duration.ZERO;
         long crashes;
 
-        Known(Instant since, SortedMap<String, String> labels, long nowNanos) {
+        Known(Instant since, SortedMap<String, String> labels) {
             this.since = since;
             this.labels = labels;
-            this.heardNanos = nowNanos;
+        }
+
+        Optional<NodeReport> report() {
+            return Optional.ofNullable(health).map(NodeHealth::report);
         }
     }
 
     private final SortedMap<NodeName, Known> nodes = new TreeMap<>();
 
     /// A node is there. Returns whether that is news.
-    boolean up(NodeName node, SortedMap<String, String> labels, Instant now, long nowNanos) {
+    boolean up(NodeName node, SortedMap<String, String> labels, Instant now) {
         Known known = nodes.get(node);
         boolean news = known == null || known.state != Overview.State.UP;
         if (news) {
-            nodes.put(node, new Known(now, labels, nowNanos));
+            nodes.put(node, new Known(now, labels));
         }
         return news;
     }
@@ -63,9 +72,13 @@ final class NodeTable {
         }
     }
 
-    /// Nobody has asked for a while, so silence says nothing.
-    void beginAsking(long nowNanos) {
-        nodes.values().forEach(known -> known.heardNanos = nowNanos);
+    /// A node has not answered a round of questions. Its figures are hidden until it answers a later one.
+    void silent(NodeName node, long round) {
+        Known known = nodes.get(node);
+        if (known != null && round > known.round) {
+            known.round = round;
+            known.silent = true;
+        }
     }
 
     /// The number of the last crash that a node has told of.
@@ -77,11 +90,12 @@ final class NodeTable {
     /// A node has answered. Returns what has happened there since its last answer.
     ///
     /// @param skew how far its clock is ahead
-    List<Event> told(NodeName node, NodeReport report, Duration skew, long nowNanos) {
+    List<Event> told(NodeName node, NodeHealth health, Duration skew, long round) {
         Known known = nodes.get(node);
-        if (known == null || known.state != Overview.State.UP) {
+        if (known == null || known.state != Overview.State.UP || round < known.round) {
             return List.of();
         }
+        NodeReport report = health.report();
         List<Event> events = new ArrayList<>();
         report.crashes().stream()
                 .filter(crash -> crash.number() > known.crashes)
@@ -95,15 +109,31 @@ final class NodeTable {
                             "a process has crashed: " + crash.reason(),
                             1));
                 });
-        NodeReport before = known.report;
-        if (before != null) {
-            events.addAll(refused(node, before, report));
-            events.addAll(lookups(node, before, report));
-        }
-        known.report = report;
+        Optional<NodeHealth> before = Optional.ofNullable(known.health);
+        before.ifPresent(earlier -> {
+            events.addAll(refused(node, earlier.report(), report));
+            events.addAll(lookups(node, earlier.report(), report));
+        });
+        // By this node's clock, like the loss of a node.
+        Instant time = report.time().minus(skew);
+        List<HealthProblem> former = before.map(NodeHealth::problems).orElse(List.of());
+        onlyIn(former, health.problems())
+                .forEach(one -> events.add(
+                        Event.of(time, node, Event.Kind.RESOLVED, one.check(), "the check passes again", 1)));
+        onlyIn(health.problems(), former)
+                .forEach(one -> events.add(Event.of(time, node, Event.Kind.PROBLEM, one.check(), one.reason(), 1)));
+        known.load = Load.between(before, health);
+        known.health = health;
         known.skew = skew;
-        known.heardNanos = nowNanos;
+        known.round = round;
+        known.silent = false;
         return events;
+    }
+
+    /// Compares by check, since a reason may have a figure that changes with each report.
+    private static Stream<HealthProblem> onlyIn(List<HealthProblem> these, List<HealthProblem> others) {
+        return these.stream()
+                .filter(one -> others.stream().noneMatch(other -> other.check().equals(one.check())));
     }
 
     private static List<Event> refused(NodeName node, NodeReport before, NodeReport report) {
@@ -136,20 +166,45 @@ final class NodeTable {
     }
 
     /// The table as it is now.
-    List<Overview.OfNode> view(Instant now, long nowNanos) {
-        nodes.values()
-                .removeIf(known -> known.state != Overview.State.UP
-                        && known.since.plus(GONE).isBefore(now));
+    ///
+    /// @param voters stay listed while they are absent
+    /// @param expected how many nodes there should be. While there are fewer, the nodes that went last stay listed
+    List<Overview.OfNode> view(Instant now, Set<NodeName> voters, int expected) {
+        for (NodeName voter : voters) {
+            if (!nodes.containsKey(voter)) {
+                Known missing = new Known(now, new TreeMap<>());
+                missing.state = Overview.State.MISSING;
+                nodes.put(voter, missing);
+            }
+        }
+        Set<NodeName> needed = new TreeSet<>(voters);
+        nodes.forEach((name, known) -> {
+            if (known.state == Overview.State.UP) {
+                needed.add(name);
+            }
+        });
+        needed.addAll(nodes.entrySet().stream()
+                .filter(one -> !needed.contains(one.getKey()))
+                .sorted(Comparator.comparing((Map.Entry<NodeName, Known> one) -> one.getValue().since)
+                        .reversed())
+                .limit(Math.max(0, expected - needed.size()))
+                .map(Map.Entry::getKey)
+                .toList());
+        nodes.entrySet()
+                .removeIf(one -> !needed.contains(one.getKey())
+                        && (one.getValue().state == Overview.State.MISSING
+                                || one.getValue().since.plus(GONE).isBefore(now)));
         List<Overview.OfNode> view = new ArrayList<>();
-        nodes.forEach((name, known) -> view.add(view(name, known, nowNanos)));
+        nodes.forEach((name, known) -> view.add(view(name, known, voters.contains(name), needed.contains(name))));
         return view;
     }
 
-    private static Overview.OfNode view(NodeName name, Known known, long nowNanos) {
-        Optional<NodeReport> last = Optional.ofNullable(known.report);
+    private static Overview.OfNode view(NodeName name, Known known, boolean voter, boolean expected) {
+        Optional<NodeReport> last = known.report();
         boolean up = known.state == Overview.State.UP;
-        boolean silent = up && nowNanos - known.heardNanos > SILENCE.toNanos();
-        Optional<NodeReport> fresh = last.filter(_ -> up && !silent);
+        boolean silent = up && known.silent;
+        Optional<NodeHealth> health = Optional.ofNullable(known.health).filter(_ -> up && !silent);
+        Optional<NodeReport> fresh = health.map(NodeHealth::report);
         return new Overview.OfNode(
                 name,
                 known.state,
@@ -165,13 +220,19 @@ final class NodeTable {
                 fresh.map(report -> report.problem().isEmpty()),
                 fresh.flatMap(NodeReport::problem),
                 last.map(NodeReport::sees),
-                fresh.map(NodeReport::links));
+                fresh.map(NodeReport::links),
+                voter,
+                expected,
+                health.map(NodeHealth::drained).orElse(false),
+                health.map(NodeHealth::problems).orElse(List.of()),
+                fresh.map(NodeReport::time),
+                fresh.map(_ -> known.load));
     }
 
     /// What cannot be looked up, on all nodes that have answered.
     List<Overview.Lookup> discovery() {
         List<Overview.Lookup> all = new ArrayList<>();
-        nodes.forEach((name, known) -> Optional.ofNullable(known.report)
+        nodes.forEach((name, known) -> known.report()
                 .filter(_ -> known.state == Overview.State.UP)
                 .ifPresent(report -> report.discovery()
                         .forEach(one ->
@@ -182,7 +243,8 @@ final class NodeTable {
     /// The supervisors of a node that see too few voters.
     List<String> withoutQuorum(NodeName node) {
         Known known = nodes.get(node);
-        NodeReport report = known == null ? null : known.report;
-        return report == null ? List.of() : report.withoutQuorum();
+        return known == null
+                ? List.of()
+                : known.report().map(NodeReport::withoutQuorum).orElse(List.of());
     }
 }

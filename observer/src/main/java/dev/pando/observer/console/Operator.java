@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -94,6 +95,7 @@ final class Operator {
     private Action action(String name, JsonNode body) throws Problem {
         return switch (name) {
             case "drain" -> drain(node(text(body, "node")));
+            case "undrain" -> undrain(node(text(body, "node")));
             case "move" -> move(supervisor(body), text(body, "child"), node(text(body, "to")));
             case "restart" -> restart(supervisor(body), text(body, "child"));
             case "redistribute" -> redistribute(supervisor(body));
@@ -103,7 +105,7 @@ final class Operator {
                 throw new Problem(
                         Problem.NOT_FOUND,
                         "no action is called '" + name
-                                + "'; there are drain, move, restart, redistribute, stop and remove-voter");
+                                + "'; there are drain, undrain, move, restart, redistribute, stop and remove-voter");
         };
     }
 
@@ -165,12 +167,14 @@ final class Operator {
 
     // ---- the actions
 
-    private Action drain(NodeName drained) {
-        int children = (int) parts.supervisors().stream()
-                .flatMap(supervisor -> supervisor.children().stream())
-                .filter(child -> child.owner().equals(drained))
+    private Action drain(NodeName drained) throws Problem {
+        refuse(Draining.refusal(parts, drained));
+        int children = Draining.children(parts, drained);
+        int others = (int) parts.supervisors().stream()
+                .flatMap(supervisor -> supervisor.members(PLAN).active().stream())
+                .filter(other -> !other.equals(drained))
+                .distinct()
                 .count();
-        int others = parts.cluster().nodes().size();
         String moving = counted(children, "child", "children") + " of " + drained + " ";
         return new Action(
                 drained.toString(),
@@ -178,12 +182,42 @@ final class Operator {
                         moving + (children == 1 ? "moves" : "move") + " to " + counted(others, "node", "nodes"),
                         children),
                 () -> {
-                    int left = Api.ask(node, drained, new Question.Drain(), PATIENCE);
+                    int left = canUndrain(drained)
+                            ? setDrained(drained, true)
+                            : Api.ask(node, drained, new Question.Drain(), PATIENCE);
                     return new Outcome(
                             moving + (children == 1 ? "has" : "have") + " moved; " + left
                                     + " left there, and it takes no more",
                             Math.max(0, children - left));
                 });
+    }
+
+    private Action undrain(NodeName drained) throws Problem {
+        if (!canUndrain(drained)) {
+            throw new Problem(Problem.CONFLICT, "the release of " + drained + " cannot undo a drain; restart the node");
+        }
+        Outcome outcome = new Outcome(drained + " takes children again; those that have moved stay where they are", 0);
+        return new Action(drained.toString(), outcome, () -> {
+            setDrained(drained, false);
+            return outcome;
+        });
+    }
+
+    private boolean canUndrain(NodeName other) {
+        return other.equals(node.name()) || node.understands(other, Feature.HEALTH);
+    }
+
+    /// Returns how many children are left there.
+    private int setDrained(NodeName other, boolean drained) throws Problem {
+        Question.Drained answer = Api.ask(node, other, new Question.SetDrained(drained), PATIENCE);
+        refuse(answer.refusal());
+        return answer.left();
+    }
+
+    private static void refuse(Optional<String> reason) throws Problem {
+        if (reason.isPresent()) {
+            throw new Problem(Problem.CONFLICT, reason.get());
+        }
     }
 
     private Action move(DistributedSupervisor supervisor, String id, NodeName to) throws Problem {

@@ -2,6 +2,7 @@ package dev.pando.observer.console;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.pando.core.NodeName;
+import dev.pando.observer.http.HealthProblem;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -9,14 +10,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /// The cluster at a glance.
-record Overview(Instant time, List<OfNode> nodes, List<OfSupervisor> supervisors, List<Lookup> discovery) {
+record Overview(
+        Instant time,
+        List<OfNode> nodes,
+        List<OfSupervisor> supervisors,
+        List<Lookup> discovery,
+        List<Finding> problems) {
 
-    static final Overview NONE = new Overview(Instant.EPOCH, List.of(), List.of(), List.of());
+    static final Overview NONE = new Overview(Instant.EPOCH, List.of(), List.of(), List.of(), List.of());
 
     enum State {
         UP,
         LOST,
-        LEFT;
+        LEFT,
+        /// A voter that this console has never seen.
+        MISSING;
 
         @JsonValue
         String text() {
@@ -28,6 +36,9 @@ record Overview(Instant time, List<OfNode> nodes, List<OfSupervisor> supervisors
     ///
     /// @param since when it came, was lost or left
     /// @param silent whether it has not answered in time
+    /// @param expected whether the cluster is incomplete without it
+    /// @param reportedAt the time of its figures, by its own clock
+    /// @param load see [Load#between]
     record OfNode(
             NodeName name,
             State state,
@@ -43,7 +54,16 @@ record Overview(Instant time, List<OfNode> nodes, List<OfSupervisor> supervisors
             Optional<Boolean> ready,
             Optional<String> problem,
             Optional<List<NodeName>> sees,
-            Optional<List<NodeReport.Link>> links) {}
+            Optional<List<NodeReport.Link>> links,
+            boolean voter,
+            boolean expected,
+            boolean drained,
+            List<HealthProblem> problems,
+            Optional<Instant> reportedAt,
+            Optional<Map<String, Double>> load) {}
+
+    /// A problem, and the nodes that have it.
+    record Finding(HealthProblem.Severity severity, String check, List<NodeName> nodes, String reason) {}
 
     /// @param placement `quorum` if its children need a majority of voters, else `available`
     /// @param quorum whether this node sees that majority

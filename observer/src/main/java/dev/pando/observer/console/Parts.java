@@ -4,17 +4,23 @@ import dev.pando.cluster.Cluster;
 import dev.pando.cluster.Groups;
 import dev.pando.cluster.discovery.Topologies;
 import dev.pando.core.Node;
+import dev.pando.core.NodeName;
 import dev.pando.global.GlobalRegistry;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.ReplicatedEntries;
+import dev.pando.observer.http.HealthChecks;
 import dev.pando.observer.http.ReadinessCheck;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /// What a console shows of its node.
 ///
-/// @param ready says why the node is not ready
+/// @param health the node's checks; empty if the application has given none
+/// @param meters where the figures of the charts are read
 record Parts(
         Cluster cluster,
         List<DistributedSupervisor> supervisors,
@@ -22,7 +28,9 @@ record Parts(
         List<ReplicatedEntries> replicated,
         List<Groups> groups,
         List<Topologies> topologies,
-        Optional<ReadinessCheck> ready) {
+        Optional<ReadinessCheck> ready,
+        Optional<HealthChecks> health,
+        Optional<MeterRegistry> meters) {
 
     Parts {
         supervisors = List.copyOf(supervisors);
@@ -33,31 +41,93 @@ record Parts(
     }
 
     static Parts of(Cluster cluster) {
-        return new Parts(cluster, List.of(), List.of(), List.of(), List.of(), List.of(), Optional.empty());
+        return new Parts(
+                cluster,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     Parts with(DistributedSupervisor supervisor) {
-        return new Parts(cluster, add(supervisors, supervisor), registries, replicated, groups, topologies, ready);
+        return new Parts(
+                cluster,
+                add(supervisors, supervisor),
+                registries,
+                replicated,
+                groups,
+                topologies,
+                ready,
+                health,
+                meters);
     }
 
     Parts with(GlobalRegistry registry) {
-        return new Parts(cluster, supervisors, add(registries, registry), replicated, groups, topologies, ready);
+        return new Parts(
+                cluster, supervisors, add(registries, registry), replicated, groups, topologies, ready, health, meters);
     }
 
     Parts with(ReplicatedEntries registry) {
-        return new Parts(cluster, supervisors, registries, add(replicated, registry), groups, topologies, ready);
+        return new Parts(
+                cluster, supervisors, registries, add(replicated, registry), groups, topologies, ready, health, meters);
     }
 
     Parts with(Groups scope) {
-        return new Parts(cluster, supervisors, registries, replicated, add(groups, scope), topologies, ready);
+        return new Parts(
+                cluster, supervisors, registries, replicated, add(groups, scope), topologies, ready, health, meters);
     }
 
     Parts with(Topologies more) {
-        return new Parts(cluster, supervisors, registries, replicated, groups, add(topologies, more), ready);
+        return new Parts(
+                cluster, supervisors, registries, replicated, groups, add(topologies, more), ready, health, meters);
     }
 
     Parts with(ReadinessCheck check) {
-        return new Parts(cluster, supervisors, registries, replicated, groups, topologies, Optional.of(check));
+        return new Parts(
+                cluster, supervisors, registries, replicated, groups, topologies, Optional.of(check), health, meters);
+    }
+
+    Parts with(HealthChecks checks) {
+        return new Parts(
+                cluster, supervisors, registries, replicated, groups, topologies, ready, Optional.of(checks), meters);
+    }
+
+    Parts with(MeterRegistry registry) {
+        return new Parts(
+                cluster, supervisors, registries, replicated, groups, topologies, ready, health, Optional.of(registry));
+    }
+
+    /// The application's checks, or else those of the supervisors that are shown.
+    HealthChecks checks() {
+        HealthChecks checks = health.orElseGet(() -> {
+            HealthChecks standard = HealthChecks.of(node());
+            for (DistributedSupervisor supervisor : supervisors) {
+                standard = standard.supervisor(supervisor);
+            }
+            return standard;
+        });
+        return ready.map(check -> checks.check(NodeHealth.READY, check)).orElse(checks);
+    }
+
+    /// The voters of all supervisors and registries.
+    SortedSet<NodeName> voters() {
+        SortedSet<NodeName> voters = new TreeSet<>();
+        supervisors.forEach(one -> one.quorum().ifPresent(quorum -> voters.addAll(quorum.voters())));
+        registries.forEach(one -> voters.addAll(one.status().voters()));
+        return voters;
+    }
+
+    /// How many nodes the [dev.pando.observer.ClusterMonitor] among the meters expects; 1 without one.
+    int expected() {
+        return meters.map(all -> all.find("pando.cluster.expected")
+                        .tag("node", node().name().toString())
+                        .gauge())
+                .map(gauge -> (int) gauge.value())
+                .orElse(1);
     }
 
     private static <T> List<T> add(List<T> all, T one) {

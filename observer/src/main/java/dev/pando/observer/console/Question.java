@@ -16,6 +16,19 @@ sealed interface Question {
     @Requires(Feature.CONSOLE)
     record Report(long crashesAfter) implements Question, Call<NodeReport> {}
 
+    /// As [Report], with problems and meters.
+    @Requires(Feature.HEALTH)
+    record Health(long crashesAfter) implements Question, Call<NodeHealth> {}
+
+    /// Drains or undrains the node.
+    @Requires(Feature.HEALTH)
+    record SetDrained(boolean drained) implements Question, Call<Drained> {}
+
+    /// @param refusal why the node stays as it was
+    /// @param left how many children are on the node after a drain
+    @Requires(Feature.HEALTH)
+    record Drained(Optional<String> refusal, int left) {}
+
     /// Its processes, those with a parent after it; at most [NodeFacts#TREE_MAX].
     @Requires(Feature.CONSOLE)
     record Tree() implements Question, Call<List<ProcessRow>> {}

@@ -27,12 +27,17 @@ record Reporter(NodeFacts facts) implements GenServer<Question, NodeFacts> {
     @Override
     public Step<NodeFacts> handle(Question question, NodeFacts state) {
         switch (question) {
-            case Question.Report report -> answer(report, () -> facts.report(report.crashesAfter()));
+            case Question.Report report ->
+                answer(report, () -> facts.health(report.crashesAfter()).report());
+            case Question.Health health -> answer(health, () -> facts.health(health.crashesAfter()));
+            case Question.SetDrained set ->
+                answer(set, () -> set.drained() ? Draining.drain(facts.parts()) : Draining.undrain(facts.parts()));
             case Question.Tree tree -> answer(tree, facts::tree);
             case Question.Processes processes -> answer(processes, () -> facts.processes(processes));
             case Question.Look look -> answer(look, () -> facts.look(look.pid()));
             case Question.Registries registries -> answer(registries, facts::registries);
-            case Question.Drain drain -> answer(drain, facts::drain);
+            case Question.Drain drain ->
+                answer(drain, () -> Draining.drain(facts.parts()).left());
             case Question.Stop stop -> answer(stop, () -> facts.stop(stop.pid()));
         }
         return Step.noReply(state);

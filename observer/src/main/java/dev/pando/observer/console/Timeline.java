@@ -3,16 +3,22 @@ package dev.pando.observer.console;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The last events of a cluster. Like ones that follow each other fast become one with a count, so that ten thousand
 /// starts do not push out the loss of a node. Knows neither processes nor a clock; confined to one process.
 final class Timeline {
 
     static final int LENGTH_MAX = 1_000;
+
+    /// How many events each of the two lesser classes keeps in any case.
+    private static final int RESERVE = 200;
 
     /// How long like events are gathered after one was published. Later ones are events of their own.
     static final Duration PAUSE = Duration.ofSeconds(10);
@@ -47,9 +53,22 @@ final class Timeline {
             }
         }
         waiting.add(event);
-        if (waiting.size() > LENGTH_MAX) {
-            waiting.removeFirst();
+        trim(waiting);
+    }
+
+    /// Evicts the oldest event of the least important class that has more than its reserve, so that a flood of one
+    /// class neither pushes out more important events nor is locked out by old ones.
+    private static void trim(Collection<Event> events) {
+        if (events.size() <= LENGTH_MAX) {
+            return;
         }
+        Predicate<Event> routine = event -> event.kind().isRoutine();
+        Predicate<Event> major = event -> event.kind().isMajor();
+        Predicate<Event> evicted = Stream.of(routine, routine.or(major).negate())
+                .filter(kind -> events.stream().filter(kind).count() > RESERVE)
+                .findFirst()
+                .orElse(major);
+        events.stream().filter(evicted).findFirst().ifPresent(events::remove);
     }
 
     /// Publishes what is due, in the order in which it happened.
@@ -71,13 +90,11 @@ final class Timeline {
         lastId++;
         last.addLast(new Event(
                 lastId, event.time(), event.node(), event.kind(), event.subject(), event.text(), event.count()));
-        if (last.size() > LENGTH_MAX) {
-            last.removeFirst();
-        }
+        trim(last);
         recent.addLast(new Published(event, nowNanos));
     }
 
-    /// What was published last, oldest first.
+    /// What was published last, by id. An event that was reported late follows younger ones, so readers sort by time.
     List<Event> last() {
         return List.copyOf(last);
     }

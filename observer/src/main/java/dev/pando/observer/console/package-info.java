@@ -2,9 +2,11 @@
 ///
 /// - `Reporter` answers on each node what the consoles of the others ask: a `Question` each. `NodeFacts` finds the
 ///   answers.
-/// - `Feed` asks all nodes while somebody watches, and makes a `Snapshot` of what they say. It keeps `NodeTable`,
-///   `ChildRows` and `Timeline`, which know neither processes nor HTTP.
-/// - `Api` answers HTTP requests, `EventStream` those for live news, and `Operator` carries out actions.
+/// - `Feed` asks all nodes, and makes a `Snapshot` of what they say. It keeps `NodeTable`,
+///   `ChildRows`, `History` and `Timeline`, which know neither processes nor HTTP. `Load` computes the charts' values,
+///   and `Diagnosis` the list of problems.
+/// - `Api` answers HTTP requests, `EventStream` those for live news, and `Operator` carries out actions, with
+///   `Draining`.
 @NullMarked
 package dev.pando.observer.console;
 

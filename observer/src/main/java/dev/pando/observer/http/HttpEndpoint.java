@@ -70,17 +70,14 @@ public final class HttpEndpoint implements Supervisable {
 
     private final Node node;
     private final InetSocketAddress address;
-    private final SortedMap<String, ReadinessCheck> checks;
+    private final HealthChecks checks;
     private final SortedMap<String, PathHandler> handlers;
 
     private HttpEndpoint(
-            Node node,
-            InetSocketAddress address,
-            SortedMap<String, ReadinessCheck> checks,
-            SortedMap<String, PathHandler> handlers) {
+            Node node, InetSocketAddress address, HealthChecks checks, SortedMap<String, PathHandler> handlers) {
         this.node = node;
         this.address = address;
-        this.checks = Collections.unmodifiableSortedMap(checks);
+        this.checks = checks;
         this.handlers = Collections.unmodifiableSortedMap(handlers);
     }
 
@@ -93,7 +90,7 @@ public final class HttpEndpoint implements Supervisable {
             throw new IllegalArgumentException("http: the host of " + address.getHostString() + ":" + address.getPort()
                     + " is unknown; give an address of this machine, such as 127.0.0.1");
         }
-        return new HttpEndpoint(node, address, new TreeMap<>(), new TreeMap<>());
+        return new HttpEndpoint(node, address, HealthChecks.of(node), new TreeMap<>());
     }
 
     /// Adds a condition for `/ready`.
@@ -101,11 +98,14 @@ public final class HttpEndpoint implements Supervisable {
     /// @param name begins the line that tells of a problem
     /// @throws IllegalArgumentException when there is a check of this name
     public HttpEndpoint check(String name, ReadinessCheck check) {
-        SortedMap<String, ReadinessCheck> more = new TreeMap<>(checks);
-        if (more.put(name, check) != null) {
-            throw new IllegalArgumentException("two checks are called '" + name + "'");
-        }
-        return new HttpEndpoint(node, address, more, handlers);
+        return new HttpEndpoint(node, address, checks.check(name, check), handlers);
+    }
+
+    /// Answers `/ready` by checks that the console and the meters share. Those added with [#check] still apply.
+    ///
+    /// @throws IllegalArgumentException when two checks have the same name
+    public HttpEndpoint health(HealthChecks health) {
+        return new HttpEndpoint(node, address, checks.and(health), handlers);
     }
 
     /// Serves something else, too.
@@ -134,7 +134,7 @@ public final class HttpEndpoint implements Supervisable {
         HttpServer server = bind();
         server.createContext("/", exchange -> answer(exchange, probes));
         server.setExecutor(this::inTime);
-        Runnable unwatch = probes.watchShutdown();
+        Runnable unwatch = checks.watchShutdown();
         // Also when the process is killed: the next one needs the port.
         node.grant(Self.pid(), server, node.nextToken(), () -> {
             unwatch.run();

@@ -396,6 +396,28 @@ final class ConsoleIT {
                             .filter(one -> one.path("cause").asText().equals("DRAINED")))
                     .hasSize((int) there);
         }
+        theLastNodeCannotBeDrainedAndOthersCanBeUndrained();
+    }
+
+    private static void theLastNodeCannotBeDrainedAndOthersCanBeUndrained() throws Exception {
+        acts("drain", "{\"node\":\"n1\"}");
+        HttpResponse<String> refused = shop.post(0, "drain", Shop.ADA, "{\"node\":\"n3\"}");
+        assertThat(refused.statusCode()).isEqualTo(409);
+        assertThat(refused.body()).contains("n3@localhost is the last node");
+        assertThat(drainedNodes()).containsExactly("n1@localhost", "n2@localhost");
+
+        acts("undrain", "{\"node\":\"n1\"}");
+        assertThat(drainedNodes()).containsExactly("n2@localhost");
+    }
+
+    /// By the first snapshot of a new reader, which must not have reports from before its request.
+    private static List<String> drainedNodes() {
+        Snapshot first =
+                Feed.next(shop.members.getFirst().node(), 0, Shop.DEADLINE).orElseThrow();
+        return first.cluster().nodes().stream()
+                .filter(Overview.OfNode::drained)
+                .map(node -> node.name().toString())
+                .toList();
     }
 
     @Test

@@ -1,16 +1,20 @@
 package dev.pando.observer.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.pando.cluster.NodeDown;
 import dev.pando.core.Crash;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
+import dev.pando.observer.http.HealthProblem;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +23,6 @@ final class NodeTableTest {
     private static final NodeName A = NodeName.of("a");
     private static final NodeName B = NodeName.of("b");
     private static final Instant NOW = Instant.ofEpochSecond(2_000);
-    private static final long SECOND = 1_000_000_000L;
 
     private final NodeTable table = new NodeTable();
 
@@ -40,8 +43,31 @@ final class NodeTableTest {
                 List.of("carts"));
     }
 
-    private Overview.OfNode b(Instant now, long nanos) {
-        return table.view(now, nanos).stream()
+    private static NodeHealth health(Instant time, long sent, Map<String, Double> meters, HealthProblem... problems) {
+        List<NodeReport.Link> links = List.of(new NodeReport.Link(A, 0, 0, sent, 0, 0, 0));
+        NodeReport report = new NodeReport(
+                time,
+                Optional.empty(),
+                5,
+                0,
+                1,
+                2,
+                Optional.empty(),
+                List.of(A),
+                links,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
+        return new NodeHealth(report, List.of(problems), false, meters);
+    }
+
+    private List<Event> told(NodeReport report, long round) {
+        return table.told(B, NodeHealth.of(report), Duration.ofMillis(-7), round);
+    }
+
+    private Overview.OfNode b(Instant now) {
+        return table.view(now, Set.of(), 1).stream()
                 .filter(node -> node.name().equals(B))
                 .findFirst()
                 .orElseThrow();
@@ -49,52 +75,137 @@ final class NodeTableTest {
 
     @Test
     void aSilentNodeHasNoFiguresUntilItAnswersAgain() {
-        assertThat(table.up(B, new TreeMap<>(Map.of("region", "eu")), NOW, 0)).isTrue();
-        assertThat(table.up(B, new TreeMap<>(), NOW, 0)).isFalse();
-        table.told(B, report(List.of(), 0), Duration.ofMillis(-7), 0);
+        assertThat(table.up(B, new TreeMap<>(Map.of("region", "eu")), NOW)).isTrue();
+        assertThat(table.up(B, new TreeMap<>(), NOW)).isFalse();
+        told(report(List.of(), 0), 1);
 
-        assertThat(b(NOW, SECOND).processes()).contains(5);
-        assertThat(b(NOW, SECOND).clockSkewMillis()).contains(-7L);
-        assertThat(b(NOW, SECOND).ready()).contains(false);
-        assertThat(b(NOW, SECOND).silent()).isEmpty();
+        assertThat(b(NOW).processes()).contains(5);
+        assertThat(b(NOW).clockSkewMillis()).contains(-7L);
+        assertThat(b(NOW).ready()).contains(false);
+        assertThat(b(NOW).silent()).isEmpty();
 
-        assertThat(b(NOW, 4 * SECOND).silent()).contains(true);
-        assertThat(b(NOW, 4 * SECOND).processes()).isEmpty();
-        assertThat(b(NOW, 4 * SECOND).labels()).containsEntry("region", "eu");
+        table.silent(B, 2);
+        assertThat(b(NOW).silent()).contains(true);
+        assertThat(b(NOW).processes()).isEmpty();
+        assertThat(b(NOW).labels()).containsEntry("region", "eu");
 
-        table.beginAsking(9 * SECOND);
-        assertThat(b(NOW, 10 * SECOND).silent()).as("nobody had asked").isEmpty();
+        told(report(List.of(), 0), 4);
+        table.silent(B, 3);
+        assertThat(b(NOW).silent()).as("the timeout of an earlier round").isEmpty();
     }
 
     @Test
     void aLostNodeIsShownForAWhileWithWhomItSawLast() {
-        table.up(A, new TreeMap<>(), NOW, 0);
-        table.up(B, new TreeMap<>(), NOW, 0);
-        table.told(B, report(List.of(), 0), Duration.ZERO, 0);
+        table.up(A, new TreeMap<>(), NOW);
+        table.up(B, new TreeMap<>(), NOW);
+        told(report(List.of(), 0), 1);
         Instant lost = NOW.plusSeconds(60);
         table.down(B, NodeDown.Reason.UNREACHABLE, lost);
 
-        assertThat(b(lost, 0).state()).isEqualTo(Overview.State.LOST);
-        assertThat(b(lost, 0).since()).isEqualTo(lost);
-        assertThat(b(lost, 0).sees()).contains(List.of(A));
-        assertThat(b(lost, 0).processes()).isEmpty();
-        assertThat(table.view(lost.plus(NodeTable.GONE).plusMillis(1), 0))
+        assertThat(b(lost).state()).isEqualTo(Overview.State.LOST);
+        assertThat(b(lost).since()).isEqualTo(lost);
+        assertThat(b(lost).sees()).contains(List.of(A));
+        assertThat(b(lost).processes()).isEmpty();
+        assertThat(table.view(lost.plus(NodeTable.GONE).plusMillis(1), Set.of(), 1))
                 .extracting(Overview.OfNode::name)
                 .containsExactly(A);
     }
 
     @Test
+    void votersStayListedWhileTheyAreLostOrWereNeverSeen() {
+        NodeName c = NodeName.of("c");
+        table.up(A, new TreeMap<>(), NOW);
+        table.up(B, new TreeMap<>(), NOW);
+        table.down(B, NodeDown.Reason.UNREACHABLE, NOW);
+        Instant nextDay = NOW.plus(Duration.ofDays(1));
+
+        List<Overview.OfNode> view = table.view(nextDay, Set.of(A, B, c), 1);
+
+        assertThat(view)
+                .extracting(Overview.OfNode::state)
+                .containsExactly(Overview.State.UP, Overview.State.LOST, Overview.State.MISSING);
+        assertThat(Diagnosis.of(view)).flatExtracting(Overview.Finding::nodes).containsExactly(B, c);
+        assertThat(table.view(nextDay, Set.of(A), 1)).as("after their removal").hasSize(1);
+    }
+
+    @Test
+    void anExpectedNodeStaysListedUntilAnotherReplacesIt() {
+        table.up(A, new TreeMap<>(), NOW);
+        table.up(B, new TreeMap<>(), NOW);
+        table.down(B, NodeDown.Reason.LEFT, NOW);
+        Instant nextDay = NOW.plus(Duration.ofDays(1));
+
+        assertThat(Diagnosis.of(table.view(nextDay, Set.of(), 2)))
+                .flatExtracting(Overview.Finding::nodes)
+                .containsExactly(B);
+
+        table.up(NodeName.of("c"), new TreeMap<>(), nextDay);
+        assertThat(table.view(nextDay, Set.of(), 2))
+                .extracting(Overview.OfNode::name)
+                .doesNotContain(B);
+    }
+
+    @Test
+    void theBeginningAndEndOfAProblemAreEventsWhateverItsReasonSaysMeanwhile() {
+        table.up(B, new TreeMap<>(), NOW);
+        List<Event> events = new ArrayList<>();
+        for (String reason : List.of("silent for 3 s", "silent for 4 s")) {
+            HealthProblem outage = new HealthProblem("ledger", HealthProblem.Severity.CRITICAL, reason);
+            events.addAll(table.told(B, health(NOW, 0, Map.of(), outage), Duration.ZERO, 1));
+        }
+        events.addAll(table.told(B, health(NOW, 0, Map.of()), Duration.ZERO, 2));
+
+        assertThat(events).extracting(Event::kind).containsExactly(Event.Kind.PROBLEM, Event.Kind.RESOLVED);
+        assertThat(events).extracting(Event::subject).containsOnly("ledger");
+    }
+
+    @Test
+    void ratesFollowTheTimesOfReportsAndDoNotFallToZeroBetweenThem() {
+        table.up(B, new TreeMap<>(), NOW);
+        table.told(B, health(NOW, 100, Map.of("requests", 10.0, "requestsMillis", 50.0)), Duration.ZERO, 1);
+        table.told(
+                B,
+                health(NOW.plusSeconds(5), 600, Map.of("requests", 30.0, "requestsMillis", 250.0)),
+                Duration.ZERO,
+                2);
+
+        for (int millis : List.of(5_000, 5_200, 5_400)) {
+            assertThat(b(NOW.plusMillis(millis)).load().orElseThrow())
+                    .containsEntry("messages", 100.0)
+                    .containsEntry("requests", 4.0)
+                    .containsEntry("requestsMillis", 10.0)
+                    .doesNotContainKey("commits");
+        }
+    }
+
+    @Test
+    void theHistoryHasTheLastFifteenMinutes() {
+        table.up(B, new TreeMap<>(), NOW);
+        table.told(B, health(NOW, 0, Map.of()), Duration.ZERO, 1);
+        History history = new History();
+        for (int second = 0; second <= 3_600; second++) {
+            Instant now = NOW.plusSeconds(second);
+            history.add(new Overview(now, List.of(b(now)), List.of(), List.of(), List.of()));
+        }
+
+        assertThat(history.samples())
+                .hasSize(226)
+                .allMatch(sample -> sample.nodes().containsKey(B.toString()));
+        assertThat(history.samples().getFirst().time()).isEqualTo(NOW.plus(Duration.ofMinutes(45)));
+    }
+
+    @Test
     void whatHappenedSinceTheLastAnswerIsToldOnce() {
-        table.up(B, new TreeMap<>(), NOW, 0);
+        table.up(B, new TreeMap<>(), NOW);
         Crash crash = new Crash(3, NOW, new Pid(B, 1, 1), "Cart 'ada'", "IOException");
 
-        assertThat(table.told(B, report(List.of(crash), 5), Duration.ZERO, 0))
+        assertThat(told(report(List.of(crash), 5), 1))
                 .extracting(Event::kind, Event::subject)
-                .containsExactly(org.assertj.core.groups.Tuple.tuple(Event.Kind.PROCESS_CRASHED, "Cart 'ada'"));
+                .containsExactly(tuple(Event.Kind.PROCESS_CRASHED, "Cart 'ada'"), tuple(Event.Kind.PROBLEM, "ready"));
         assertThat(table.crashes(B)).isEqualTo(3);
-        assertThat(table.told(B, report(List.of(crash), 7), Duration.ZERO, 0))
+        assertThat(told(report(List.of(crash), 7), 2))
                 .extracting(Event::kind, Event::count)
-                .containsExactly(org.assertj.core.groups.Tuple.tuple(Event.Kind.REFUSED, 2));
+                .containsExactly(tuple(Event.Kind.REFUSED, 2));
         assertThat(table.withoutQuorum(B)).containsExactly("carts");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.core.NodeName;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class TimelineTest {
@@ -54,6 +55,32 @@ final class TimelineTest {
 
         assertThat(timeline.last()).extracting(Event::text).containsExactly("lost", "moved", "lost");
         assertThat(timeline.last()).extracting(Event::count).containsExactly(1, 9, 1);
+    }
+
+    @Test
+    void floodsOfRoutineEventsAndCrashesDoNotEvictALostNode() {
+        timeline.add(event(Event.Kind.NODE_DOWN, "lost", 1));
+        for (int i = 0; i < 2 * Timeline.LENGTH_MAX; i++) {
+            timeline.add(event(i % 2 == 0 ? Event.Kind.CHILD_STARTED : Event.Kind.PROCESS_CRASHED, "number " + i, 1));
+            // Half of them wait, as they do while nobody watches.
+            if (i > Timeline.LENGTH_MAX) {
+                timeline.publish(i * 10 * SECOND);
+            }
+        }
+
+        assertThat(timeline.last()).hasSize(Timeline.LENGTH_MAX);
+        assertThat(timeline.last().getFirst().text()).isEqualTo("lost");
+        assertThat(timeline.last()).extracting(Event::text).contains("number 1998", "number 1999");
+    }
+
+    @Test
+    void aProblemThatComesBackAtOnceIsNotMergedWithItsFirstTime() {
+        List<Event.Kind> kinds = List.of(Event.Kind.PROBLEM, Event.Kind.RESOLVED, Event.Kind.PROBLEM);
+        kinds.forEach(kind -> timeline.add(event(kind, "ledger", 1)));
+
+        timeline.publish(0);
+
+        assertThat(timeline.last()).extracting(Event::kind).isEqualTo(kinds);
     }
 
     @Test

@@ -1,0 +1,59 @@
+package dev.pando.observer.console;
+
+import dev.pando.core.NodeName;
+import dev.pando.observer.http.HealthProblem;
+import dev.pando.observer.http.HealthProblem.Severity;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Turns the state of all nodes into the list of problems that the page and `pando status` show.
+final class Diagnosis {
+
+    private record Key(Severity severity, String check, String reason) {}
+
+    private Diagnosis() {}
+
+    /// The worst first. Nodes with the same problem share an entry.
+    static List<Overview.Finding> of(List<Overview.OfNode> nodes) {
+        Map<Key, List<NodeName>> found = new LinkedHashMap<>();
+        for (Overview.OfNode node : nodes) {
+            absence(node)
+                    .map(reason -> new Key(Severity.WARNING, "node", reason))
+                    .ifPresent(key ->
+                            found.computeIfAbsent(key, _ -> new ArrayList<>()).add(node.name()));
+        }
+        for (Overview.OfNode node : nodes) {
+            for (HealthProblem problem : node.problems()) {
+                found.computeIfAbsent(
+                                new Key(problem.severity(), problem.check(), problem.reason()), _ -> new ArrayList<>())
+                        .add(node.name());
+            }
+        }
+        return found.entrySet().stream()
+                .map(one -> new Overview.Finding(
+                        one.getKey().severity(),
+                        one.getKey().check(),
+                        List.copyOf(one.getValue()),
+                        one.getKey().reason()))
+                .sorted(Comparator.comparing(Overview.Finding::severity))
+                .toList();
+    }
+
+    private static Optional<String> absence(Overview.OfNode node) {
+        return Optional.ofNullable(
+                switch (node.state()) {
+                    case UP ->
+                        node.silent().isPresent()
+                                ? "connected, but sends no report. Check for a frozen or overloaded process, and that"
+                                        + " it runs a console"
+                                : null;
+                    case LOST -> "lost: crashed, frozen or partitioned. Check its process and network, or restart it";
+                    case MISSING -> "not seen since this console started. Start it, or check its network";
+                    case LEFT -> node.expected() ? "shut down, but still expected. Start it again" : null;
+                });
+    }
+}

@@ -1,0 +1,33 @@
+package dev.pando.observer.console;
+
+import dev.pando.core.wire.Feature;
+import dev.pando.core.wire.Requires;
+import dev.pando.observer.http.HealthProblem;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// A [NodeReport] with what nodes of release 0.2 do not report.
+///
+/// @param drained whether a distributed supervisor takes no children on the node
+/// @param meters totals and current values, see [Load#read]
+@Requires(Feature.HEALTH)
+record NodeHealth(NodeReport report, List<HealthProblem> problems, boolean drained, Map<String, Double> meters) {
+
+    /// The name of a check that stands for all of a node's conditions for readiness.
+    static final String READY = "ready";
+
+    NodeHealth {
+        problems = List.copyOf(problems);
+        meters = Collections.unmodifiableMap(new TreeMap<>(meters));
+    }
+
+    /// The health of a node of release 0.2, as far as its report shows it.
+    static NodeHealth of(NodeReport report) {
+        List<HealthProblem> problems = report.problem().stream()
+                .map(reason -> new HealthProblem(READY, HealthProblem.Severity.CRITICAL, reason))
+                .toList();
+        return new NodeHealth(report, problems, false, Map.of());
+    }
+}

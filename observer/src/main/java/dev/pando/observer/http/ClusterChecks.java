@@ -1,0 +1,95 @@
+package dev.pando.observer.http;
+
+import dev.pando.cluster.Cluster;
+import dev.pando.core.ExitException;
+import dev.pando.core.ExitReason;
+import dev.pando.core.NodeName;
+import dev.pando.horde.DistributedSupervisor;
+import dev.pando.horde.Quorum;
+import dev.pando.horde.SupervisorMembers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The built-in checks of [HealthChecks]. Each returns its reason, or nothing while it holds.
+final class ClusterChecks {
+
+    private static final Duration TIMEOUT = Duration.ofMillis(700);
+
+    private ClusterChecks() {}
+
+    static Optional<String> members(Cluster cluster, int expected, List<NodeName> voters) {
+        List<NodeName> present = new ArrayList<>(cluster.nodes());
+        present.add(cluster.node().name());
+        List<NodeName> absent =
+                voters.stream().filter(voter -> !present.contains(voter)).toList();
+        if (!absent.isEmpty()) {
+            int spare = voters.size() - absent.size() - (voters.size() / 2 + 1);
+            return Optional.of((absent.size() == 1 ? "voter " : "voters ") + names(absent)
+                    + (absent.size() == 1 ? " is" : " are") + " missing"
+                    + (spare == 0 ? ". The loss of one more voter ends the majority" : ""));
+        }
+        return present.size() < expected
+                ? Optional.of("only " + present.size() + " of " + expected + " expected nodes are connected")
+                : Optional.empty();
+    }
+
+    static Optional<String> majority(DistributedSupervisor supervisor) {
+        return supervisor
+                .quorum()
+                .flatMap(quorum -> members(supervisor)
+                        .filter(members -> !members.hasQuorum())
+                        .map(members -> noMajority(quorum, members)));
+    }
+
+    private static String noMajority(Quorum quorum, SupervisorMembers members) {
+        List<NodeName> absent = quorum.voters().stream()
+                .filter(voter ->
+                        !members.active().contains(voter) && !members.drained().contains(voter))
+                .toList();
+        int present = quorum.voters().size() - absent.size();
+        if (present >= quorum.majority()) {
+            return "no majority: enough voters are connected, but too few have answered recently";
+        }
+        return "no majority: " + present + " of " + quorum.voters().size() + " voters available, " + quorum.majority()
+                + " needed. Start or reconnect " + names(absent);
+    }
+
+    static Optional<String> placement(DistributedSupervisor supervisor) {
+        try {
+            SupervisorMembers members = supervisor.members(TIMEOUT);
+            return members.active().isEmpty()
+                    ? Optional.of("all remaining nodes are drained, so no child can start. Undrain one of "
+                            + names(members.drained()))
+                    : Optional.empty();
+        } catch (ExitException e) {
+            return Optional.of(
+                    e.reason() instanceof ExitReason.NoProcess
+                            ? "the supervisor does not run on this node"
+                            : "the supervisor does not answer: " + e.reason().describe());
+        }
+    }
+
+    static Optional<String> drained(DistributedSupervisor supervisor, NodeName self) {
+        return members(supervisor)
+                .filter(members -> members.drained().contains(self))
+                .map(members -> "drained, so children run only on "
+                        + (members.active().isEmpty() ? "nodes that join later" : names(members.active()))
+                        + ". Undrain in the console when the maintenance is over");
+    }
+
+    /// Empty if the supervisor does not answer, which [#placement] reports.
+    private static Optional<SupervisorMembers> members(DistributedSupervisor supervisor) {
+        try {
+            return Optional.of(supervisor.members(TIMEOUT));
+        } catch (ExitException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static String names(List<NodeName> nodes) {
+        return nodes.stream().map(NodeName::toString).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,224 @@
+package dev.pando.observer.http;
+
+import dev.pando.cluster.Cluster;
+import dev.pando.core.Node;
+import dev.pando.core.NodeName;
+import dev.pando.core.spi.Shutdown;
+import dev.pando.horde.DistributedSupervisor;
+import dev.pando.observer.http.HealthProblem.Severity;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// The health of a node: one set of named checks behind `/ready`, `/metrics`, `pando status` and the console.
+///
+/// ```java
+/// HealthChecks health = HealthChecks.of(node)
+///         .check("database", () -> store.isAvailable(Duration.ofMillis(500))
+///                 ? Optional.empty()
+///                 : Optional.of("it accepts no writes"))
+///         .members(cluster, 3, List.of())
+///         .supervisor(carts);
+/// health.bindTo(metrics.registry());
+/// Console console = Console.of(cluster).supervisor(carts).health(health);
+/// HttpEndpoint http = HttpEndpoint.of(node, address).health(health);
+/// ```
+///
+/// Checks run when somebody asks, in parallel, and as [ReadinessCheck#problem] describes. The node is ready while no
+/// check of severity `CRITICAL` fails. Methods that add a check return a new instance, so pass the last one to all
+/// readers. Thread-safe.
+public final class HealthChecks implements MeterBinder {
+
+    /// One scrape reads many gauges; they share one run of the checks.
+    private static final Duration SCRAPE_CACHE = Duration.ofMillis(250);
+
+    private record Check(Severity severity, ReadinessCheck condition) {}
+
+    private record Inhibition(String cause, String symptom) {
+        boolean hides(HealthProblem problem, List<HealthProblem> all) {
+            return (problem.check().equals(symptom) || problem.check().startsWith(symptom + "."))
+                    && all.stream()
+                            .anyMatch(other -> other.check().equals(cause)
+                                    && other.severity().compareTo(problem.severity()) <= 0);
+        }
+    }
+
+    private record Scrape(long nanos, List<HealthProblem> problems) {}
+
+    private final Node node;
+    private final SortedMap<String, Check> checks;
+    private final List<Inhibition> inhibitions;
+    private final Map<String, CheckRun> runs = new TreeMap<>();
+    private volatile @Nullable Scrape scrape;
+    private volatile boolean stopping;
+
+    private HealthChecks(Node node, SortedMap<String, Check> checks, List<Inhibition> inhibitions) {
+        this.node = node;
+        this.checks = checks;
+        this.inhibitions = inhibitions;
+    }
+
+    /// No checks yet: the node is ready until it shuts down.
+    public static HealthChecks of(Node node) {
+        return new HealthChecks(node, new TreeMap<>(), List.of());
+    }
+
+    /// Adds a condition for readiness.
+    ///
+    /// @throws IllegalArgumentException if there is a check of this name
+    public HealthChecks check(String name, ReadinessCheck check) {
+        return check(name, Severity.CRITICAL, check);
+    }
+
+    /// Adds a check of any severity.
+    ///
+    /// @throws IllegalArgumentException if there is a check of this name
+    public HealthChecks check(String name, Severity severity, ReadinessCheck check) {
+        SortedMap<String, Check> more = new TreeMap<>(checks);
+        if (more.put(name, new Check(severity, check)) != null) {
+            throw new IllegalArgumentException("two checks are called '" + name + "'");
+        }
+        return new HealthChecks(node, more, inhibitions);
+    }
+
+    /// Adds the warning `members`, which fails while this node is not connected to a voter or sees too few nodes.
+    ///
+    /// @param expected how many nodes there should be, this one included
+    public HealthChecks members(Cluster cluster, int expected, Collection<NodeName> voters) {
+        List<NodeName> named = List.copyOf(voters);
+        return check("members", Severity.WARNING, () -> ClusterChecks.members(cluster, expected, named));
+    }
+
+    /// Adds the checks of a distributed supervisor, whose name stands for `NAME`.
+    ///
+    /// | check | severity | fails while |
+    /// |---|---|---|
+    /// | `NAME.majority` | critical | this node sees no majority of the voters |
+    /// | `NAME.placement` | critical | the supervisor does not run here, or all nodes are drained |
+    /// | `NAME.drained` | info | this node is drained |
+    public HealthChecks supervisor(DistributedSupervisor supervisor) {
+        String name = supervisor.name();
+        return check(name + ".majority", () -> ClusterChecks.majority(supervisor))
+                .check(name + ".placement", () -> ClusterChecks.placement(supervisor))
+                .check(name + ".drained", Severity.INFO, () -> ClusterChecks.drained(supervisor, node.name()));
+    }
+
+    /// Hides a symptom while its cause fails, so that operators see only the cause. A cause never hides a problem of
+    /// higher severity.
+    ///
+    /// @param cause the name of a check
+    /// @param symptom the name of a check, or the part before the dot of several
+    /// @throws IllegalArgumentException if the cause is no check, or is hidden by another one itself
+    public HealthChecks inhibit(String cause, String symptom) {
+        List<Inhibition> more = new ArrayList<>(inhibitions);
+        more.add(new Inhibition(cause, symptom));
+        if (!checks.containsKey(cause)) {
+            throw new IllegalArgumentException("no check is called '" + cause + "'; there are " + checks.keySet());
+        }
+        // Checks that hide each other would make a failing node ready.
+        if (more.stream().anyMatch(one -> (cause + ".").startsWith(one.symptom() + "."))) {
+            throw new IllegalArgumentException("'" + cause + "' is a symptom itself; name the root cause");
+        }
+        return new HealthChecks(node, checks, List.copyOf(more));
+    }
+
+    /// Runs the checks, and returns those that fail, the worst first. Answers within 800 ms.
+    public List<HealthProblem> problems() throws InterruptedException {
+        if (node.isClosed() || stopping) {
+            return List.of(
+                    new HealthProblem("node", Severity.CRITICAL, node + (node.isClosed() ? " is closed" : " stops")));
+        }
+        long deadline = node.host().clock().nanos() + Probes.LIMIT.toNanos();
+        List<HealthProblem> all = new ArrayList<>();
+        for (Map.Entry<String, CheckRun> run : begin().entrySet()) {
+            Severity severity = Objects.requireNonNull(checks.get(run.getKey())).severity();
+            run.getValue().problem(deadline).ifPresent(why -> all.add(new HealthProblem(run.getKey(), severity, why)));
+        }
+        return all.stream()
+                .filter(problem -> inhibitions.stream().noneMatch(rule -> rule.hides(problem, all)))
+                .sorted(Comparator.comparing(HealthProblem::severity))
+                .toList();
+    }
+
+    /// A run of each check: the one that is under way, or a new one.
+    private synchronized Map<String, CheckRun> begin() {
+        checks.forEach((name, check) -> runs.compute(
+                name,
+                (_, run) -> run == null || run.hasEnded() ? new CheckRun(node.host(), name, check.condition()) : run));
+        return new TreeMap<>(runs);
+    }
+
+    /// These checks and those of another instance.
+    HealthChecks and(HealthChecks other) {
+        if (checks.isEmpty()) {
+            return other;
+        }
+        HealthChecks all = other;
+        for (Map.Entry<String, Check> one : checks.entrySet()) {
+            all = all.check(
+                    one.getKey(), one.getValue().severity(), one.getValue().condition());
+        }
+        for (Inhibition rule : inhibitions) {
+            all = all.inhibit(rule.cause(), rule.symptom());
+        }
+        return all;
+    }
+
+    /// Makes the node unready as soon as the JVM is told to end, before any process is stopped.
+    ///
+    /// @return ends that
+    Runnable watchShutdown() {
+        Optional<Shutdown.Hook> hook = node.host().shutdown().hook(() -> stopping = true);
+        stopping = hook.isEmpty();
+        return () -> hook.ifPresent(Shutdown.Hook::withdraw);
+    }
+
+    boolean isStopping() {
+        return stopping;
+    }
+
+    /// Registers the gauges `pando.ready` and `pando.health.problem`, which are 0 or 1. Both have the tag `node`; the
+    /// second one also has `check` and `severity`. Reasons are no tags, since they vary without limit.
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        Tags tags = Tags.of("node", node.name().toString());
+        Gauge.builder("pando.ready", () -> fails(problem -> problem.severity() == Severity.CRITICAL) ? 0 : 1)
+                .description("1 while the node is ready")
+                .tags(tags)
+                .register(registry);
+        checks.forEach((name, check) -> Gauge.builder(
+                        "pando.health.problem",
+                        () -> fails(problem -> problem.check().equals(name)) ? 1 : 0)
+                .description("1 while a health check fails")
+                .tags(tags.and("check", name, "severity", check.severity().label()))
+                .register(registry));
+    }
+
+    private boolean fails(Predicate<HealthProblem> wanted) {
+        Scrape last = scrape;
+        if (last == null || node.host().clock().nanos() - last.nanos() >= SCRAPE_CACHE.toNanos()) {
+            try {
+                List<HealthProblem> problems = problems();
+                last = new Scrape(node.host().clock().nanos(), problems);
+                scrape = last;
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException("the scrape was interrupted", e);
+            }
+        }
+        return last.problems().stream().anyMatch(wanted);
+    }
+}
