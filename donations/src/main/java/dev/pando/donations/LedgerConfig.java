@@ -15,6 +15,7 @@ public record LedgerConfig(String url, String user, String password, int connect
         if (!url.startsWith("jdbc:")) {
             throw new IllegalArgumentException("ledger URL must start with jdbc:");
         }
+        JdbcUrls.check(url);
         if (connections < 1) {
             throw new IllegalArgumentException("connections must be at least 1");
         }

@@ -53,7 +53,9 @@ final class LedgerOptions {
                         Path.of(System.getProperty("user.home"), ".pando", "ledger")
                                 .toString()));
         try {
-            return place.value().startsWith(URL) ? ofServer(place, file) : ofFolder(place, hasCluster);
+            return place.value().startsWith(URL) || place.value().contains("://")
+                    ? ofServer(place, file)
+                    : ofFolder(place, hasCluster);
         } catch (LedgerException e) {
             throw place.refused(e);
         }
@@ -78,7 +80,8 @@ final class LedgerOptions {
                         "--ledger-user", user, "ledger_user", file.service().ledgerUser())
                 .map(Given::value)
                 .orElse("");
-        LedgerConfig config = settings(LedgerConfig.of(url, name, password(file)));
+        String password = password(file);
+        LedgerConfig config = settings(place.use(_ -> LedgerConfig.of(url, name, password)));
         return new OpenLedger(migrated(config), Optional.empty(), url.replaceFirst("[?;].*", ""));
     }
 
