@@ -6,6 +6,8 @@ import java.lang.invoke.MethodType;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// What the JDK can do with virtual threads and has no public way to: give them a scheduler.
 ///
@@ -26,6 +28,26 @@ public final class JdkThreads {
 
     private static final @Nullable MethodHandle SCHEDULER =
             find("java.lang.VirtualThread", "defaultScheduler", MethodType.methodType(Executor.class));
+
+    static {
+        if (!areOpen()) {
+            logFallback();
+        }
+    }
+
+    /// A missing option may be the user's choice. An option that no longer works is a surprise, and so a warning.
+    private static void logFallback() {
+        Logger log = LoggerFactory.getLogger(JdkThreads.class);
+        if (Thread.class.getModule().isOpen(Thread.class.getPackageName(), JdkThreads.class.getModule())) {
+            log.warn(
+                    "Pando does not know the virtual threads of JDK {}, and uses the JDK's scheduler: calls between"
+                            + " processes can take up to four times as long. Use JDK 25, or a newer Pando",
+                    Runtime.version());
+        } else {
+            log.info("Pando uses the JDK's scheduler: calls between processes can take up to four times as long. To use"
+                    + " its own, start the JVM with --add-opens java.base/java.lang=ALL-UNNAMED");
+        }
+    }
 
     private static @Nullable MethodHandle find(String type, String name, MethodType signature) {
         try {
