@@ -4,7 +4,8 @@
 #     docker build -t pando -f examples/Dockerfile .
 
 FROM eclipse-temurin:25-jdk AS jdk
-RUN jlink --output /opt/java --no-header-files --no-man-pages --add-modules java.se,jdk.httpserver,jdk.jcmd,jdk.management,jdk.net,jdk.unsupported
+# Imports need jdk.localedata for the names of months, and jdk.charsets for the rarer encodings.
+RUN jlink --output /opt/java --no-header-files --no-man-pages --add-modules java.se,jdk.httpserver,jdk.charsets,jdk.jcmd,jdk.localedata,jdk.management,jdk.net,jdk.unsupported
 
 FROM debian:stable-slim
 COPY --from=jdk /opt/java /opt/java

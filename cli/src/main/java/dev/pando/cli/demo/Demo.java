@@ -149,9 +149,10 @@ final class Demo implements AutoCloseable {
                 node,
                 own.join(node, cluster -> keep ? List.of(Console.of(cluster).childSpec()) : List.of()));
         await("the nodes to find each other", START, this::allKnowEachOther);
-        progress.accept("%s up, the ledger is at %s"
+        progress.accept("%s up, and this process joins the cluster as one more node, %s; the ledger is at %s"
                 .formatted(
                         size == 1 ? "1 node is" : size + " nodes are",
+                        node.name(),
                         server.config().url()));
         if (keep) {
             page().ifPresent(page -> progress.accept("see the cluster at " + page));
@@ -256,7 +257,15 @@ final class Demo implements AutoCloseable {
         long atDone = imports.progress().done();
         long killed = System.nanoTime();
         chosen.kill();
-        progress.accept("killed %s after %d donations".formatted(chosen.name(), atDone));
+        progress.accept("killed %s after %d donations; still running: %d of %d nodes, and %s"
+                .formatted(
+                        chosen.name(),
+                        atDone,
+                        processes.stream()
+                                .filter(other -> other != chosen && other.isAlive())
+                                .count(),
+                        size,
+                        world().node().name()));
         boolean last = processes.size() == 1;
         Optional<Long> recovered = !last && await(patience, () -> isRecovered(running, chosen.name()))
                 ? Optional.of(System.nanoTime())

@@ -29,9 +29,10 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Processes donations on several nodes of this machine, kills one of them half-way, and shows that",
-            "nothing was lost and nothing recorded twice. Exits with 0 when that is so, with 1 when it is not,",
-            "with 2 when something given cannot be used, with 3 when no node is left to process the rest."
+            "Processes donations on several nodes of this machine, kills one of them half-way, and shows that nothing"
+                    + " was lost and nothing recorded twice.",
+            "Exits with 0 when that is so, with 1 when it is not, with 2 when something given cannot be used, with 3"
+                    + " when no node is left to process the rest."
         })
 public final class DemoCommand implements Subcommand, Callable<Integer> {
 

@@ -28,8 +28,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Writes the donations of a ledger to a CSV file, which spreadsheets open and pando import reads:",
-            "pando import FILE --id id --time-column time"
+            "Writes the donations of a ledger to a CSV file, which spreadsheets open and pando import reads.",
+            "To import it: pando import FILE --id id --time-column time"
         })
 public final class ExportCommand implements Subcommand, Callable<Integer> {
 

@@ -28,10 +28,11 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Records the donations of CSV files, each once, in a ledger or through a running service. How a file was"
-                    + " saved is found out; what stays in",
-            "doubt is refused, with the option that decides. Exits with 0 when donations were recorded or were there",
-            "already, with 2 when something given cannot be used."
+            "Records the donations of CSV files, each once, in a ledger or through a running service.",
+            "Detects how a file was saved. If that is ambiguous, it refuses the file and names the option that"
+                    + " decides.",
+            "Exits with 0 when donations were recorded or were there already, with 2 when something given cannot be"
+                    + " used."
         })
 public final class ImportCommand implements Subcommand, Callable<Integer> {
 
