@@ -50,11 +50,17 @@ public record NodeFile(
             Optional<String> ledgerUser,
             Optional<String> ledgerPassword,
             Optional<Path> ledgerPasswordFile,
-            Optional<Path> tokens) {
+            Optional<Path> tokens,
+            List<String> corsOrigins) {
 
         static ServiceFile none() {
             return new ServiceFile(
-                    Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of());
         }
 
         /// Leaves the password out.
@@ -134,7 +140,8 @@ public record NodeFile(
                         pando.optionalText("ledger_user"),
                         pando.optionalText("ledger_password"),
                         pando.optionalText("ledger_password_file").map(Path::of),
-                        pando.optionalText("tokens").map(Path::of)));
+                        pando.optionalText("tokens").map(Path::of),
+                        pando.texts("cors_origins")));
         pando.end();
         return read;
     }

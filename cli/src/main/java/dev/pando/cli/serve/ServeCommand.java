@@ -60,9 +60,16 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
             names = "--tokens",
             paramLabel = "FILE",
             description = "The clients' tokens, a line for each: ROLE NAME TOKEN, with a role of read, donate or admin."
-                    + " Needed on any address but loopback.")
+                    + " Needed on any address but loopback, and behind a proxy.")
     @Nullable
     Path tokens;
+
+    @Option(
+            names = "--cors-origin",
+            paramLabel = "ORIGIN",
+            split = ",",
+            description = "Lets web pages of this origin call the API, such as https://www.example.org. Default: none.")
+    List<String> corsOrigins = new ArrayList<>();
 
     @Mixin
     LedgerOptions ledger = new LedgerOptions();
@@ -109,7 +116,12 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
         try (Node node = name.use(called -> Node.start(called, DonationProtocols.all(), Resources.of(open.ledger())))) {
             Optional<String> region = Optional.ofNullable(member.labels(file).get("region"));
             ServiceNode service = new ServiceNode(
-                    node, config, open, region, spec.commandLine().getOut());
+                    node,
+                    config,
+                    corsOrigins(file),
+                    open,
+                    region,
+                    spec.commandLine().getOut());
             return cluster.isPresent()
                     ? service.runInCluster(cluster.get(), placement, member.topologies(file, true))
                     : service.runAlone();
@@ -142,5 +154,11 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
                 .map(given -> given.use(path -> Tokens.ofFile(path, Role.class)))
                 .orElseGet(Tokens::none);
         return place.use(_ -> new ServiceConfig(HttpOptions.address(place), known, ServiceLimits.standard()));
+    }
+
+    private Given<List<String>> corsOrigins(NodeFile file) {
+        return corsOrigins.isEmpty()
+                ? new Given<>("pando.cors_origins", file.service().corsOrigins())
+                : new Given<>("--cors-origin", corsOrigins);
     }
 }

@@ -1,6 +1,7 @@
 package dev.pando.cli.serve;
 
 import dev.pando.cli.node.ClusterOptions;
+import dev.pando.cli.node.Given;
 import dev.pando.cli.node.HttpOptions;
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.ClusterConfig;
@@ -45,7 +46,12 @@ import java.util.TreeMap;
 ///
 /// @param region that of the node, if it has one
 record ServiceNode(
-        Node node, ServiceConfig config, LedgerOptions.OpenLedger open, Optional<String> region, PrintWriter out) {
+        Node node,
+        ServiceConfig config,
+        Given<List<String>> corsOrigins,
+        LedgerOptions.OpenLedger open,
+        Optional<String> region,
+        PrintWriter out) {
 
     private static final Duration ANSWER = Duration.ofMillis(500);
 
@@ -97,7 +103,8 @@ record ServiceNode(
         SortedMap<String, PathHandler> others = new TreeMap<>();
         others.put("/console/", console);
         others.put("/metrics", metrics);
-        DonationService service = DonationService.of(node, config, notices, probes, others);
+        DonationService service =
+                corsOrigins.use(DonationService.of(node, config, notices, probes, others)::corsOrigins);
         ClusterOptions.start(node, Supervisor.of(Strategy.ONE_FOR_ONE, service, console, monitor));
         URI page = HttpOptions.page(new InetSocketAddress(config.address().getAddress(), service.port()));
         out.println("see the cluster at " + page);

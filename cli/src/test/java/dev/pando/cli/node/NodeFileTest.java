@@ -46,7 +46,12 @@ final class NodeFileTest {
 
     static Stream<Path> examples() throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("..", "examples"))) {
-            return files.filter(file -> file.toString().endsWith(".conf")).sorted().toList().stream();
+            return files
+                    .filter(file -> file.toString().endsWith(".conf"))
+                    .filter(file -> !file.getParent().endsWith("nginx"))
+                    .sorted()
+                    .toList()
+                    .stream();
         }
     }
 

@@ -2,13 +2,13 @@ package dev.pando.donations.service;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.pando.core.Node;
 import dev.pando.donations.Adjusting;
 import dev.pando.donations.Adjustment;
 import dev.pando.donations.Donor;
 import dev.pando.donations.Entry;
 import dev.pando.donations.Ledger;
 import io.helidon.webserver.http.ServerRequest;
+import java.io.IOException;
 import java.util.List;
 import org.joda.money.Money;
 
@@ -19,12 +19,10 @@ final class CorrectionsApi {
     private static final int CREATED = 201;
     private static final int REASON_LENGTH_MAX = 1_000;
 
-    private final Node node;
     private final Ledger ledger;
     private final ServiceLimits limits;
 
-    CorrectionsApi(Node node, Ledger ledger, ServiceLimits limits) {
-        this.node = node;
+    CorrectionsApi(Ledger ledger, ServiceLimits limits) {
         this.ledger = ledger;
         this.limits = limits;
     }
@@ -36,7 +34,7 @@ final class CorrectionsApi {
                 Operation.post("/erasures", Role.ADMIN, limits.bodyBytes(), this::erase));
     }
 
-    private Reply adjust(ServerRequest request) {
+    private Reply adjust(ServerRequest request) throws IOException {
         Adjustment adjustment =
                 adjustment(IdempotencyKey.id(request), body(request, "donation", "amount", "currency", "reason"));
         return switch (ledger.adjust(adjustment)) {
@@ -92,12 +90,12 @@ final class CorrectionsApi {
     }
 
     /// The name is in the body, since URLs are logged on their way.
-    private Reply erase(ServerRequest request) {
+    private Reply erase(ServerRequest request) throws IOException {
         Donor donor = body(request, "donor").checked("donor", Donor::new);
         return Reply.ok(Reply.object().put("donations", ledger.erase(donor.name())));
     }
 
-    private StrictJson body(ServerRequest request, String... fields) {
-        return StrictJson.read(RequestBody.read(request, limits, node.host()), List.of(fields));
+    private StrictJson body(ServerRequest request, String... fields) throws IOException {
+        return StrictJson.read(RequestBody.read(request, limits), List.of(fields));
     }
 }

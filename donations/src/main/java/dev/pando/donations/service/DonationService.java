@@ -17,7 +17,6 @@ import io.helidon.http.Method;
 import io.helidon.webserver.WebServer;
 import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.HttpRouting;
-import io.helidon.webserver.http1.Http1Config;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -48,8 +47,6 @@ public final class DonationService implements Supervisable {
 
     private static final Name NAME = new Name("donations.http");
     private static final Logger log = LoggerFactory.getLogger(DonationService.class);
-    private static final int HEADERS_MAX = 16 * 1024;
-    private static final int CONNECTIONS_MAX = 4_096;
 
     private final Node node;
     private final ServiceConfig config;
@@ -59,24 +56,36 @@ public final class DonationService implements Supervisable {
     private final AtomicInteger port = new AtomicInteger();
 
     private final SortedMap<String, PathHandler> others;
+    private final Cors cors;
 
     private DonationService(
             Node node, ServiceConfig config, Notices notices, Probes probes, SortedMap<String, PathHandler> others) {
         this.node = node;
         this.others = Collections.unmodifiableSortedMap(new TreeMap<>(others));
         this.config = config;
+        this.cors = new Cors(List.of());
         this.gate = new Gate(node.host().clock(), config.tokens(), config.limits());
         this.imports = new Imports(node);
         Ledger ledger = node.resources().get(Ledger.class);
         this.operations = Stream.of(
                         new DonationsApi(node, ledger, config.limits()).operations(),
                         new LedgerApi(ledger).operations(),
-                        new CorrectionsApi(node, ledger, config.limits()).operations(),
+                        new CorrectionsApi(ledger, config.limits()).operations(),
                         new ImportsApi(node, ledger, imports, config.limits()).operations(),
                         new NoticesApi(node, notices, config.limits()).operations(),
                         new MetaApi(probes).operations())
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    private DonationService(DonationService service, Cors cors) {
+        this.node = service.node;
+        this.config = service.config;
+        this.operations = service.operations;
+        this.imports = service.imports;
+        this.gate = service.gate;
+        this.others = service.others;
+        this.cors = cors;
     }
 
     /// A service that runs while its [#childSpec] does.
@@ -96,6 +105,15 @@ public final class DonationService implements Supervisable {
             Node node, ServiceConfig config, Notices notices, Probes probes, SortedMap<String, PathHandler> others) {
         others.values().forEach(other -> other.checkAddress(config.address()));
         return new DonationService(node, config, notices, probes, others);
+    }
+
+    /// The same service, whose API the web pages of these origins may call (CORS). Start it instead of this one.
+    ///
+    /// @param origins such as `https://www.example.org`
+    /// @throws IllegalArgumentException if one has a path or a wildcard
+    public DonationService corsOrigins(List<String> origins) {
+        return new DonationService(
+                this, new Cors(origins.stream().map(Cors::origin).toList()));
     }
 
     /// To be started first, beside the supervisor of all that may fail, so that it answers while that starts and stops.
@@ -129,9 +147,13 @@ public final class DonationService implements Supervisable {
                 .address(config.address().getAddress())
                 .port(config.address().getPort())
                 .shutdownHook(false)
-                .maxPayloadSize(config.limits().importBytes())
-                .maxTcpConnections(CONNECTIONS_MAX)
-                .addProtocol(Http1Config.builder().maxHeadersSize(HEADERS_MAX).build())
+                .maxPayloadSize(
+                        Math.max(config.limits().importBytes(), config.limits().bodyBytes()))
+                .maxTcpConnections(Connections.ACCEPTED_MAX)
+                // With a second protocol Helidon would read from the socket, without a deadline, to choose one.
+                .protocolsDiscoverServices(false)
+                .addConnectionSelector(
+                        new Connections(node.host(), config.limits().request()))
                 .directHandlers(Responses.handlers())
                 .routing(this::route)
                 .build();
@@ -151,10 +173,12 @@ public final class DonationService implements Supervisable {
     }
 
     private void route(HttpRouting.Builder routing) {
+        routing.error(
+                Problem.class, (request, response, problem) -> Responses.send(request, response, Reply.of(problem)));
         Map<String, List<String>> methods = new TreeMap<>();
         for (Operation operation : operations) {
-            Handler pass =
-                    new TracedHandler(operation.path(), (request, response) -> gate.pass(operation, request, response));
+            Handler pass = cors.allowing(new TracedHandler(
+                    operation.path(), (request, response) -> gate.pass(operation, request, response)));
             List<String> known = methods.computeIfAbsent(operation.path(), _ -> new ArrayList<>());
             routing.route(operation.method(), operation.path(), pass);
             known.add(operation.method().text());
@@ -163,6 +187,7 @@ public final class DonationService implements Supervisable {
                 known.add(Method.HEAD.text());
             }
         }
+        methods.forEach((path, known) -> routing.route(Method.OPTIONS, path, cors.preflight(known)));
         methods.forEach((path, known) -> routing.any(
                 path,
                 (request, response) -> Responses.send(

@@ -8,6 +8,7 @@ import dev.pando.donations.Entry;
 import dev.pando.donations.Ledger;
 import dev.pando.donations.Receipt;
 import io.helidon.webserver.http.ServerRequest;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.joda.money.Money;
@@ -42,9 +43,9 @@ final class DonationsApi {
         return List.of(Operation.post("/donations", Role.DONATE, limits.bodyBytes(), this::post));
     }
 
-    private Reply post(ServerRequest request) {
+    private Reply post(ServerRequest request) throws IOException {
         String id = IdempotencyKey.id(request);
-        DonationBody body = DonationBody.read(RequestBody.read(request, limits, node.host()));
+        DonationBody body = DonationBody.read(RequestBody.read(request, limits));
         Donation donation = body.under(id, node.host().clock().now());
         Receipt receipt = route(donation, body.source());
         if (receipt.recorded()) {

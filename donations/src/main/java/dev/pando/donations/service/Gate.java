@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +30,7 @@ final class Gate {
     private final ServiceLimits limits;
     private final RateLimit rate;
     private final Semaphore room;
+    private final AtomicBoolean hasSeenProxy = new AtomicBoolean();
     private volatile boolean closed;
 
     Gate(Clock clock, Tokens<Role> tokens, ServiceLimits limits) {
@@ -134,25 +136,26 @@ final class Gate {
 
     /// Without tokens only programs of this machine are served, and no web page that a browser here has open: its
     /// requests bear the name of another host.
-    private static Tokens.Client<Role> neighbour(ServerRequest request) {
+    private Tokens.Client<Role> neighbour(ServerRequest request) {
+        if (Tokens.isForwarded(name -> request.headers().contains(HeaderNames.create(name)))) {
+            if (!hasSeenProxy.getAndSet(true)) {
+                log.warn("refused a request that a proxy has forwarded: a service behind a proxy needs --tokens FILE");
+            }
+            throw Problem.of(
+                    Problem.FORBIDDEN,
+                    "this request came through a proxy, or by HTTP/1.0 as from nginx, and the service has no tokens;"
+                            + " start it with --tokens FILE");
+        }
         if (!Tokens.isLoopback(request.authority())) {
             throw Problem.of(Problem.FORBIDDEN, "without tokens the service answers at localhost and 127.0.0.1 only");
         }
         return ANYONE;
     }
 
-    /// A body without a length would be read in pieces whose size the client chooses.
+    /// [RequestBody] counts a chunked body while it reads it.
     private static void requireLength(Operation operation, ServerRequest request) {
-        OptionalLong length = bodyLength(request);
-        if (request.headers().contains(HeaderNames.TRANSFER_ENCODING)) {
-            throw Problem.of(Problem.LENGTH_REQUIRED, "send the body with a Content-Length, not in chunks");
-        }
-        if (length.orElse(0) > operation.bodyBytes()) {
-            throw Problem.of(
-                    Problem.TOO_LARGE,
-                    operation.bodyBytes() == 0
-                            ? "this request has no body"
-                            : "the body is larger than " + operation.bodyBytes() + " bytes");
+        if (bodyLength(request).orElse(0) > operation.bodyBytes()) {
+            throw RequestBody.tooLarge(operation.bodyBytes());
         }
     }
 

@@ -41,7 +41,7 @@ final class ImportsApi {
         if (imports.isBusy()) {
             throw busy();
         }
-        Upload upload = Upload.receive(request, limits.importBytes(), node.host());
+        Upload upload = Upload.receive(request, limits.importBytes());
         try {
             ImportStatus begun = imports.begin().orElseThrow(ImportsApi::busy);
             node.spawn(() -> run(begun, query, upload));
@@ -71,7 +71,7 @@ final class ImportsApi {
 
     private Reply find(ServerRequest request) {
         Parameters.none(request);
-        String id = request.path().pathParameters().get("id");
+        String id = Parameters.path(request, "id");
         try {
             return Reply.ok(json(imports.status(id)
                     .orElseThrow(() -> Problem.of(Problem.NOT_FOUND, "there is no import with this id"))));

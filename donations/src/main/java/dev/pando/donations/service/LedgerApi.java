@@ -31,7 +31,7 @@ final class LedgerApi {
 
     private Reply find(ServerRequest request) {
         Parameters.none(request);
-        String id = request.path().pathParameters().get("id");
+        String id = Parameters.path(request, "id");
         Entry entry = ledger.find(id)
                 .orElseThrow(() -> Problem.of(Problem.NOT_FOUND, "the ledger has no donation with this id"));
         return Reply.ok(json(entry.donation(), entry.zakat(), entry.source()));

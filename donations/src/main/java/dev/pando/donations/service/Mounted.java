@@ -7,17 +7,27 @@ import io.helidon.http.Status;
 import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.OptionalLong;
+import java.util.concurrent.Semaphore;
 
 /// Serves what an HTTP server of any kind can serve, such as the console.
 ///
 /// @param mount a single path, or all below one that ends with a slash
-record Mounted(String mount, PathHandler handler) implements Handler {
+/// @param streams permits for responses of unknown length, each of which holds a connection for as long as it likes
+record Mounted(String mount, PathHandler handler, Semaphore streams) implements Handler {
 
     private static final int MOVED = 308;
+    private static final int STREAMS_MAX = 256;
+    private static final Duration RETRY = Duration.ofSeconds(5);
+
+    Mounted(String mount, PathHandler handler) {
+        this(mount, handler, new Semaphore(STREAMS_MAX));
+    }
 
     /// What Helidon takes for it.
     String pattern() {
@@ -41,6 +51,24 @@ record Mounted(String mount, PathHandler handler) implements Handler {
                         client(request),
                         request.content().inputStream())
                 .below(mount));
+        if (answer.body().length().isPresent()) {
+            send(request, response, answer);
+            return;
+        }
+        if (!streams.tryAcquire()) {
+            throw Problem.later(Problem.UNAVAILABLE, STREAMS_MAX + " streams are open; close one", RETRY);
+        }
+        try {
+            ClientConnection.CURRENT.get().stream(response);
+            // Or else nginx buffers the stream.
+            send(request, response, answer.header("X-Accel-Buffering", "no"));
+        } finally {
+            streams.release();
+        }
+    }
+
+    private static void send(ServerRequest request, ServerResponse response, PathHandler.Answer answer)
+            throws IOException {
         response.status(Status.create(answer.status()));
         answer.headers().forEach((name, value) -> response.header(name, value));
         OptionalLong length = answer.body().length();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.pando.core.Node;
 import io.helidon.webserver.http.ServerRequest;
+import java.io.IOException;
 import java.util.List;
 
 /// Sends notices to the nodes of a region, and shows those of this node.
@@ -27,11 +28,11 @@ final class NoticesApi {
                 Operation.get("/notices", Role.READ, this::show));
     }
 
-    private Reply post(ServerRequest request) {
-        StrictJson body = StrictJson.read(RequestBody.read(request, limits, node.host()), List.of("text"));
+    private Reply post(ServerRequest request) throws IOException {
+        StrictJson body = StrictJson.read(RequestBody.read(request, limits), List.of("text"));
         var notice = new Notices.Notice(
                 body.line("text", TEXT_LENGTH_MAX), node.host().clock().now());
-        int nodes = notices.post(request.path().pathParameters().get("region"), notice);
+        int nodes = notices.post(Parameters.path(request, "region"), notice);
         if (nodes == 0) {
             throw Problem.of(
                     Problem.NOT_FOUND, "no node of this region is in reach; see the label region of each node");

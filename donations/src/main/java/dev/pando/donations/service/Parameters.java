@@ -27,11 +27,25 @@ record Parameters(UriQuery query) {
                         "has an unknown parameter; "
                                 + (known.length == 0 ? "there are none" : "there are " + String.join(", ", known)));
             }
+            query.all(name).forEach(value -> requireStorable(name, value));
             if (query.all(name).size() > 1 && !lists.contains(name)) {
                 throw Problem.field(name, "is given more than once");
             }
         }
         return new Parameters(query);
+    }
+
+    /// A variable part of the path.
+    static String path(ServerRequest request, String name) {
+        return requireStorable(name, request.path().pathParameters().get(name));
+    }
+
+    /// PostgreSQL refuses U+0000 in any text, even one that is only compared.
+    private static String requireStorable(String name, String value) {
+        if (value.indexOf(0) >= 0) {
+            throw Problem.field(name, "contains the character U+0000");
+        }
+        return value;
     }
 
     boolean has(String name) {
@@ -43,6 +57,6 @@ record Parameters(UriQuery query) {
     }
 
     Optional<String> text(String name) {
-        return has(name) ? Optional.of(query.get(name)) : Optional.empty();
+        return has(name) ? Optional.of(all(name).stream().findFirst().orElse("")) : Optional.empty();
     }
 }

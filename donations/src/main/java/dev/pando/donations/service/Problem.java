@@ -13,7 +13,6 @@ final class Problem extends RuntimeException {
     static final int FORBIDDEN = 403;
     static final int NOT_FOUND = 404;
     static final int METHOD_NOT_ALLOWED = 405;
-    static final int LENGTH_REQUIRED = 411;
     static final int TOO_LARGE = 413;
     static final int MEDIA_TYPE = 415;
     static final int CONFLICT = 422;

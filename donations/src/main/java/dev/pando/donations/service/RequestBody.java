@@ -1,60 +1,76 @@
 package dev.pando.donations.service;
 
-import dev.pando.core.spi.Host;
-import dev.pando.core.spi.Scheduler;
-import io.helidon.webserver.CloseConnectionException;
+import io.helidon.http.HeaderNames;
+import io.helidon.http.HttpException;
+import io.helidon.http.RequestException;
 import io.helidon.webserver.http.ServerRequest;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 
-/// Reads what a client sends, as long as it keeps up.
+/// Reads the body of a request, chunked or not, up to a limit. [ClientConnection] disconnects a slow client.
 final class RequestBody {
+
+    private static final int BUFFER_BYTES = 8 * 1024;
 
     private RequestBody() {}
 
     /// The whole body of JSON.
     ///
-    /// @throws Problem if it is of another type
-    static byte[] read(ServerRequest request, ServiceLimits limits, Host host) {
+    /// @throws Problem if it is of another type, or too large
+    static byte[] read(ServerRequest request, ServiceLimits limits) throws IOException {
         requireType(request, Reply.JSON);
-        return inTime(request, limits.request(), host, InputStream::readAllBytes);
+        var body = new ByteArrayOutputStream();
+        copy(request, body, limits.bodyBytes());
+        return body.toByteArray();
     }
 
     /// Writes the body to a file.
-    static void save(ServerRequest request, Path file, Duration time, Host host) {
-        inTime(request, time, host, in -> Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING));
-    }
-
-    private interface Reader<T> {
-        T read(InputStream in) throws IOException;
-    }
-
-    /// Closes the connection of a client that is too slow.
-    private static <T> T inTime(ServerRequest request, Duration time, Host host, Reader<T> reader) {
-        Thread thread = Thread.currentThread();
-        Scheduler scheduler = host.scheduler();
-        // An interrupt closes the socket that the thread reads from.
-        Scheduler.Timer limit = scheduler.at(host.clock().nanos() + time.toNanos(), () -> scheduler.interrupt(thread));
-        try {
-            return reader.read(request.content().inputStream());
-        } catch (IOException | RuntimeException e) {
-            // Or the client has left. There is nobody to answer.
-            throw new CloseConnectionException("the request ended early", e);
-        } finally {
-            limit.cancel();
+    ///
+    /// @param time how long the upload may take
+    /// @throws Problem if it is too large
+    static void save(ServerRequest request, Path file, long bytesMax, Duration time) throws IOException {
+        ClientConnection.CURRENT.get().allowUpload(time);
+        try (OutputStream out = Files.newOutputStream(file)) {
+            copy(request, out, bytesMax);
         }
     }
 
-    /// The type of the body, which is one of these.
+    private static void copy(ServerRequest request, OutputStream out, long bytesMax) throws IOException {
+        InputStream in = request.content().inputStream();
+        byte[] buffer = new byte[BUFFER_BYTES];
+        long total = 0;
+        try {
+            for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+                total += read;
+                if (total > bytesMax) {
+                    throw tooLarge(bytesMax);
+                }
+                out.write(buffer, 0, read);
+            }
+        } catch (RequestException | HttpException e) {
+            // Helidon's own limit. It finds no other fault in a body that RequestFraming has passed on.
+            throw tooLarge(bytesMax);
+        }
+    }
+
+    static Problem tooLarge(long bytesMax) {
+        return Problem.of(
+                Problem.TOO_LARGE,
+                bytesMax == 0 ? "this request has no body" : "the body is larger than " + bytesMax + " bytes");
+    }
+
+    /// The media type of the body, which is one of these. Case and parameters do not matter (RFC 9110, 8.3.1).
     static String requireType(ServerRequest request, String... types) {
         return request.headers()
-                .contentType()
-                .map(given -> given.mediaType().text())
+                .first(HeaderNames.CONTENT_TYPE)
+                .map(given -> given.split(";", -1)[0].strip().toLowerCase(Locale.ROOT))
                 .filter(List.of(types)::contains)
                 .orElseThrow(() -> Problem.of(
                         Problem.MEDIA_TYPE,

@@ -31,7 +31,8 @@ final class Responses {
     static DirectHandlers handlers() {
         var handlers = DirectHandlers.builder();
         for (DirectHandler.EventType type : DirectHandler.EventType.values()) {
-            handlers.addHandler(type, (_, _, status, _, _) -> {
+            handlers.addHandler(type, (_, _, given, _, _) -> {
+                Status status = isClientsFault(given) ? Status.BAD_REQUEST_400 : given;
                 Reply reply = Reply.of(Problem.of(status.code(), detail(status)));
                 return DirectHandler.TransportResponse.builder()
                         .status(status)
@@ -42,6 +43,13 @@ final class Responses {
             });
         }
         return handlers.build();
+    }
+
+    /// Helidon answers 501 to an unknown `Transfer-Encoding`, and 500 to some request lines that it cannot parse.
+    private static boolean isClientsFault(Status status) {
+        return status.equals(Status.NOT_IMPLEMENTED_501)
+                || (status.equals(Status.INTERNAL_SERVER_ERROR_500)
+                        && ClientConnection.CURRENT.get().isInHeaders());
     }
 
     private static String detail(Status status) {

@@ -8,7 +8,7 @@ import java.time.Duration;
 /// @param importBytes the largest file that is imported
 /// @param concurrent how many requests are under way at once
 /// @param perSecond how many requests a client may send in a second, on average; in one go, twice as many
-/// @param request how long a request may take to arrive, and as long again to be answered
+/// @param request how long a request may take to arrive, headers included, and as long again to be answered
 public record ServiceLimits(int bodyBytes, long importBytes, int concurrent, int perSecond, Duration request) {
 
     public ServiceLimits {

@@ -49,6 +49,8 @@ record StrictJson(JsonNode body) {
                             + (place == null
                                     ? ""
                                     : ": see line " + place.getLineNr() + ", column " + place.getColumnNr()));
+        } catch (NumberFormatException e) {
+            throw Problem.field("body", "has a number that is out of range");
         } catch (IOException e) {
             throw Problem.field("body", "is not JSON in UTF-8");
         }

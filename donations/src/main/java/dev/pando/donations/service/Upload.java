@@ -1,7 +1,7 @@
 package dev.pando.donations.service;
 
-import dev.pando.core.spi.Host;
 import io.helidon.webserver.http.ServerRequest;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -44,11 +44,11 @@ final class Upload implements AutoCloseable {
     ///
     /// @param bytesMax how large all files may be together
     /// @throws Problem if it is neither, or too large
-    static Upload receive(ServerRequest request, long bytesMax, Host host) throws IOException {
+    static Upload receive(ServerRequest request, long bytesMax) throws IOException {
         String type = RequestBody.requireType(request, CSV, ZIP);
         var upload = new Upload(Files.createTempDirectory("pando-import"), bytesMax);
         try {
-            RequestBody.save(request, upload.body, TIME, host);
+            RequestBody.save(request, upload.body, bytesMax, TIME);
             if (type.equals(CSV)) {
                 upload.files.add(new NamedFile("the file", upload.body));
             } else {
@@ -70,7 +70,7 @@ final class Upload implements AutoCloseable {
                     unpack(archive, entry);
                 }
             }
-        } catch (ZipException e) {
+        } catch (ZipException | EOFException | IllegalArgumentException e) {
             throw Problem.field("body", "is no ZIP archive that can be read");
         }
         if (files.isEmpty()) {

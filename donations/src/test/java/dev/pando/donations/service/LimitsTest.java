@@ -1,6 +1,7 @@
 package dev.pando.donations.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.pando.donations.service.TestService.Answer;
 import dev.pando.observer.http.Tokens;
@@ -12,6 +13,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutorCompletionService;
@@ -34,8 +36,8 @@ class LimitsTest {
                             .status())
                     .isEqualTo(413);
             assertThat(raw(service, "Content-Length: 1000000000\r\n\r\n")).startsWith("HTTP/1.1 413 ");
-            assertThat(raw(service, "Transfer-Encoding: chunked\r\n\r\n3fffffff\r\n"))
-                    .startsWith("HTTP/1.1 411 ");
+            assertThat(raw(service, "Transfer-Encoding: chunked\r\n\r\n3fffffff\r\n" + "a".repeat(201)))
+                    .startsWith("HTTP/1.1 413 ");
             assertThat(service.rows()).isZero();
             assertThat(service.donate("key", TestService.json()).status()).isEqualTo(201);
         }
@@ -95,6 +97,49 @@ class LimitsTest {
     void aClientThatIsTooSlowIsCutOff() throws Exception {
         try (TestService service = TestService.start(Tokens.none(), LIMITS.request(Duration.ofMillis(100)))) {
             assertThat(raw(service, "Content-Length: 10\r\n\r\n{")).isEmpty();
+        }
+    }
+
+    @Test
+    void theRequestTimeoutCoversHeadersThatTrickleIn() throws Exception {
+        try (TestService service = TestService.start(Tokens.none(), LIMITS.request(Duration.ofMillis(100)));
+                Socket slow = service.connect()) {
+            assertThat(service.exchange("")).isEmpty();
+            assertThat(service.exchange("GET /li")).isEmpty();
+            assertThat(service.exchange("GET /live HTTP/1.1\r\nHost: localhost\r\n\r\nGET /live HTTP/1.1\r\nHo"))
+                    .containsOnlyOnce("HTTP/1.1 ");
+
+            slow.setSoTimeout(1);
+            assertThat(slow.getInputStream().read()).isEqualTo(-1);
+            try (Socket trickle = service.connect()) {
+                OutputStream out = trickle.getOutputStream();
+                out.write(request("X-Slow: "));
+                assertThatIOException().isThrownBy(() -> {
+                    for (int i = 0; i < 1_000; i++) {
+                        out.write('a');
+                        Thread.sleep(10);
+                    }
+                });
+            }
+        }
+    }
+
+    @Test
+    void probesAnswerWhenAllConnectionsAreTaken() throws Exception {
+        List<Socket> idle = new ArrayList<>();
+        try (TestService service = TestService.start(Tokens.none(), LIMITS.request(Duration.ofMinutes(5)))) {
+            for (int i = 0; i < Connections.ACCEPTED_MAX; i++) {
+                idle.add(service.connect());
+                idle.getLast().getOutputStream().write(i % 2 == 0 ? new byte[0] : request("X-Slow: "));
+            }
+
+            assertThat(service.get("/live").status()).isEqualTo(200);
+            assertThat(service.donate("key", TestService.json()).status()).isEqualTo(201);
+            assertThat(idle.getFirst().getInputStream().read()).isEqualTo(-1);
+        } finally {
+            for (Socket socket : idle) {
+                socket.close();
+            }
         }
     }
 

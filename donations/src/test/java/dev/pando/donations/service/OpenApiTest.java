@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.pando.donations.service.TestService.Answer;
+import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.Locale;
 import java.util.Set;
@@ -71,6 +72,19 @@ class OpenApiTest {
                 .allSatisfy(ref -> assertThat(description.at(ref.substring(1)).isMissingNode())
                         .as(ref)
                         .isFalse());
+    }
+
+    @Test
+    void theServerIsRelativeSoThatItHoldsBehindABasePath() {
+        assertThat(URI.create("https://localhost/pando/openapi.json")
+                        .resolve(description.at("/servers/0/url").textValue()))
+                .hasPath("/pando/");
+    }
+
+    /// Generators such as openapi-typescript make a property with a default a required one.
+    @Test
+    void noOptionalPropertyHasADefault() {
+        assertThat(description.at("/components/schemas").findValues("default")).isEmpty();
     }
 
     @Test

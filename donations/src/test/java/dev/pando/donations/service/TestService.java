@@ -12,23 +12,28 @@ import dev.pando.donations.DonationRouter;
 import dev.pando.donations.Ledger;
 import dev.pando.donations.LedgerConfig;
 import dev.pando.donations.Workers;
+import dev.pando.observer.http.PathHandler;
 import dev.pando.observer.http.Probes;
 import dev.pando.observer.http.Tokens;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -48,7 +53,12 @@ final class TestService implements AutoCloseable {
 
     private final LedgerConfig config;
 
-    private TestService(LedgerConfig config, Tokens<Role> tokens, ServiceLimits limits) {
+    private TestService(
+            LedgerConfig config,
+            Tokens<Role> tokens,
+            ServiceLimits limits,
+            List<String> corsOrigins,
+            SortedMap<String, PathHandler> others) {
         this.config = config;
         Ledger.migrate(config);
         ledger = Ledger.open(config);
@@ -56,7 +66,8 @@ final class TestService implements AutoCloseable {
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         Probes probes = Probes.start(node, new TreeMap<>(Map.of("ledger", new LedgerCheck(ledger))));
         Notices notices = Notices.local(node, Optional.of("eu-west"));
-        service = DonationService.of(node, new ServiceConfig(address, tokens, limits), notices, probes);
+        service = DonationService.of(node, new ServiceConfig(address, tokens, limits), notices, probes, others)
+                .corsOrigins(corsOrigins);
         Workers workers = Workers.local(node);
         tree = node.start(Supervisor.of(
                 Strategy.ONE_FOR_ONE,
@@ -71,13 +82,26 @@ final class TestService implements AutoCloseable {
     }
 
     static TestService start(Tokens<Role> tokens, ServiceLimits limits) {
+        return start(tokens, limits, List.of(), new TreeMap<>());
+    }
+
+    static TestService start(
+            Tokens<Role> tokens,
+            ServiceLimits limits,
+            List<String> corsOrigins,
+            SortedMap<String, PathHandler> others) {
         String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
-        return new TestService(LedgerConfig.of(url, "sa", "").timeout(Duration.ofMillis(500)), tokens, limits);
+        return new TestService(
+                LedgerConfig.of(url, "sa", "").timeout(Duration.ofMillis(500)), tokens, limits, corsOrigins, others);
     }
 
     /// A service on an empty database of the test.
     static TestService start(LedgerConfig ledger) {
-        return new TestService(ledger, Tokens.none(), ServiceLimits.standard());
+        return start(ledger, Tokens.none(), ServiceLimits.standard());
+    }
+
+    static TestService start(LedgerConfig ledger, Tokens<Role> tokens, ServiceLimits limits) {
+        return new TestService(ledger, tokens, limits, List.of(), new TreeMap<>());
     }
 
     /// An answer, whose body is JSON or empty.
@@ -98,6 +122,20 @@ final class TestService implements AutoCloseable {
         String type = response.headers().firstValue("Content-Type").orElse("");
         JsonNode body = type.contains("json") ? MAPPER.readTree(response.body()) : MAPPER.nullNode();
         return new Answer(response.statusCode(), body, response);
+    }
+
+    Socket connect() throws IOException {
+        var socket = new Socket(InetAddress.getLoopbackAddress(), service.port());
+        socket.setSoTimeout((int) LIMIT.toMillis());
+        return socket;
+    }
+
+    /// Sends text as it is, and returns all that the service sends until it closes the connection.
+    String exchange(String request) throws IOException {
+        try (Socket socket = connect()) {
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     Answer get(String path) throws IOException, InterruptedException {

@@ -152,7 +152,8 @@ public final class Console implements PathHandler, Supervisable {
                 ? new Problem(Problem.UNAUTHORIZED, "send a valid token in the header Authorization: Bearer TOKEN")
                 : new Problem(
                         Problem.FORBIDDEN,
-                        "without tokens the console answers this machine only, at localhost or 127.0.0.1");
+                        "without tokens the console answers this machine only, at localhost or 127.0.0.1, and not"
+                                + " through a proxy or by HTTP/1.0");
     }
 
     private static Answer file(Request request) throws IOException, Problem {

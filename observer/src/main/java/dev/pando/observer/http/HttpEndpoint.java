@@ -187,11 +187,16 @@ public final class HttpEndpoint implements Supervisable {
 
     private static PathHandler.Request request(HttpExchange exchange) {
         URI uri = exchange.getRequestURI();
+        // A plain proxy_pass of nginx adds no header; only its version of HTTP shows it. See Tokens.isForwarded.
+        boolean isHttp10 = exchange.getProtocol().equals("HTTP/1.0");
         return new PathHandler.Request(
                 exchange.getRequestMethod(),
                 Objects.requireNonNullElse(uri.getPath(), ""),
                 Objects.requireNonNullElse(uri.getRawQuery(), ""),
-                header -> Optional.ofNullable(exchange.getRequestHeaders().getFirst(header)),
+                header -> Optional.ofNullable(exchange.getRequestHeaders().getFirst(header))
+                        .or(() -> isHttp10 && header.equalsIgnoreCase("Via")
+                                ? Optional.of("1.0 pando")
+                                : Optional.empty()),
                 exchange.getRemoteAddress().getAddress(),
                 exchange.getRequestBody());
     }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -35,6 +36,22 @@ public final class Tokens<R extends Enum<R>> {
     private static final String BEARER = "Bearer ";
     private static final Pattern LOOPBACK =
             Pattern.compile("(localhost|127(\\.[0-9]{1,3}){3}|\\[::1])(:[0-9]+)?", Pattern.CASE_INSENSITIVE);
+
+    private static final List<String> PROXY_HEADERS = List.of(
+            "Forwarded",
+            "Via",
+            "X-Forwarded-For",
+            "X-Forwarded-Host",
+            "X-Forwarded-Port",
+            "X-Forwarded-Prefix",
+            "X-Forwarded-Proto",
+            "X-Forwarded-Server",
+            "X-Original-Forwarded-For",
+            "X-Real-IP",
+            "X-Client-IP",
+            "True-Client-IP",
+            "CF-Connecting-IP",
+            "X-Envoy-External-Address");
 
     /// The name of whoever sends a request from this machine, and shows no token.
     private static final String NEIGHBOUR = "somebody on this machine";
@@ -162,7 +179,16 @@ public final class Tokens<R extends Enum<R>> {
 
     private static boolean isNear(PathHandler.Request request) {
         return request.client().isLoopbackAddress()
-                && request.header("Host").filter(Tokens::isLoopback).isPresent();
+                && request.header("Host").filter(Tokens::isLoopback).isPresent()
+                && !isForwarded(name -> request.header(name).isPresent());
+    }
+
+    /// Whether a request has a header that proxies add. A server without tokens refuses it: a proxy on this machine
+    /// makes every client look local. A proxy that adds none of these headers cannot be recognized.
+    ///
+    /// @param hasHeader whether the request has a header of this name
+    public static boolean isForwarded(Predicate<String> hasHeader) {
+        return PROXY_HEADERS.stream().anyMatch(hasHeader);
     }
 
     /// Whether a client has to show one.

@@ -1,0 +1,243 @@
+package dev.pando.cli.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.cli.node.Terminal;
+import dev.pando.testkit.FreePorts;
+import dev.pando.tools.Tools;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// `pando serve` behind a real nginx: with `examples/nginx/pando.conf`, and with a plain `proxy_pass`, which sends
+/// HTTP/1.0.
+@Timeout(120)
+class NginxIT {
+
+    private static final Path NGINX = Path.of("/usr/sbin/nginx");
+    private static final Path OPENSSL = Path.of("/usr/bin/openssl");
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final String TOKEN = "a".repeat(32);
+    private static final String ORIGIN = "https://www.example.org";
+    private static final List<Integer> PORTS = FreePorts.take(3);
+    private static final int SERVICE_PORT = PORTS.get(0);
+    private static final int TLS_PORT = PORTS.get(1);
+    private static final int PLAIN_PORT = PORTS.get(2);
+    private static final URI SHIPPED = URI.create("https://127.0.0.1:" + TLS_PORT + "/pando/");
+    private static final URI PLAIN = URI.create("http://127.0.0.1:" + PLAIN_PORT + "/");
+
+    @TempDir
+    static Path folder;
+
+    private static Terminal service;
+    private static Process nginx;
+    private static HttpClient client;
+
+    @BeforeAll
+    static void start() throws Exception {
+        Tools.need(Files.isExecutable(NGINX), "this test needs nginx (Debian: apt-get install nginx-light)");
+        Tools.need(Files.isExecutable(OPENSSL), "this test needs openssl (Debian: apt-get install openssl)");
+        Path tokens = Files.writeString(folder.resolve("tokens"), "admin office " + TOKEN);
+        service = Terminal.start(
+                folder,
+                "node",
+                "serve",
+                "--http",
+                "127.0.0.1:" + SERVICE_PORT,
+                "--tokens",
+                tokens.toString(),
+                "--cors-origin",
+                ORIGIN);
+        client = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .sslContext(newCertificate())
+                .build();
+        nginx = new ProcessBuilder(
+                        NGINX.toString(),
+                        "-p",
+                        folder.toString(),
+                        "-e",
+                        "stderr",
+                        "-c",
+                        configuration().toString())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("nginx.log").toFile())
+                .start();
+        service.shows("takes donations on");
+        awaitNginx();
+    }
+
+    @AfterAll
+    static void stop() throws InterruptedException {
+        if (nginx != null) {
+            nginx.destroyForcibly().waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS);
+        }
+        if (service != null) {
+            service.close();
+        }
+        if (client != null) {
+            client.shutdownNow();
+        }
+    }
+
+    /// The shipped file, changed only where its first lines say.
+    private static Path configuration() throws IOException {
+        String shipped = Files.readString(Path.of("../examples/nginx/pando.conf"));
+        assertThat(shipped).containsOnlyOnce("listen ").contains("listen 443 ssl;", "server 127.0.0.1:8080;");
+        return Files.writeString(folder.resolve("nginx.conf"), """
+            daemon off;
+            master_process off;
+            pid nginx.pid;
+            events {}
+            http {
+                access_log off;
+                client_body_temp_path body;
+                proxy_temp_path proxy;
+                fastcgi_temp_path fastcgi;
+                scgi_temp_path scgi;
+                uwsgi_temp_path uwsgi;
+                %s
+                server {
+                    listen 127.0.0.1:%d;
+                    location / { proxy_pass http://127.0.0.1:%d; }
+                }
+            }
+            """.formatted(
+                        shipped.replace("listen 443", "listen 127.0.0.1:" + TLS_PORT)
+                                .replace("127.0.0.1:8080", "127.0.0.1:" + SERVICE_PORT)
+                                .replace("/etc/pando", folder.toString()),
+                        PLAIN_PORT,
+                        SERVICE_PORT));
+    }
+
+    /// Writes a certificate for 127.0.0.1, and returns a context that trusts it.
+    private static SSLContext newCertificate() throws Exception {
+        String command =
+                OPENSSL + " req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1 -subj /CN=test"
+                        + " -addext subjectAltName=IP:127.0.0.1 -keyout https.key.pem -out https.pem";
+        Process openssl = new ProcessBuilder(command.split(" "))
+                .directory(folder.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        assertThat(openssl.waitFor()).isZero();
+        KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+        trusted.load(null, null);
+        try (InputStream pem = Files.newInputStream(folder.resolve("https.pem"))) {
+            trusted.setCertificateEntry(
+                    "nginx", CertificateFactory.getInstance("X.509").generateCertificate(pem));
+        }
+        var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(trusted);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, trust.getTrustManagers(), null);
+        return context;
+    }
+
+    private static void awaitNginx() throws Exception {
+        while (true) {
+            assertThat(nginx.isAlive())
+                    .as(Files.readString(folder.resolve("nginx.log")))
+                    .isTrue();
+            try (var _ = new Socket(InetAddress.getLoopbackAddress(), PLAIN_PORT)) {
+                return;
+            } catch (ConnectException e) {
+                Thread.sleep(20);
+            }
+        }
+    }
+
+    static Stream<URI> proxies() {
+        return Stream.of(SHIPPED, PLAIN);
+    }
+
+    private static HttpRequest.Builder request(URI uri) {
+        return HttpRequest.newBuilder(uri).timeout(LIMIT).header("Authorization", "Bearer " + TOKEN);
+    }
+
+    private static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
+        return client.send(request.build(), BodyHandlers.ofString());
+    }
+
+    private static URI location(HttpResponse<?> response) {
+        return response.uri().resolve(response.headers().firstValue("Location").orElseThrow());
+    }
+
+    @ParameterizedTest
+    @MethodSource("proxies")
+    void aDonationIsRecordedAndFoundAtItsLocation(URI proxy) throws Exception {
+        HttpResponse<String> created = send(request(proxy.resolve("donations"))
+                .header("Idempotency-Key", proxy.toString())
+                .header("Content-Type", "application/json")
+                .header("Origin", ORIGIN)
+                .POST(BodyPublishers.ofString("""
+                    {"donor": "Ada Lovelace", "amount": "100.00", "currency": "EUR", "region": "eu-west"}
+                    """)));
+
+        assertThat(created.statusCode()).isEqualTo(201);
+        assertThat(created.headers().firstValue("Access-Control-Allow-Origin")).contains(ORIGIN);
+        assertThat(send(request(location(created))).body()).isEqualTo(created.body());
+        assertThat(send(HttpRequest.newBuilder(location(created))).statusCode()).isEqualTo(401);
+    }
+
+    @ParameterizedTest
+    @MethodSource("proxies")
+    void theConsoleLoadsAndItsStreamIsNotBuffered(URI proxy) throws Exception {
+        URI page = location(send(request(proxy.resolve("console"))));
+        assertThat(page).isEqualTo(proxy.resolve("console/"));
+        assertThat(send(request(page)).body()).contains("src=\"app.js\"");
+        assertThat(send(request(page.resolve("app.js"))).statusCode()).isEqualTo(200);
+
+        HttpResponse<Stream<String>> live =
+                client.send(request(page.resolve("api/live")).build(), BodyHandlers.ofLines());
+        try (Stream<String> lines = live.body()) {
+            assertThat(lines.findFirst()).contains("event: cluster");
+        }
+    }
+
+    @Test
+    void aChunkedUploadAboveTheDefaultLimitOfNginxArrivesWhole() throws Exception {
+        String row = "a".repeat(900) + ",1.00,EUR,eu\n";
+        byte[] csv = ("donor,amount,currency,region\n" + row.repeat(2_000)).getBytes(StandardCharsets.UTF_8);
+
+        HttpResponse<String> job = send(request(SHIPPED.resolve("imports?source=large&dry-run=true"))
+                .header("Content-Type", "text/csv")
+                .POST(BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(csv))));
+
+        assertThat(job.statusCode()).isEqualTo(202);
+        URI status = location(job);
+        while (!job.body().contains("\"done\"")) {
+            Thread.sleep(50);
+            job = send(request(status));
+            assertThat(job.statusCode()).isEqualTo(200);
+            assertThat(job.body()).doesNotContain("\"failed\"");
+        }
+        assertThat(job.body()).contains("\"donations\" : 2000");
+    }
+}

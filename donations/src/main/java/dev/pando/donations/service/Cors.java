@@ -1,0 +1,86 @@
+package dev.pando.donations.service;
+
+import io.helidon.http.HeaderNames;
+import io.helidon.http.Status;
+import io.helidon.webserver.http.Handler;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/// Lets web pages of named origins call the API (CORS). The console and `/metrics` stay same-origin.
+///
+/// @param origins as browsers send them, see [#origin]
+record Cors(List<String> origins) {
+
+    private static final String REQUEST_HEADERS =
+            "Authorization, Content-Type, Idempotency-Key, traceparent, tracestate";
+    private static final String RESPONSE_HEADERS = "Location, Retry-After";
+    private static final String PREFLIGHT_CACHE_SECONDS = "600";
+    private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
+
+    /// An origin as a browser writes it: in lower case, without a default port or a final slash.
+    ///
+    /// @throws IllegalArgumentException if the text is more or less than a scheme, a host and a port
+    static String origin(String text) {
+        try {
+            var uri = new URI(text.toLowerCase(Locale.ROOT));
+            boolean isHttps = "https".equals(uri.getScheme());
+            if ((isHttps || "http".equals(uri.getScheme()))
+                    && uri.getHost() != null
+                    && uri.getRawUserInfo() == null
+                    && uri.getRawPath().matches("/?")
+                    && uri.getRawQuery() == null
+                    && uri.getRawFragment() == null) {
+                boolean isDefault = uri.getPort() == -1 || uri.getPort() == (isHttps ? HTTPS_PORT : HTTP_PORT);
+                return uri.getScheme() + "://" + uri.getHost() + (isDefault ? "" : ":" + uri.getPort());
+            }
+        } catch (URISyntaxException e) {
+            // The same message serves.
+        }
+        throw new IllegalArgumentException(
+                "'" + text + "' is not an origin such as https://www.example.org; give no path and no wildcard");
+    }
+
+    /// Lets the page read the handler's response, errors included.
+    Handler allowing(Handler handler) {
+        return (request, response) -> {
+            if (allow(request, response)) {
+                response.header(HeaderNames.ACCESS_CONTROL_EXPOSE_HEADERS, RESPONSE_HEADERS);
+            }
+            handler.handle(request, response);
+        };
+    }
+
+    /// Answers the preflight requests for a path. They carry no token.
+    Handler preflight(List<String> methods) {
+        return (request, response) -> {
+            if (!request.headers().contains(HeaderNames.ACCESS_CONTROL_REQUEST_METHOD)) {
+                response.next();
+            } else if (allow(request, response)) {
+                response.status(Status.NO_CONTENT_204)
+                        .header(HeaderNames.ACCESS_CONTROL_ALLOW_METHODS, String.join(", ", methods))
+                        .header(HeaderNames.ACCESS_CONTROL_ALLOW_HEADERS, REQUEST_HEADERS)
+                        .header(HeaderNames.ACCESS_CONTROL_MAX_AGE, PREFLIGHT_CACHE_SECONDS)
+                        .send();
+            } else {
+                throw Problem.of(
+                        Problem.FORBIDDEN, "this origin is not allowed; name it with pando serve --cors-origin");
+            }
+        };
+    }
+
+    private boolean allow(ServerRequest request, ServerResponse response) {
+        if (origins.isEmpty()) {
+            return false;
+        }
+        response.header(HeaderNames.VARY, HeaderNames.ORIGIN.defaultCase());
+        Optional<String> origin = request.headers().first(HeaderNames.ORIGIN).filter(origins::contains);
+        origin.ifPresent(allowed -> response.header(HeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN, allowed));
+        return origin.isPresent();
+    }
+}

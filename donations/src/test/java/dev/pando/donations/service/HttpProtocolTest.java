@@ -1,0 +1,164 @@
+package dev.pando.donations.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.pando.donations.service.TestService.Answer;
+import dev.pando.observer.http.PathHandler;
+import dev.pando.observer.http.Tokens;
+import java.io.ByteArrayInputStream;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// HTTP as proxies, browsers and streaming clients send it, to a service without tokens.
+@Timeout(60)
+class HttpProtocolTest {
+
+    private static final String ORIGIN = "https://www.example.org";
+    private static final String CHUNKED = """
+        POST /donations HTTP/1.1\r
+        Host: localhost\r
+        Content-Type: application/json\r
+        Idempotency-Key: chunks\r
+        Transfer-Encoding: chunked\r
+        \r
+        """;
+
+    private static TestService service;
+
+    @BeforeAll
+    static void start() {
+        PathHandler stream = _ -> new PathHandler.Answer(200, new TreeMap<>(), out -> {
+            for (char letter : "abc".toCharArray()) {
+                out.write(letter);
+                out.flush();
+            }
+        });
+        service = TestService.start(
+                Tokens.none(),
+                ServiceLimits.standard().importBytes(20_000),
+                List.of("HTTPS://www.example.org:443/"),
+                new TreeMap<>(Map.of("/stream", stream)));
+    }
+
+    @AfterAll
+    static void stop() {
+        service.close();
+    }
+
+    @Test
+    void http10IsAnsweredAndTheConnectionClosed() throws Exception {
+        assertThat(service.exchange("GET /live HTTP/1.0\r\n\r\n"))
+                .startsWith("HTTP/1.1 200 ")
+                .endsWith("alive\n");
+        assertThat(service.exchange("GET /live HTTP/1.0\r\nhost: localhost\r\nConnection: keep-alive\r\n\r\n"))
+                .startsWith("HTTP/1.1 200 ")
+                .contains("Connection: close");
+    }
+
+    @Test
+    void aStreamToAnHttp10ClientHasNoChunks() throws Exception {
+        assertThat(service.exchange("GET /stream HTTP/1.0\r\n\r\n"))
+                .doesNotContain("Transfer-Encoding", "Content-Length")
+                .endsWith("\r\n\r\nabc");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "1.1\r\nX-Forwarded-For: 192.0.2.1",
+                "1.1\r\nforwarded: for=x",
+                "1.1\r\nX-Real-IP: 192.0.2.1",
+                "1.0"
+            })
+    void withoutTokensAForwardedRequestIsRefused(String sign) throws Exception {
+        assertThat(service.exchange("GET /totals HTTP/" + sign + "\r\nHost: 127.0.0.1\r\nConnection: close\r\n\r\n"))
+                .startsWith("HTTP/1.1 403 ")
+                .contains("--tokens");
+    }
+
+    @Test
+    void aChunkedBodyMayHaveExtensionsAndTrailersAndBeFollowedByARequest() throws Exception {
+        var request = new StringBuilder(CHUNKED);
+        TestService.json().chars().forEach(c -> request.append("1;name=value\r\n" + (char) c + "\r\n"));
+        request.append("0\r\nDigest: none\r\n\r\nGET /live HTTP/1.0\r\n\r\n");
+
+        assertThat(service.exchange(request.toString()))
+                .startsWith("HTTP/1.1 201 ")
+                .endsWith("alive\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"x\r\n", "-1\r\n", "1\r\nab\r\n", "1\na\n", "ffffffffffffffff\r\n"})
+    void malformedChunksGet400AndEndTheConnection(String body) throws Exception {
+        assertThat(service.exchange(CHUNKED + body)).startsWith("HTTP/1.1 400 ");
+    }
+
+    @Test
+    void aChunkedUploadIsAcceptedWithinItsLimit() throws Exception {
+        String header = "donor,amount,currency,region\n";
+
+        assertThat(upload(header + "Ada,1.00,EUR,eu\n".repeat(2_000)).status()).isEqualTo(413);
+        assertThat(upload(header + "Ada,1.00,EUR,eu\n".repeat(1_100)).status()).isEqualTo(202);
+    }
+
+    private static Answer upload(String csv) throws Exception {
+        return service.send(service.request("/imports?source=chunks&dry-run=true")
+                .header("Content-Type", "Text/CSV")
+                .POST(BodyPublishers.ofInputStream(
+                        () -> new ByteArrayInputStream(csv.getBytes(StandardCharsets.UTF_8)))));
+    }
+
+    @Test
+    void mediaTypesAreCaseInsensitive() throws Exception {
+        var request = service.donation("case", TestService.json());
+
+        assertThat(service.send(request.setHeader("Content-Type", "Application/JSON ; Charset=UTF-8"))
+                        .status())
+                .isEqualTo(201);
+    }
+
+    @Test
+    void corsAllowsNamedOriginsOnly() throws Exception {
+        Answer preflight = service.send(preflight(ORIGIN));
+        Answer refusal = service.send(service.donation("cors", "{}").header("Origin", ORIGIN));
+        Answer foreign = service.send(preflight(ORIGIN + ".example.net"));
+
+        assertThat(preflight.status()).isEqualTo(204);
+        assertThat(preflight.header("Access-Control-Allow-Origin")).isEqualTo(ORIGIN);
+        assertThat(preflight.header("Access-Control-Allow-Methods")).contains("POST");
+        assertThat(preflight.header("Access-Control-Allow-Headers")).contains("Authorization", "Idempotency-Key");
+        assertThat(refusal.header("Access-Control-Allow-Origin")).isEqualTo(ORIGIN);
+        assertThat(refusal.header("Vary")).isEqualTo("Origin");
+        assertThat(foreign.status()).isEqualTo(403);
+        assertThat(foreign.header("Access-Control-Allow-Origin")).isEmpty();
+        assertThat(service.send(service.request("/stream").header("Origin", ORIGIN))
+                        .header("Access-Control-Allow-Origin"))
+                .isEmpty();
+    }
+
+    private static HttpRequest.Builder preflight(String origin) {
+        return service.request("/donations")
+                .header("Origin", origin)
+                .header("Access-Control-Request-Method", "POST")
+                .method("OPTIONS", BodyPublishers.noBody());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"*", "null", "www.example.org", "https://*.example.org", "https://www.example.org/give"})
+    void aCorsOriginHasNoWildcardAndNoPath(String origin) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> service.service.corsOrigins(List.of(origin)))
+                .withMessageContaining(origin);
+    }
+}
