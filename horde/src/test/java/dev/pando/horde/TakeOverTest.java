@@ -174,8 +174,8 @@ class TakeOverTest {
             Supervisors.awaitOneEach(herd, supervisors, 150);
             assertThat(herd.census.ends())
                     .as("its children were stopped in order first")
-                    .allMatch(end -> end.pid().node().equals(herd.name(0))
-                            && end.reason().equals(ExitReason.shutdown()))
+                    .allMatch(
+                            end -> end.pid().node().equals(herd.name(0)) && DistributedSupervisor.isMove(end.reason()))
                     .hasSizeGreaterThan(20);
         }
     }
