@@ -26,8 +26,8 @@ final class GenServerLoop<M, S> implements Loop {
     private @Nullable DurableState<S> durable;
     private @Nullable Suspension suspension;
 
-    /// The id of the request whose handler has run last.
-    private @Nullable Ref lastId;
+    /// The id of the request at hand. It stays if that request ends the server.
+    private @Nullable Ref currentId;
 
     @SuppressWarnings("unchecked") // whether the types fit is seen when the state is
     GenServerLoop(GenServer<M, S> server, Class<M> protocol, LocalProcess self) {
@@ -87,9 +87,11 @@ final class GenServerLoop<M, S> implements Loop {
         } finally {
             self.handling(null);
         }
-        if (stop != null && item instanceof Passivation.Order) {
+        if (stop == null) {
+            currentId = null;
+        } else if (item instanceof Passivation.Order) {
             retire(stop.state());
-        } else if (stop != null) {
+        } else {
             stop(stop, item);
         }
     }
@@ -161,7 +163,7 @@ final class GenServerLoop<M, S> implements Loop {
         if (answers != null && !answers.admits(request)) {
             return false;
         }
-        lastId = request.id();
+        currentId = request.id();
         self.handling(request);
         self.callbackBegins();
         return true;
@@ -205,7 +207,14 @@ final class GenServerLoop<M, S> implements Loop {
                 yield null;
             }
             case Step.Stop<S> stop -> {
-                stop.reply().ifPresent(reply -> decide(answerable(reply, request), reply.value()));
+                if (stop.reply().isPresent()) {
+                    decide(
+                            answerable(stop.reply().get(), request),
+                            stop.reply().get().value());
+                } else if (request != null) {
+                    // A retry must not make the change again.
+                    leaveOpen(request);
+                }
                 settle(stop.state(), request, true);
                 yield stop;
             }
@@ -278,15 +287,17 @@ final class GenServerLoop<M, S> implements Loop {
     /// As in OTP, that is the server's reason. But a request with an id must not fail because of another one, so
     /// its caller learns that it can try again.
     ExitReason unanswered(Request request, ExitReason end) {
-        Request.Repeatable repeatable = request.repeatable();
-        if (repeatable == null || end instanceof ExitReason.Moved) {
+        Ref id = request.id();
+        if (id == null || id.equals(currentId) || end instanceof ExitReason.Moved) {
             return end;
         }
         if (durable != null && durable.isStored(request)) {
             return durable.unanswered(end);
         }
-        boolean begun = repeatable.id().equals(lastId) || (answers != null && answers.entry(repeatable.id()) != null);
-        return begun ? end : new ExitReason.NoProcess(self.pid.toString());
+        // What a durable server has answered without storing it has changed nothing.
+        ReplyCache.Entry entry = answers == null ? null : answers.entry(id);
+        boolean mayHaveEffects = entry != null && (durable == null || entry.isOpen());
+        return mayHaveEffects ? end : new ExitReason.NoProcess(self.pid.toString());
     }
 
     @SuppressWarnings("ReferenceEquality") // an equal request may be waiting behind this one

@@ -25,8 +25,9 @@ import java.util.function.Predicate;
 /// int sum = carts.call("ada", new Counter.Next(), Duration.ofSeconds(10));
 /// ```
 ///
-/// A router retries until the caller's time is up: while the process moves, fails over, has just ended or is paused,
-/// and while the store of a [dev.pando.core.DurableServer] is unavailable. Any number of threads can use it at once.
+/// A router retries until the caller's time is up: while the process moves, fails over, has just ended or is
+/// paused, while its `init` exits with `Normal` because its name is taken, and while the store of a
+/// [dev.pando.core.DurableServer] is unavailable. Any number of threads can use it at once.
 ///
 /// **A request is handled once while its worker lives.** All tries of a request have the same id, and the worker keeps
 /// its answer until the caller has it. That also holds after a move ([dev.pando.core.Handoff]) and with passivation

@@ -145,6 +145,14 @@ class ExactlyOnceTest {
         assertThat(wallets.coins("a")).containsExactly(7);
     }
 
+    @Test
+    void aChangeWithWhichTheServerStopsUnansweredIsNotMadeTwice() {
+        assertThat(wallets.outcome(() -> router.call("a", new Wallet.AddAndLeave(7), TIMEOUT)))
+                .isInstanceOf(ExitReason.Timeout.class);
+
+        assertThat(wallets.coins("a")).containsExactly(7);
+    }
+
     /// A build that has dropped the request of [Printing], and the type of its answer.
     record Plain() implements DurableServer<Plain.Get, String> {
         record Get() implements Call<String> {}

@@ -42,7 +42,8 @@ class RouterTest {
             Router<String> router = Router.to(node, (key, _) -> {
                 asked.add(key);
                 if (asked.size() < 3) {
-                    throw new ExitException(new ExitReason.NoProcess(key));
+                    // A start that finds its name taken exits with Normal.
+                    throw new ExitException(asked.size() == 1 ? new ExitReason.NoProcess(key) : ExitReason.normal());
                 }
                 return echo;
             });

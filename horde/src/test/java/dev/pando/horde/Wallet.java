@@ -32,6 +32,9 @@ record Wallet(String id, int answersMax) implements DurableServer<Wallet.Message
     /// Another process answers while the handler runs, and the server stops.
     record AddAndStop(int coin) implements Message, Call<Integer> {}
 
+    /// The server stops without an answer.
+    record AddAndLeave(int coin) implements Message, Call<Integer> {}
+
     /// Changes nothing at first. A later callback adds the coin, and a worker answers after that.
     record AddLater(int coin) implements Message, Call<Integer> {}
 
@@ -103,6 +106,7 @@ record Wallet(String id, int answersMax) implements DurableServer<Wallet.Message
                 Self.sleep(Duration.ofMillis(10));
                 yield Step.stop(ExitReason.normal(), state.with(add.coin()));
             }
+            case AddAndLeave add -> Step.stop(ExitReason.normal(), state.with(add.coin()));
             case AddLater add -> {
                 Self.cast(Self.pid(), new Continue(add.coin(), Self.from(add)));
                 yield Step.noReply(state);

@@ -166,7 +166,9 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
                     ExitReason.Overloaded _ -> true;
             case ExitReason.NotStarted notStarted -> saysAskAgain(notStarted.reason());
             case ExitReason.Other _ -> reason.isShutdown() || saysAskAgain(reason);
-            case ExitReason.Normal _, ExitReason.NotAccepted _, ExitReason.Crash _ -> false;
+            // Only a start ends so: another copy of the worker holds its name.
+            case ExitReason.Normal _ -> true;
+            case ExitReason.NotAccepted _, ExitReason.Crash _ -> false;
         };
     }
 
