@@ -142,9 +142,10 @@ class TimerDrainTest {
             assertThat(progress.outOfOrder()).hasValue(0);
             assertThat(peak).isLessThanOrEqualTo(10);
             if (!durable) {
-                // A durable receiver waits for its commits, so the number of polls depends on the disk.
-                assertThat(ofTimers.statements.get()).isLessThan(count / 4);
-                assertThat(rowsRead).isLessThan(100L * count);
+                // Each poll may scan the backlog once. Durable receivers answer at the pace of their commits.
+                long polls = Duration.ofNanos(nanos).toSeconds() + 1;
+                assertThat((long) ofTimers.statements.get()).isLessThan(count / 4 + polls * (count / 1_000 + 10));
+                assertThat(rowsRead).isLessThan((20 + polls) * count);
             }
         }
     }
