@@ -19,8 +19,13 @@ import dev.pando.core.TimerStore.Retries;
 import dev.pando.core.TimerStore.Settlement;
 import dev.pando.core.TimerStore.Timer;
 import dev.pando.core.Token;
+import dev.pando.postgres.PgBouncer;
+import dev.pando.postgres.PostgresServer;
+import dev.pando.postgres.SharedPostgres;
 import dev.pando.testkit.SimulatedStateStore;
 import dev.pando.testkit.Simulation;
+import dev.pando.tools.Tools;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,8 +43,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.postgresql.ds.PGSimpleDataSource;
 
-/// What each [TimerStore] does: on H2, on PostgreSQL, and in the test kit.
+/// What each [TimerStore] does: on H2, on PostgreSQL, through PgBouncer, and in the test kit.
 class TimerStoreContractTest {
 
     private static final Instant NOON = Instant.parse("2030-05-06T12:00:00Z");
@@ -47,6 +54,9 @@ class TimerStoreContractTest {
     private static final NodeName NODE = NodeName.of("alpha");
     private static final long ALPHA = 1;
     private static final long BETA = 2;
+
+    @TempDir
+    private static Path folder;
 
     @Nested
     class OnH2 extends Contract {
@@ -61,6 +71,26 @@ class TimerStoreContractTest {
         @Override
         StateStore open() throws SQLException {
             return open(Database.postgres());
+        }
+    }
+
+    @Nested
+    class ThroughPgBouncer extends Contract {
+        @Override
+        StateStore open() throws Exception {
+            Tools.need(PostgresServer.programs().isPresent(), PostgresServer.MISSING);
+            Tools.need(PgBouncer.program().isPresent(), PgBouncer.MISSING);
+            var source = new PGSimpleDataSource();
+            String url = SharedPostgres.newDatabase();
+            source.setURL(url);
+            source.setUser(PostgresServer.USER);
+            SqlStateStore.migrate(source);
+            PgBouncer bouncer = PgBouncer.start(folder, url);
+            opened.push(bouncer);
+            source.setURL(bouncer.url(url));
+            SqlStateStore states = SqlStateStore.open(source);
+            opened.push(states);
+            return states;
         }
     }
 
@@ -84,7 +114,7 @@ class TimerStoreContractTest {
         private String app;
         private int serial;
 
-        abstract StateStore open() throws SQLException;
+        abstract StateStore open() throws Exception;
 
         StateStore open(Database database) {
             opened.push(database);
@@ -96,7 +126,7 @@ class TimerStoreContractTest {
         }
 
         @BeforeAll
-        void start() throws SQLException {
+        void start() throws Exception {
             states = open();
             store = states.timers().orElseThrow();
         }
