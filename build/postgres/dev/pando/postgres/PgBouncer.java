@@ -49,8 +49,12 @@ public final class PgBouncer implements AutoCloseable {
     /// @param folder for its configuration and its log
     /// @param serverUrl the JDBC URL of any database of the server
     public static PgBouncer start(Path folder, String serverUrl) throws IOException, InterruptedException {
+        return start(folder, serverUrl, freePort());
+    }
+
+    /// As [#start(Path, String)], on a given port.
+    public static PgBouncer start(Path folder, String serverUrl, int port) throws IOException, InterruptedException {
         URI server = URI.create(serverUrl.substring("jdbc:".length()));
-        int port = freePort();
         Path configuration = Files.writeString(folder.resolve("pgbouncer.ini"), """
             [databases]
             * = host=%s port=%d user=%s

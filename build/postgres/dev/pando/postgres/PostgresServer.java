@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -76,13 +77,40 @@ public final class PostgresServer implements AutoCloseable {
     public static PostgresServer create(Path programs, Path folder, int port, String... settings)
             throws IOException, InterruptedException {
         PostgresServer created = new PostgresServer(programs, folder, port, List.of(settings));
-        Process initdb = created.run(
+        created.execute(
                 "initdb", "-D", created.data().toString(), "-U", USER, "-A", "trust", "-E", "UTF8", "--no-sync");
-        if (!initdb.waitFor(CREATES.toSeconds(), TimeUnit.SECONDS) || initdb.exitValue() != 0) {
-            initdb.destroyForcibly();
-            throw new IllegalStateException("initdb has failed:\n" + Files.readString(created.log()));
-        }
         return created;
+    }
+
+    /// Makes a streaming standby of this running server, with the same settings. The standby does not run yet.
+    public PostgresServer createStandby(Path folder, int port) throws IOException, InterruptedException {
+        // The PATH may have links to some of the programs only.
+        Path all =
+                Objects.requireNonNull(programs.resolve("initdb").toRealPath().getParent());
+        PostgresServer standby = new PostgresServer(all, folder, port, settings);
+        standby.execute(
+                "pg_basebackup",
+                "--pgdata=" + standby.data(),
+                "--host=127.0.0.1",
+                "--port=" + this.port,
+                "--username=" + USER,
+                "--write-recovery-conf",
+                "--checkpoint=fast",
+                "--no-sync");
+        return standby;
+    }
+
+    private void execute(String program, String... options) throws IOException, InterruptedException {
+        Process process = run(program, options);
+        if (!process.waitFor(CREATES.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
+            process.destroyForcibly();
+            throw new IllegalStateException(program + " has failed:\n" + Files.readString(log()));
+        }
+    }
+
+    /// Makes this standby a primary, and waits until it takes writes.
+    public void promote() throws IOException, InterruptedException {
+        execute("pg_ctl", "promote", "-D", data().toString(), "--wait");
     }
 
     public Path data() {

@@ -1,12 +1,14 @@
 package dev.pando.proof.chaos.durable;
 
 import dev.pando.cli.UsageException;
+import dev.pando.postgres.PgBouncer;
 import dev.pando.postgres.PostgresServer;
 import dev.pando.proof.chaos.testbed.ChaosCommonOptions;
 import dev.pando.proof.chaos.testbed.ChaosInjectedBug;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -24,9 +26,11 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Runs durable servers on three nodes of this machine, kills nodes and PostgreSQL as a seed has it, and"
-                    + " compares what clients were answered with what is stored. Needs PostgreSQL's programs.",
-            "Exits with 0 when no answered change is lost and none was made twice, with 1 otherwise."
+            "Runs durable servers on three nodes of this machine, disturbs the nodes and PostgreSQL as a seed has it,"
+                    + " and compares what clients were answered with what is stored. Needs PostgreSQL's programs and"
+                    + " PgBouncer.",
+            "Exits with 0 when every server answers, no answered change is lost and none was made twice, with 1"
+                    + " otherwise."
         })
 public final class ChaosDurableCommand implements Callable<Integer> {
 
@@ -41,6 +45,15 @@ public final class ChaosDurableCommand implements Callable<Integer> {
 
     @Option(names = "--clients", paramLabel = "N", description = "How many clients each node has. Default: 50.")
     int clients = 50;
+
+    @Option(
+            names = "--faults",
+            paramLabel = "FAULT",
+            split = ",",
+            converter = FaultConverter.class,
+            description =
+                    "Some of kill-node, kill-database, stop-node, promote-standby and kill-pgbouncer. Default: all.")
+    List<ChaosDurableFault> faults = new ArrayList<>();
 
     @Option(
             names = "--postgres",
@@ -63,6 +76,13 @@ public final class ChaosDurableCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandSpec spec;
 
+    static final class FaultConverter implements ITypeConverter<ChaosDurableFault> {
+        @Override
+        public ChaosDurableFault convert(String value) {
+            return ChaosCommonOptions.constant(List.of(ChaosDurableFault.values()), ChaosDurableFault::id, value);
+        }
+    }
+
     static final class PlantConverter implements ITypeConverter<ChaosInjectedBug> {
         @Override
         public ChaosInjectedBug convert(String value) {
@@ -80,6 +100,11 @@ public final class ChaosDurableCommand implements Callable<Integer> {
                 .or(() -> postgres == null ? PostgresServer.programs() : Optional.empty())
                 .orElseThrow(() -> new UsageException(
                         "chaos durable needs initdb and postgres of PostgreSQL: give their folder with --postgres"));
+        List<ChaosDurableFault> chosen = faults.isEmpty() ? List.of(ChaosDurableFault.values()) : List.copyOf(faults);
+        if (chosen.contains(ChaosDurableFault.KILL_PGBOUNCER)
+                && PgBouncer.program().isEmpty()) {
+            throw new UsageException(PgBouncer.MISSING + "; install it, or give --faults without kill-pgbouncer");
+        }
         long drawn = options.drawSeed();
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
@@ -89,6 +114,7 @@ public final class ChaosDurableCommand implements Callable<Integer> {
                 Duration.ofSeconds(seconds),
                 servers,
                 clients,
+                chosen,
                 programs,
                 plant == ChaosInjectedBug.COMMIT_LATE,
                 options.logLevel(),

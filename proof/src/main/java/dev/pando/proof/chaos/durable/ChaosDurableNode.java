@@ -9,16 +9,14 @@ import dev.pando.cluster.Cookie;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitException;
 import dev.pando.core.Node;
-import dev.pando.core.Pid;
 import dev.pando.core.Protocols;
-import dev.pando.core.Ref;
 import dev.pando.core.Resources;
 import dev.pando.core.StateStore;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisor;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Placement;
-import dev.pando.horde.SupervisorOptions;
+import dev.pando.horde.Router;
 import dev.pando.sql.SqlStateStore;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -32,14 +30,20 @@ import javax.sql.DataSource;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// One node of `pando chaos durable`, in a process of its own. Its clients print a line for each answer. When a
-/// line comes on standard input, they send nothing more, and the program ends when all have their answers.
+/// One node of `pando chaos durable`, in a process of its own. Its clients print a line for each answer. The line
+/// `redistribute` on standard input spreads the servers over the nodes. After any other line the clients send
+/// nothing more, and the program ends when all have their answers.
 @Command(name = "chaos-durable-node", hidden = true)
 public final class ChaosDurableNode implements Subcommand, Callable<Integer> {
 
     static final String ANSWERED = "answered";
-    private static final Duration TRY = Duration.ofSeconds(5);
-    private static final int AGAIN_MILLIS = 100;
+    static final String FAILED = "failed";
+    static final String REDISTRIBUTE = "redistribute";
+
+    private static final Duration REDISTRIBUTE_TIMEOUT = Duration.ofSeconds(5);
+
+    /// Longer than any fault lasts, so the router has to finish each request.
+    private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(5);
 
     @Option(names = "--name", required = true)
     private String name = "";
@@ -71,7 +75,7 @@ public final class ChaosDurableNode implements Subcommand, Callable<Integer> {
     static HikariDataSource connections(String url) {
         HikariConfig pool = new HikariConfig();
         pool.setJdbcUrl(url);
-        pool.setMaximumPoolSize(2);
+        pool.setMinimumIdle(1);
         pool.setConnectionTimeout(1_000);
         pool.setValidationTimeout(1_000);
         pool.setInitializationFailTimeout(-1);
@@ -92,20 +96,23 @@ public final class ChaosDurableNode implements Subcommand, Callable<Integer> {
                         .listen("127.0.0.1", port)
                         .hosts(hosts)
                         .cookie(Cookie.ofFile(cookie)));
-        DistributedSupervisor records = DistributedSupervisor.of(
-                cluster,
-                "records",
-                SupervisorOptions.of(Placement.consistentHash())
-                        .intensity(1_000, Duration.ofSeconds(5))
-                        .backOff(Duration.ofMillis(50), Duration.ofSeconds(1)));
+        DistributedSupervisor records = DistributedSupervisor.of(cluster, "records", Placement.consistentHash());
+        Router<String> router = Router.byKey(records, (String id) -> ChildSpec.of(id, new ChaosRecord(id)));
         node.start(Supervisor.of(Strategy.REST_FOR_ONE, cluster, records));
         List<Thread> senders = new ArrayList<>();
         for (int i = 0; i < clients; i++) {
             String client = name + "/" + Long.toString(node.incarnation(), 36) + "/" + i;
             String server = "record-" + i % servers;
-            senders.add(Thread.ofVirtual().start(() -> send(node, records, client, server)));
+            senders.add(Thread.ofVirtual().start(() -> send(router, client, server)));
         }
-        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
+        BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        while (REDISTRIBUTE.equals(commands.readLine())) {
+            try {
+                records.redistribute(REDISTRIBUTE_TIMEOUT);
+            } catch (ExitException e) {
+                // A node is still joining. The run asks again.
+            }
+        }
         over = true;
         for (Thread sender : senders) {
             sender.join();
@@ -114,32 +121,20 @@ public final class ChaosDurableNode implements Subcommand, Callable<Integer> {
         return 0;
     }
 
-    private void send(Node node, DistributedSupervisor records, String client, String server) {
-        for (long number = 1; !over; number++) {
-            Ref id = node.newRef();
-            while (!isAnswered(node, records, id, server, new ChaosRecord.Enter(client, number))) {
-                pause();
+    private void send(Router<String> router, String client, String server) {
+        try {
+            for (long number = 1; !over; number++) {
+                ChaosRecord.Entered entered =
+                        router.call(server, new ChaosRecord.Enter(client, number), REQUEST_TIMEOUT);
+                if (entered.number() != number) {
+                    say(FAILED + " " + client + " at " + server + ": " + number + " has the answer to "
+                            + entered.number());
+                    return;
+                }
+                say(ANSWERED + " " + client + " " + server + " " + entered.host() + " " + number);
             }
-            say(ANSWERED + " " + client + " " + server + " " + number);
-        }
-    }
-
-    private static boolean isAnswered(
-            Node node, DistributedSupervisor records, Ref id, String server, ChaosRecord.Enter entry) {
-        try {
-            Pid pid = records.startOrGet(ChildSpec.of(server, new ChaosRecord(server)))
-                    .pid();
-            return node.callOnce(id, pid, entry, TRY) == entry.number();
         } catch (ExitException e) {
-            return false;
-        }
-    }
-
-    private static void pause() {
-        try {
-            Thread.sleep(AGAIN_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            say(FAILED + " " + client + " at " + server + ": " + e.getMessage());
         }
     }
 

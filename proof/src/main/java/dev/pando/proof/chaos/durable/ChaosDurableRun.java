@@ -6,7 +6,7 @@ import dev.pando.cluster.Cookie;
 import dev.pando.core.Node;
 import dev.pando.core.Protocols;
 import dev.pando.core.Resources;
-import dev.pando.postgres.PostgresServer;
+import dev.pando.proof.chaos.testbed.SystemCommand;
 import dev.pando.sql.SqlStateStore;
 import dev.pando.testkit.FreePorts;
 import dev.pando.testkit.TemporaryFolder;
@@ -19,33 +19,51 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/// Kills nodes and their database one after the other, while clients on the nodes change the states of durable
-/// servers.
+/// Disturbs nodes and their database, one fault after the other, while clients on the nodes change the states of
+/// durable servers. Kills follow each other without a wait, so that they also hit a recovery.
 final class ChaosDurableRun implements AutoCloseable {
 
     private static final int NODES = 3;
-    private static final int CALM_MILLIS = 3_000;
-    private static final int DOWN_MILLIS = 3_000;
+    private static final int PAUSE_MILLIS_MAX = 3_000;
+    private static final int DOWN_MILLIS_MAX = 3_000;
+    private static final int POLL_MILLIS = 30;
+    private static final int SPREAD_TRIES = 5;
+    private static final int SPREAD_MILLIS = 2_000;
 
-    /// After the last fault, and for the last answers.
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    /// Answers that were on their way when a fault began have arrived after this time.
+    private static final int IN_FLIGHT_MILLIS = 300;
+
+    /// For servers on healthy nodes while another node is stopped.
+    private static final Duration UNAFFECTED_TIMEOUT = Duration.ofSeconds(8);
+
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(2);
 
     private final Setting setting;
-    private final SplittableRandom chance;
+    private final SplittableRandom random;
     private final TemporaryFolder folder;
-    private final PostgresServer postgres;
-    private final List<Integer> ports = FreePorts.take(NODES + 1);
-    private final Map<Integer, Process> nodes = new LinkedHashMap<>();
+    private final ChaosDatabase database;
+    private final List<Integer> ports = FreePorts.take(NODES + ChaosDatabase.PORTS);
+    private final Map<Integer, Process> nodes = new ConcurrentHashMap<>();
     private final ChaosAccounts accounts = new ChaosAccounts();
+    private final List<ChaosDurableFault> done = new ArrayList<>();
+    private final Map<String, Double> longestSeconds = new TreeMap<>();
+    private final List<String> violations = new ArrayList<>();
     private final Thread shutdown = new Thread(this::end);
 
     /// What is asked for.
@@ -58,60 +76,166 @@ final class ChaosDurableRun implements AutoCloseable {
             Duration time,
             int servers,
             int clients,
+            List<ChaosDurableFault> faults,
             Path programs,
             boolean late,
             String logLevel,
             Consumer<String> progress) {}
 
-    ChaosDurableRun(Setting setting) throws IOException, InterruptedException {
+    ChaosDurableRun(Setting setting) throws IOException {
         this.setting = setting;
-        this.chance = new SplittableRandom(setting.seed());
+        this.random = new SplittableRandom(setting.seed());
         this.folder = TemporaryFolder.create("durable");
-        Path database = Files.createDirectory(folder.path().resolve("postgres"));
-        this.postgres = PostgresServer.create(setting.programs(), database, ports.get(NODES));
+        this.database = new ChaosDatabase(
+                folder,
+                ports.subList(NODES, ports.size()),
+                setting.faults().contains(ChaosDurableFault.PROMOTE_STANDBY),
+                setting.faults().contains(ChaosDurableFault.KILL_PGBOUNCER));
         Runtime.getRuntime().addShutdownHook(shutdown);
     }
 
     ChaosDurableReport run() throws IOException, InterruptedException {
-        postgres.start();
-        try (HikariDataSource connections = ChaosDurableNode.connections(database())) {
+        database.start(setting.programs());
+        try (HikariDataSource connections = ChaosDurableNode.connections(database.url("chaos", false))) {
             SqlStateStore.migrate(connections);
         }
         Files.writeString(cookie(), Cookie.random().secret());
         for (int node = 0; node < NODES; node++) {
             start(node);
         }
-        awaitAnswers();
+        awaitRecovery("all servers after the start");
         long begun = System.nanoTime();
-        int killsOfNodes = 0;
-        int killsOfDatabase = 0;
-        while (System.nanoTime() - begun < setting.time().toNanos()) {
-            Thread.sleep(chance.nextInt(CALM_MILLIS));
-            int victim = chance.nextInt(NODES + 1);
-            int down = chance.nextInt(DOWN_MILLIS);
-            if (victim == NODES) {
-                say("PostgreSQL is killed for " + down + " ms");
-                postgres.kill();
-                Thread.sleep(down);
-                postgres.start();
-                killsOfDatabase++;
-            } else {
-                say("node" + victim + " is killed for " + down + " ms");
-                Objects.requireNonNull(nodes.get(victim)).destroyForcibly().waitFor();
-                Thread.sleep(down);
-                start(victim);
-                killsOfNodes++;
+        // Faults come in shuffled rounds, and a round is finished, so that a short run has each kind too.
+        while (violations.isEmpty()
+                && System.nanoTime() - begun < setting.time().toNanos()) {
+            List<ChaosDurableFault> round = new ArrayList<>(setting.faults());
+            Collections.shuffle(round, random);
+            for (ChaosDurableFault fault : round) {
+                if (!violations.isEmpty()) {
+                    break;
+                }
+                Thread.sleep(random.nextInt(PAUSE_MILLIS_MAX));
+                cause(fault, random.nextInt(NODES), random.nextInt(DOWN_MILLIS_MAX));
             }
         }
-        awaitAnswers();
+        if (violations.isEmpty()) {
+            awaitRecovery("all servers after kills");
+        }
         stopClients();
-        double seconds = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun) / 1e3;
-        return check(seconds, killsOfNodes, killsOfDatabase);
+        return check(secondsSince(begun));
     }
 
-    private String database() {
-        return postgres.url(PostgresServer.USER) + "?user=" + PostgresServer.USER
-                + "&socketTimeout=10&connectTimeout=2";
+    private void cause(ChaosDurableFault fault, int node, int downMillis) throws IOException, InterruptedException {
+        switch (fault) {
+            case KILL_NODE -> {
+                say(name(node) + " is killed for " + downMillis + " ms");
+                process(node).destroyForcibly().waitFor();
+                Thread.sleep(downMillis);
+                start(node);
+            }
+            case KILL_DATABASE -> {
+                say("PostgreSQL is killed for " + downMillis + " ms");
+                database.killPrimary();
+                Thread.sleep(downMillis);
+                database.startPrimary();
+            }
+            case KILL_PGBOUNCER -> {
+                say("PgBouncer is killed for " + downMillis + " ms");
+                database.killPgBouncer();
+                Thread.sleep(downMillis);
+                database.startPgBouncer();
+            }
+            case PROMOTE_STANDBY -> {
+                say("the primary is lost, and its standby is promoted after " + downMillis + " ms");
+                database.losePrimary();
+                Thread.sleep(downMillis);
+                database.promoteStandby();
+                awaitRecovery("all servers after a promotion");
+            }
+            case STOP_NODE -> {
+                if (!awaitRecovery("all servers after kills") || !stop(node)) {
+                    return;
+                }
+            }
+        }
+        done.add(fault);
+    }
+
+    /// Stops a node while it holds row locks, and keeps it stopped until every server has answered without it.
+    ///
+    /// @param preferred the next node takes its place if this one runs no server
+    private boolean stop(int preferred) throws IOException, InterruptedException {
+        spreadServers();
+        int node = IntStream.range(preferred, preferred + NODES)
+                .map(each -> each % NODES)
+                .filter(each -> !accounts.serversOn(name(each)).isEmpty())
+                .findFirst()
+                .orElse(preferred);
+        if (!stopInTransaction(node)) {
+            say(name(node) + " was never caught in a transaction");
+            return false;
+        }
+        say(name(node) + " is stopped in a transaction");
+        long begun = System.nanoTime();
+        long mark = mark();
+        Set<String> unaffected = servers();
+        unaffected.removeAll(accounts.serversOn(name(node)));
+        if (!unaffected.isEmpty()) {
+            await(
+                    "servers on other nodes while one is stopped",
+                    begun,
+                    UNAFFECTED_TIMEOUT,
+                    () -> silent(unaffected, mark));
+        }
+        await("all servers while a node is stopped", begun, RECOVERY_TIMEOUT, () -> silent(servers(), mark));
+        signal(node, "-CONT");
+        awaitRecovery("all servers after a stopped node continues");
+        return true;
+    }
+
+    /// Kills gather the servers on the oldest node. A stop shows more when each node has some.
+    private void spreadServers() throws IOException, InterruptedException {
+        for (int tries = 0; tries < SPREAD_TRIES && hasIdleNode(); tries++) {
+            command(process(0), ChaosDurableNode.REDISTRIBUTE);
+            Thread.sleep(SPREAD_MILLIS);
+        }
+    }
+
+    private boolean hasIdleNode() {
+        return IntStream.range(0, NODES)
+                .anyMatch(node -> accounts.serversOn(name(node)).isEmpty());
+    }
+
+    private static void command(Process node, String line) throws IOException {
+        node.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
+        node.getOutputStream().flush();
+    }
+
+    private boolean stopInTransaction(int node) throws InterruptedException {
+        long begun = System.nanoTime();
+        while (System.nanoTime() - begun < RECOVERY_TIMEOUT.toNanos()) {
+            signal(node, "-STOP");
+            // PostgreSQL first finishes the statements that it has received.
+            Thread.sleep(POLL_MILLIS);
+            if (database.holdsRows(name(node))) {
+                return true;
+            }
+            signal(node, "-CONT");
+            Thread.sleep(POLL_MILLIS);
+        }
+        return false;
+    }
+
+    private void signal(int node, String signal) {
+        SystemCommand.run("sh", "-c", "kill " + signal + " " + process(node).pid());
+    }
+
+    private Process process(int node) {
+        return Objects.requireNonNull(nodes.get(node));
+    }
+
+    private static String name(int node) {
+        return "node" + node;
     }
 
     private Path cookie() {
@@ -124,18 +248,19 @@ final class ChaosDurableRun implements AutoCloseable {
                 .collect(Collectors.joining(","));
         List<String> options = new ArrayList<>(List.of(
                 "chaos-durable-node",
-                "--name=node" + number,
+                "--name=" + name(number),
                 "--port=" + ports.get(number),
                 "--hosts=" + hosts,
                 "--cookie-file=" + cookie(),
-                "--database=" + database(),
+                // One node connects directly, so that each fault meets both kinds of connections.
+                "--database=" + database.url(name(number), number > 0),
                 "--clients=" + setting.clients(),
                 "--servers=" + setting.servers()));
         if (setting.late()) {
             options.add("--late");
         }
         Process node = new ProcessBuilder(
-                        NodeJvm.command("node" + number, setting.logLevel(), options.toArray(String[]::new)))
+                        NodeJvm.command(name(number), setting.logLevel(), options.toArray(String[]::new)))
                 .redirectError(Redirect.INHERIT)
                 .start();
         nodes.put(number, node);
@@ -150,38 +275,76 @@ final class ChaosDurableRun implements AutoCloseable {
         }
     }
 
-    /// Waits until the clients of each node have had answers since now.
-    private void awaitAnswers() throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        for (int node = 0; node < NODES; node++) {
-            String clients = "node" + node + "@";
-            long before = accounts.count(clients) + accounts.count("node" + node + "/");
-            while (accounts.count(clients) + accounts.count("node" + node + "/") <= before) {
-                if (System.nanoTime() - deadline > 0) {
-                    throw new IllegalStateException("the clients of node" + node + " get no answers");
-                }
-                Thread.sleep(CALM_MILLIS / 100);
+    /// The servers that have clients.
+    private Set<String> servers() {
+        return IntStream.range(0, Math.min(setting.servers(), setting.clients()))
+                .mapToObj(i -> "record-" + i)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private long mark() throws InterruptedException {
+        Thread.sleep(IN_FLIGHT_MILLIS);
+        return accounts.count();
+    }
+
+    private Stream<String> silent(Set<String> servers, long mark) {
+        Set<String> answered = accounts.serversSince(mark);
+        return servers.stream().filter(server -> !answered.contains(server));
+    }
+
+    /// Waits until each server has answered from now on, and the clients of each node have had an answer.
+    private boolean awaitRecovery(String check) throws InterruptedException {
+        long begun = System.nanoTime();
+        long mark = mark();
+        return await(
+                check,
+                begun,
+                RECOVERY_TIMEOUT,
+                () -> Stream.concat(
+                        silent(servers(), mark),
+                        IntStream.range(0, NODES)
+                                .mapToObj(ChaosDurableRun::name)
+                                .filter(node -> !accounts.isAnsweredSince(node, mark))));
+    }
+
+    /// A liveness check: records how long it takes until nobody is silent, or a violation at the timeout.
+    private boolean await(String check, long begun, Duration timeout, Supplier<Stream<String>> silent)
+            throws InterruptedException {
+        for (List<String> left = silent.get().toList();
+                !left.isEmpty();
+                left = silent.get().toList()) {
+            if (System.nanoTime() - begun > timeout.toNanos()) {
+                violations.add(check + ": no answers within " + timeout.toSeconds() + " s for " + left);
+                return false;
             }
+            Thread.sleep(POLL_MILLIS);
         }
+        longestSeconds.merge(check, secondsSince(begun), Math::max);
+        return true;
+    }
+
+    private static double secondsSince(long nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos) / 1e3;
     }
 
     private void stopClients() throws IOException, InterruptedException {
         for (Process node : nodes.values()) {
-            node.getOutputStream().write('\n');
-            node.getOutputStream().flush();
+            command(node, "end");
         }
         for (Process node : nodes.values()) {
-            if (!node.waitFor(PATIENCE)) {
-                throw new IllegalStateException("the last requests have no answers");
+            if (!node.waitFor(RECOVERY_TIMEOUT)) {
+                violations.add("the last requests of a node have no answers");
+                node.destroyForcibly().waitFor();
             }
         }
     }
 
     /// Reads each state as the next process of its server would.
-    private ChaosDurableReport check(double seconds, int killsOfNodes, int killsOfDatabase) {
-        List<String> faults = new ArrayList<>();
+    private ChaosDurableReport check(double seconds) {
+        List<String> faults = new ArrayList<>(violations);
+        faults.addAll(accounts.failures());
         int takeOvers = 0;
-        try (HikariDataSource connections = ChaosDurableNode.connections(database());
+        try (HikariDataSource connections = ChaosDurableNode.connections(database.url("chaos", false));
                 SqlStateStore states = SqlStateStore.open(connections);
                 Node reader = Node.start("reader", Protocols.of(ChaosRecord.class), Resources.of(states))) {
             for (int i = 0; i < setting.servers(); i++) {
@@ -192,7 +355,17 @@ final class ChaosDurableRun implements AutoCloseable {
             }
         }
         return new ChaosDurableReport(
-                setting.seed(), seconds, accounts.count(), killsOfNodes, killsOfDatabase, takeOvers, faults);
+                setting.seed(),
+                seconds,
+                accounts.count(),
+                Collections.frequency(done, ChaosDurableFault.KILL_NODE),
+                Collections.frequency(done, ChaosDurableFault.KILL_DATABASE),
+                Collections.frequency(done, ChaosDurableFault.STOP_NODE),
+                Collections.frequency(done, ChaosDurableFault.PROMOTE_STANDBY),
+                Collections.frequency(done, ChaosDurableFault.KILL_PGBOUNCER),
+                takeOvers,
+                longestSeconds,
+                faults);
     }
 
     private void say(String what) {
@@ -202,7 +375,7 @@ final class ChaosDurableRun implements AutoCloseable {
     private void end() {
         nodes.values().forEach(Process::destroyForcibly);
         try {
-            postgres.close();
+            database.close();
         } catch (IOException e) {
             throw new UncheckedIOException("PostgreSQL goes on", e);
         }

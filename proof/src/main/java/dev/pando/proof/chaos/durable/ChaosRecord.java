@@ -3,6 +3,7 @@ package dev.pando.proof.chaos.durable;
 import dev.pando.core.Call;
 import dev.pando.core.Durability;
 import dev.pando.core.DurableServer;
+import dev.pando.core.NodeName;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
 import java.util.ArrayList;
@@ -19,7 +20,10 @@ record ChaosRecord(String id) implements DurableServer<ChaosRecord.Message, Chao
 
     sealed interface Message {}
 
-    record Enter(String client, long number) implements Message, Call<Long> {}
+    record Enter(String client, long number) implements Message, Call<Entered> {}
+
+    /// @param host the node that ran the server
+    record Entered(long number, NodeName host) {}
 
     record Read() implements Message, Call<Page> {}
 
@@ -64,7 +68,10 @@ record ChaosRecord(String id) implements DurableServer<ChaosRecord.Message, Chao
     public Step<Page> handle(Message message, Page page) {
         return switch (message) {
             case Enter entry ->
-                Step.reply(entry, entry.number(), page.enter(entry, Self.pid().toString()));
+                Step.reply(
+                        entry,
+                        new Entered(entry.number(), Self.node().name()),
+                        page.enter(entry, Self.pid().toString()));
             case Read read -> Step.reply(read, page, page);
         };
     }
