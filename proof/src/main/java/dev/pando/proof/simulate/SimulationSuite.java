@@ -6,19 +6,19 @@ import java.util.Optional;
 
 /// A protocol of the library under simulated faults, and what is wanted of it.
 enum SimulationSuite {
-    /// Sessions between nodes: words in order, none missing, none of an earlier session in a later, each end told once,
-    /// nobody who sends left waiting.
+    /// Sessions between nodes: words in order, none missing, none of an earlier session in a later, each end told
+    /// once, nobody who sends left waiting.
     SESSIONS,
     /// Children of a distributed supervisor: none lost, one of each, each loser ended once.
     CHILDREN,
-    /// Children with a quorum of voters, under cuts, pauses and crashes: never two of one that was there before, none
-    /// lost, and supervisors that outlast it.
+    /// Children with a quorum of voters, under cuts, pauses and crashes: never two of one that was there before,
+    /// none lost, and supervisors that outlast it.
     QUORUM,
     /// Names and topics of the available registries, whose servers are killed on the way: one holder of each name,
     /// known everywhere with its value, listeners told the same, each loser told once.
     NAMES,
-    /// Names that a majority grants, Raft included, also when all voters restart: what callers are answered is what one
-    /// copy of the names would say, and nobody acts for a key after a later holder.
+    /// Names that a majority grants, Raft included, also when all voters restart: what callers are answered is what
+    /// one copy of the names would say, and nobody acts for a key after a later holder.
     GLOBAL,
     /// Groups, whose servers are killed on the way: each node lists the members that live, each as often as it has
     /// joined, and whoever monitors them has been told the same.
@@ -28,9 +28,12 @@ enum SimulationSuite {
     /// Workers that end when they have nothing to do, under faults: each request is answered, none is handled again
     /// because the worker that had handled it has ended, and all nodes forget the workers.
     PASSIVATION,
-    /// Servers whose state survives a crash, while nodes, network and store fail: each request that was answered is in
-    /// the state, and none is there twice.
+    /// Servers whose state survives a crash, while nodes, network and store fail: each request that was answered is
+    /// in the state, and none is there twice.
     DURABLE,
+    /// Durable servers of two builds, routers, passivation, timers and names at once, with their defaults, while
+    /// handlers, nodes, network and store fail: nothing is lost or applied twice, and all is answered in the end.
+    CROSSING,
     /// A small registry of this command's own, which is sound, and in which faults can be planted.
     FIXTURE,
     /// Small sessions of this command's own, which are sound, and in which a fault can be planted.
@@ -55,6 +58,14 @@ enum SimulationSuite {
         FORGET_GROUPS(GROUPS),
         /// A store of states that confirms changes before they are on its disk.
         LYING_DISK(DURABLE),
+        /// A store that commits the timers of a change apart from its state.
+        SPLIT_COMMIT(CROSSING),
+        /// A store that gives the next process of a server only its last answer.
+        FORGET_STORED_ANSWERS(CROSSING),
+        /// A router that gives up when a start finds the store unavailable.
+        ROUTER_GIVES_UP(CROSSING),
+        /// A child that is not started again after it has crashed too often.
+        DEAD_FOR_GOOD(CROSSING),
         /// Voters whose disks do not keep what they say they have.
         FORGETFUL_DISKS(GLOBAL),
         /// A node where what a holder does goes on when its lease is over.
@@ -100,6 +111,7 @@ enum SimulationSuite {
             case ROUTER -> new SimulatedRouter();
             case PASSIVATION -> new SimulatedPassivation();
             case DURABLE -> new SimulatedDurable();
+            case CROSSING -> new SimulatedCrossing();
             case FIXTURE -> new SimulatedFixture();
             case RELAY -> new SimulatedSessions(FixtureRelay::start, false);
         };

@@ -113,6 +113,21 @@ final class SimulateCommandTest {
                 .contains("the last events:");
     }
 
+    /// No seed is pinned, since a change to any module changes these runs.
+    @ParameterizedTest
+    @CsvSource({
+        "SPLIT_COMMIT, and its timer disagree",
+        "FORGET_STORED_ANSWERS, twice",
+        "ROUTER_GIVES_UP, the router gave up",
+        "DEAD_FOR_GOOD, dead for good"
+    })
+    void theCrossingSuiteFindsAnInjectedBug(SimulationSuite.Plant bug, String finding) {
+        Run run = simulate("--seeds", "60", "--nodes", "3", "--plant", bug.name());
+
+        assertThat(run.exit()).isOne();
+        assertThat(run.out()).contains(finding);
+    }
+
     @Test
     void theReportForProgramsHasTheFailureAndHowToRunItAgain() throws Exception {
         JsonNode report = new ObjectMapper()
