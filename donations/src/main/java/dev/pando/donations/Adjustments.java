@@ -2,7 +2,9 @@ package dev.pando.donations;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.UnableToExecuteStatementException;
@@ -13,43 +15,69 @@ import org.joda.money.Money;
 record Adjustments(Handle handle) {
 
     private static final int TRIES_MAX = 100;
-    private static final String SAVEPOINT = "adjustment";
 
     /// A donation before its next adjustment.
     private record Balance(Money left, int adjustments) {}
 
-    Adjusting add(Adjustment adjustment) {
-        for (int tries = 1; ; tries++) {
-            Optional<Balance> balance = balance(adjustment.donationId());
-            // Looked for last: a balance that is too low may be so because of this very adjustment.
-            Optional<Adjustment> existing = find(adjustment.id());
-            if (existing.isPresent()) {
-                return new Adjusting.Duplicate(existing.get(), existing.get().equals(adjustment));
-            }
-            if (balance.isEmpty()) {
-                return new Adjusting.NoDonation();
-            }
-            Money left = balance.get().left();
-            if (!left.isSameCurrency(adjustment.amount()) || left.isLessThan(adjustment.amount())) {
-                return new Adjusting.TooMuch(left);
-            }
-            // PostgreSQL gives up a transaction that had an error.
-            boolean needsSavepoint = handle.isInTransaction();
-            if (needsSavepoint) {
-                handle.savepoint(SAVEPOINT);
-            }
-            try {
-                insert(adjustment, balance.get().adjustments() + 1);
-                return new Adjusting.Adjusted(left.minus(adjustment.amount()));
-            } catch (UnableToExecuteStatementException e) {
-                if (tries == TRIES_MAX || !LedgerException.isUniqueViolation(e)) {
-                    throw e;
-                }
-                if (needsSavepoint) {
-                    handle.rollbackToSavepoint(SAVEPOINT);
+    Adjusting add(Adjustment adjustment, Optional<ClientKey> key) throws SQLException {
+        return handle.inTransaction(_ -> {
+            lockDonation(adjustment.donationId());
+            for (int tries = 1; ; tries++) {
+                // PostgreSQL gives up a transaction that had an error.
+                Savepoint before = handle.getConnection().setSavepoint();
+                try {
+                    return tryToAdd(adjustment, key);
+                } catch (UnableToExecuteStatementException | SQLException e) {
+                    if (tries == TRIES_MAX || !LedgerException.isUniqueViolation(e)) {
+                        throw e;
+                    }
+                    handle.getConnection().rollback(before);
                 }
             }
+        });
+    }
+
+    /// Keeps an erasure from replacing the donation's id before the adjustment is committed. SQLite has one writer at
+    /// a time, and no row locks.
+    private void lockDonation(String id) throws SQLException {
+        if (!handle.getConnection().getMetaData().getDatabaseProductName().equals("SQLite")) {
+            handle.createQuery("select id from donation where id = :id for update")
+                    .bind("id", id)
+                    .mapTo(String.class)
+                    .list();
         }
+    }
+
+    private Adjusting tryToAdd(Adjustment adjustment, Optional<ClientKey> key) throws SQLException {
+        Optional<Balance> balance = balance(adjustment.donationId());
+        // Looked for last: a balance that is too low may be so because of this very adjustment.
+        Optional<Adjustment> sameId = find(adjustment.id());
+        Optional<Adjustment> existing = key.isPresent() ? find(key.get()) : sameId;
+        if (existing.isPresent()) {
+            return new Adjusting.Duplicate(
+                    existing.get(), existing.get().equals(under(existing.get().id(), adjustment)));
+        }
+        if (balance.isEmpty()) {
+            return new Adjusting.NoDonation();
+        }
+        Money left = balance.get().left();
+        if (!left.isSameCurrency(adjustment.amount()) || left.isLessThan(adjustment.amount())) {
+            return new Adjusting.TooMuch(left);
+        }
+        String id = sameId.isEmpty() ? adjustment.id() : key.orElseThrow().clientId();
+        insert(under(id, adjustment), balance.get().adjustments() + 1);
+        if (key.isPresent()) {
+            ClientKeys.ADJUSTMENT.insert(handle.getConnection(), Map.of(id, key.get()));
+        }
+        return new Adjusting.Adjusted(left.minus(adjustment.amount()));
+    }
+
+    private static Adjustment under(String id, Adjustment adjustment) {
+        return new Adjustment(id, adjustment.donationId(), adjustment.amount(), adjustment.reason());
+    }
+
+    Optional<Adjustment> find(ClientKey key) throws SQLException {
+        return ClientKeys.ADJUSTMENT.find(handle.getConnection(), key, this::find);
     }
 
     private Optional<Adjustment> find(String id) {

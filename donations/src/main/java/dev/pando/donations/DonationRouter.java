@@ -10,9 +10,12 @@ import dev.pando.core.Name;
 import dev.pando.core.NodeName;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
+import dev.pando.core.wire.Feature;
+import dev.pando.core.wire.Requires;
 import dev.pando.horde.Router;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Takes each donation to its worker: starts the worker where there is none, calls it, and tries
@@ -32,6 +35,10 @@ public final class DonationRouter implements GenServer<DonationRouter.Message, D
 
     /// See this donation recorded within the time.
     public record Route(Donation donation, String source, Duration within) implements Message, Call<Routed> {}
+
+    /// As [Route], under a client's idempotency key. A worker of release 0.2 records the donation without the client.
+    @Requires(Feature.CLIENT_KEYS)
+    public record RouteKeyed(Route route, ClientKey key) implements Message, Call<Routed> {}
 
     /// Whether workers can be started on this node, with so many nodes to run them where nodes share them.
     public record Ready(int nodes) implements Message, Call<Boolean> {}
@@ -69,7 +76,8 @@ public final class DonationRouter implements GenServer<DonationRouter.Message, D
     @Override
     public Step<State> handle(Message message, State state) {
         return switch (message) {
-            case Route route -> beside(route, () -> process(route), state);
+            case Route route -> beside(route, () -> process(route, Optional.empty()), state);
+            case RouteKeyed keyed -> beside(keyed, () -> process(keyed.route(), Optional.of(keyed.key())), state);
             case Ready ready -> beside(ready, () -> workers.isReady(ready.nodes()), state);
             case Here here -> beside(here, workers::here, state);
             case Missing missing -> beside(missing, () -> workers.missing(missing.lost()), state);
@@ -83,16 +91,19 @@ public final class DonationRouter implements GenServer<DonationRouter.Message, D
         return Step.noReply(state);
     }
 
-    private Routed process(Route route) {
+    private Routed process(Route route, Optional<ClientKey> key) {
         String id = route.donation().id();
         if (LedgerWatchdog.isCutOff(workers.node())) {
             return new Unrouted(id, ExitReason.Other.of(workers.node() + " cannot reach the ledger"));
         }
+        Call<Receipt> request = key.isPresent()
+                ? new DonationWorker.ProcessKeyed(route.donation(), route.source(), key.get())
+                : new DonationWorker.ProcessDonation(route.donation(), route.source());
         try {
-            return router.call(
-                    id, new DonationWorker.ProcessDonation(route.donation(), route.source()), route.within());
+            return router.call(id, request, route.within());
         } catch (ExitException e) {
-            return new Unrouted(id, e.reason());
+            boolean isOlderWorker = key.isPresent() && e.reason() instanceof ExitReason.NotAccepted;
+            return isOlderWorker ? process(route, Optional.empty()) : new Unrouted(id, e.reason());
         }
     }
 

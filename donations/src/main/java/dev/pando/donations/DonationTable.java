@@ -74,7 +74,7 @@ record DonationTable(TokenFence fence, GroupTotals totals) implements FencedTabl
     }
 
     /// The donor of an erased row could be anybody.
-    private static boolean isSame(Donation existing, Donation other) {
+    static boolean isSame(Donation existing, Donation other) {
         Donor donor = existing.donor().equals(Donor.ERASED) ? Donor.ERASED : other.donor();
         return existing.equals(new Donation(other.id(), donor, other.amount(), other.region(), other.time()));
     }

@@ -12,7 +12,10 @@ import dev.pando.core.Restart;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
 import dev.pando.core.Token;
+import dev.pando.core.wire.Feature;
+import dev.pando.core.wire.Requires;
 import java.util.List;
+import java.util.Optional;
 import org.joda.money.Money;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +37,10 @@ public record DonationWorker(String donationId)
     /// Record this donation, which bears the worker's id. May be sent again when the answer was
     /// lost.
     public record ProcessDonation(Donation donation, String source) implements Message, Call<Receipt> {}
+
+    /// As [ProcessDonation], under a client's idempotency key; see [Ledger#record(Entry, ClientKey)].
+    @Requires(Feature.CLIENT_KEYS)
+    public record ProcessKeyed(Donation donation, String source, ClientKey key) implements Message, Call<Receipt> {}
 
     /// How often it was asked; goes along when it moves.
     public record State(long processed) {}
@@ -71,24 +78,28 @@ public record DonationWorker(String donationId)
 
     @Override
     public Step<State> handle(Message message, State state) {
+        var next = new State(state.processed() + 1);
         return switch (message) {
-            case ProcessDonation process -> process(process, new State(state.processed() + 1));
+            case ProcessDonation process ->
+                process(process, process.donation(), process.source(), Optional.empty(), next);
+            case ProcessKeyed process ->
+                process(process, process.donation(), process.source(), Optional.of(process.key()), next);
         };
     }
 
-    private Step<State> process(ProcessDonation process, State state) {
-        Donation donation = process.donation();
+    private Step<State> process(
+            Call<Receipt> process, Donation donation, String source, Optional<ClientKey> key, State state) {
         if (!donation.id().equals(donationId)) {
             throw new IllegalArgumentException(
                     "donation " + donation.id() + " was sent to the worker of " + donationId);
         }
         Money zakat = Zakat.of(donation.amount());
         String node = Self.node().name().toString();
-        Entry entry =
-                new Entry(donation, zakat, process.source(), node, Self.pid().toString(), Self.token(donationId));
+        Entry entry = new Entry(donation, zakat, source, node, Self.pid().toString(), Self.token(donationId));
         Recording recording;
         try {
-            recording = Self.resource(Ledger.class).record(entry);
+            Ledger ledger = Self.resource(Ledger.class);
+            recording = key.isPresent() ? ledger.record(entry, key.get()) : ledger.record(entry);
         } catch (LedgerException e) {
             // A worker that is killed while it waits for the ledger ends here.
             Self.checkpoint();

@@ -10,11 +10,15 @@ import dev.pando.donations.files.TableRow;
 import dev.pando.donations.files.TableRow.Gift;
 import dev.pando.donations.files.TableRow.Rejected;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -177,29 +181,66 @@ public final class FileImport {
         return summary;
     }
 
-    /// Finds the donations that a ledger has already. To be called once, if at all.
+    /// Finds the donations that a ledger has already. To be called once, if at all. Only [ImportRun#compare] also
+    /// finds those whose ids an erasure has replaced.
     ///
     /// @param recorded all entries of the source
     public Comparison compare(Stream<Entry> recorded) {
+        return compare(recorded, Optional::empty);
+    }
+
+    Comparison compare(Stream<Entry> recorded, Supplier<Optional<ErasedIds>> erasedIds) {
         var former = new HashCounts();
+        Map<String, List<Entry>> erased = new HashMap<>();
         recorded.forEach(entry -> {
             String id = entry.donation().id();
-            String rest = id.startsWith(source + ":") ? id.substring(source.length() + 1) : "";
-            Matcher current = ID.matcher(rest);
-            Matcher old = FORMER_ID.matcher(rest);
-            if (old.matches()) {
-                former.add(Long.parseUnsignedLong(old.group(1), HEXADECIMAL));
-            } else if (current.matches()) {
-                found(entry, Long.parseUnsignedLong(current.group(1), HEXADECIMAL), Integer.parseInt(current.group(2)));
-            } else {
-                found(entry, hasher.hash(List.of(id)).high(), 0);
-            }
+            ErasedIds.stem(id)
+                    .ifPresent(stem ->
+                            erased.computeIfAbsent(stem, _ -> new ArrayList<>()).add(entry));
+            note(id, files.containsKey(entry.worker()), former);
         });
+        if (!erased.isEmpty()) {
+            erasedIds.get().ifPresent(keyed -> findErased(erased, keyed, former));
+        }
         if (!former.isEmpty()) {
             findFormer(former);
         }
         comparison = compared();
         return comparison;
+    }
+
+    /// @param isOwn whether an import of one of these files has recorded the donation
+    private void note(String id, boolean isOwn, HashCounts former) {
+        String rest = id.startsWith(source + ":") ? id.substring(source.length() + 1) : "";
+        Matcher current = ID.matcher(rest);
+        Matcher old = FORMER_ID.matcher(rest);
+        if (old.matches()) {
+            former.add(Long.parseUnsignedLong(old.group(1), HEXADECIMAL));
+        } else if (current.matches()) {
+            found(isOwn, Long.parseUnsignedLong(current.group(1), HEXADECIMAL), Integer.parseInt(current.group(2)));
+        } else {
+            found(isOwn, hasher.hash(List.of(id)).high(), 0);
+        }
+    }
+
+    /// A keyed hash cannot be reversed, so the files are read again, and each id that a row may have had is hashed.
+    ///
+    /// @param erased by the stems of their ids
+    private void findErased(Map<String, List<Entry>> erased, ErasedIds keyed, HashCounts former) {
+        List<String> ownWorkers = files.keySet().stream().map(keyed::hash).toList();
+        try (Stream<Gift> gifts = files.values().stream().flatMap(FileImport::gifts)) {
+            gifts.flatMap(gift -> Stream.of(
+                            ids.id(ids.hash(gift), 1),
+                            ids.id(hasher.hash(gift.row().cells()), 1)))
+                    .forEach(sibling -> keyed.replacement(sibling)
+                            .flatMap(ErasedIds::stem)
+                            .map(erased::remove)
+                            .orElse(List.of())
+                            .forEach(entry -> note(
+                                    ErasedIds.original(entry.donation().id(), sibling),
+                                    ownWorkers.contains(entry.worker()),
+                                    former)));
+        }
     }
 
     /// Where the first donations stand that the ledger has from elsewhere, each as `FILE:LINE`.
@@ -212,11 +253,11 @@ public final class FileImport {
                 .toList();
     }
 
-    private void found(Entry entry, long hash, int number) {
+    private void found(boolean isOwn, long hash, int number) {
         if (read.count(hash) == 0) {
             return;
         }
-        if (files.containsKey(entry.worker())) {
+        if (isOwn) {
             own.add(hash);
         } else {
             others.add(hash);

@@ -63,7 +63,7 @@ public final class ImportRun {
     /// Finds out which of the donations the ledger has. To be called once, before [#record].
     public Comparison compare() {
         try (Stream<Entry> entries = ledger.entries(DonationQuery.all().source(files.source()))) {
-            Comparison comparison = files.compare(entries);
+            Comparison comparison = files.compare(entries, ledger::erasedIds);
             known.set(comparison.recorded());
             return comparison;
         }

@@ -31,14 +31,14 @@ import org.jdbi.v3.core.statement.StatementExceptions.MessageRendering;
 /// The authority on what was donated: a table with a unique key on the donation id, and a fence
 /// against workers that have lost it. Thread-safe. Every operation blocks, at most for the
 /// configured timeout when the database cannot be reached, and throws [LedgerException] when it
-/// fails. A failed [#record] may or may not have reached the table, so it is simply tried again.
+/// fails. A failed [#record(Entry)] may or may not have reached the table, so it is simply tried again.
 /// After an outage, each connection of the pool can fail once more when it reads.
 public final class Ledger implements AutoCloseable {
 
     static final TokenFence FENCE = TokenFence.in("token_fence");
+    static final int FETCH_ROWS = 1_000;
 
     private static final Duration ANSWER = Duration.ofSeconds(1);
-    private static final int FETCH_ROWS = 1_000;
 
     /// Local to the transaction, so that they reach no other client of PgBouncer.
     private static final String POSTGRES_TIMEOUTS =
@@ -48,14 +48,18 @@ public final class Ledger implements AutoCloseable {
     private final HikariDataSource pool;
     private final Jdbi jdbi;
     private final Host host = Host.jvm();
-    private final BatchWriter<Entry, Recording> writer;
+    private final BatchWriter<DonationWrites.Write, Recording> writer;
 
     private Ledger(LedgerConfig config, HikariDataSource pool) {
         this.config = config;
         this.pool = pool;
         jdbi = quiet(Jdbi.create(pool));
         writer = BatchWriter.start(
-                host, "ledger " + config.place(), pool, new DonationTable(FENCE), BatchConfig.standard());
+                host,
+                "ledger " + config.place(),
+                pool,
+                new DonationWrites(new DonationTable(FENCE)),
+                BatchConfig.standard());
     }
 
     /// Jdbi's default rendering repeats the bound values, the donor's name among them.
@@ -86,7 +90,8 @@ public final class Ledger implements AutoCloseable {
             ledger.run(
                     "cannot be used",
                     handle -> handle.execute(
-                            "select counted, stamp, nr from donation, token_fence, adjustment where 1 = 0"));
+                            "select counted, stamp, nr from donation, token_fence, adjustment, client_key where 1 ="
+                                    + " 0"));
         } catch (LedgerException e) {
             ledger.close();
             throw e;
@@ -100,21 +105,43 @@ public final class Ledger implements AutoCloseable {
     ///
     /// Returns when the donation is committed, together with those of other callers ([BatchWriter]).
     public Recording record(Entry entry) {
+        return record(new DonationWrites.Write(entry, Optional.empty()));
+    }
+
+    /// As [#record(Entry)], and stores the client with the donation. It is a [Recording.Duplicate] too if the ledger
+    /// has a donation of this key under another id.
+    ///
+    /// @throws IllegalArgumentException if the donation's id is not [ClientKey#id] or [ClientKey#clientId]
+    public Recording record(Entry entry, ClientKey key) {
+        key.requireId(entry.donation().id());
+        return record(new DonationWrites.Write(entry, Optional.of(key)));
+    }
+
+    private Recording record(DonationWrites.Write write) {
         try {
-            return writer.write(entry, config.timeout());
+            return writer.write(write, config.timeout());
         } catch (WriteException e) {
-            throw LedgerException.of(config, "cannot record " + entry.donation().id(), e);
+            throw LedgerException.of(config, "cannot record " + write.id(), e);
         }
     }
 
     /// The entry of a donation id.
     public Optional<Entry> find(String id) {
+        return run("cannot be read", handle -> find(handle, id));
+    }
+
+    /// The entry that was recorded under a key. Empty if only other clients have used the key.
+    public Optional<Entry> findDonation(ClientKey key) {
         return run(
                 "cannot be read",
-                handle -> handle.createQuery("select * from donation where id = :id")
-                        .bind("id", id)
-                        .map((row, _) -> LedgerRows.entry(row))
-                        .findFirst());
+                handle -> ClientKeys.DONATION.find(handle.getConnection(), key, id -> find(handle, id)));
+    }
+
+    private static Optional<Entry> find(Handle handle, String id) {
+        return handle.createQuery("select * from donation where id = :id")
+                .bind("id", id)
+                .map((row, _) -> LedgerRows.entry(row))
+                .findFirst();
     }
 
     /// What the whole ledger holds.
@@ -209,7 +236,25 @@ public final class Ledger implements AutoCloseable {
 
     /// Takes back a part of a donation or all of it, once for each id of an adjustment.
     public Adjusting adjust(Adjustment adjustment) {
-        return run("cannot record " + adjustment.id(), handle -> new Adjustments(handle).add(adjustment));
+        return run(
+                "cannot record " + adjustment.id(),
+                handle -> new Adjustments(handle).add(adjustment, Optional.empty()));
+    }
+
+    /// Takes back a part of a donation or all of it, once for each key, and stores the client as the author. If another
+    /// client has the adjustment's id, the adjustment gets [ClientKey#clientId]; [#findAdjustment] returns it.
+    ///
+    /// @throws IllegalArgumentException if the adjustment's id is not [ClientKey#id] or [ClientKey#clientId]
+    public Adjusting adjust(Adjustment adjustment, ClientKey key) {
+        key.requireId(adjustment.id());
+        return run(
+                "cannot record " + adjustment.id(),
+                handle -> new Adjustments(handle).add(adjustment, Optional.of(key)));
+    }
+
+    /// The adjustment that was recorded under a key.
+    public Optional<Adjustment> findAdjustment(ClientKey key) {
+        return run("cannot be read", handle -> new Adjustments(handle).find(key));
     }
 
     /// What was taken back of a donation, the first part first.
@@ -217,17 +262,30 @@ public final class Ledger implements AutoCloseable {
         return run("cannot be read", handle -> new Adjustments(handle).of(donationId));
     }
 
-    /// Replaces a donor's name wherever it stands exactly like this. All else stays, and so do the sums. For a ledger
-    /// of a [LedgerServer], call it in the server's process.
+    /// Replaces a donor's name wherever it stands, in any Unicode normalization form. An imported donation whose id is
+    /// a hash of the name gets a keyed hash as its id. All else stays, and so do the sums. For a ledger of a
+    /// [LedgerServer], call it in the server's process.
     ///
     /// @return how many donations had the name
     public long erase(String donorName) {
+        return erase(donorName, Optional.empty());
+    }
+
+    /// As [#erase(String)], and stores who has asked for it in the table `erasure`.
+    public long erase(String donorName, String author) {
+        return erase(donorName, Optional.of(author));
+    }
+
+    private long erase(String donorName, Optional<String> author) {
         return runAsOwner(
                 "cannot erase a donor",
-                handle -> (long) handle.createUpdate("update donation set donor = :erased where donor = :name")
-                        .bind("erased", Donor.ERASED.name())
-                        .bind("name", donorName)
-                        .execute());
+                handle -> handle.inTransaction(erasing -> new Erasure(erasing)
+                        .erase(donorName, author, host.clock().now())));
+    }
+
+    /// Empty if no erasure has replaced an id.
+    Optional<ErasedIds> erasedIds() {
+        return run("cannot be read", handle -> ErasedIds.read(handle.getConnection()));
     }
 
     /// Writes a backup of a ledger on H2 while it is in use: a ZIP file, readable by its owner only, with the files
@@ -261,11 +319,11 @@ public final class Ledger implements AutoCloseable {
         host.scheduler().close();
     }
 
-    private <T> T run(String problem, HandleCallback<T, RuntimeException> work) {
+    private <T> T run(String problem, HandleCallback<T, SQLException> work) {
         return run(jdbi, problem, work);
     }
 
-    private <T> T runAsOwner(String problem, HandleCallback<T, RuntimeException> work) {
+    private <T> T runAsOwner(String problem, HandleCallback<T, SQLException> work) {
         LedgerConfig owner = LedgerServer.owner(config);
         return run(
                 owner.equals(config) ? jdbi : quiet(Jdbi.create(owner.url(), owner.user(), owner.password())),
@@ -273,7 +331,7 @@ public final class Ledger implements AutoCloseable {
                 work);
     }
 
-    private <T> T run(Jdbi jdbi, String problem, HandleCallback<T, RuntimeException> work) {
+    private <T> T run(Jdbi jdbi, String problem, HandleCallback<T, SQLException> work) {
         try {
             if (!config.isPostgres()) {
                 return jdbi.withHandle(work);
@@ -282,7 +340,7 @@ public final class Ledger implements AutoCloseable {
                 handle.execute(POSTGRES_TIMEOUTS);
                 return work.withHandle(handle);
             });
-        } catch (JdbiException e) {
+        } catch (JdbiException | SQLException e) {
             throw LedgerException.of(config, problem, e);
         }
     }

@@ -186,7 +186,8 @@ public final class LedgerServer implements AutoCloseable {
         try (Statement statement = admin.createStatement()) {
             statement.execute("create user if not exists " + USER + " password '" + password + "'");
             statement.execute("alter user " + USER + " set password '" + password + "'");
-            statement.execute("grant select, insert on donation, adjustment to " + USER);
+            statement.execute("grant select, insert on donation, adjustment, client_key to " + USER);
+            statement.execute("grant select on erasure_key to " + USER);
             statement.execute("grant select, insert, update on token_fence, donation_total to " + USER);
         }
         return password;

@@ -222,6 +222,29 @@ class NginxIT {
     }
 
     @Test
+    void refundsAndErasuresAreLoggedWithTheirAuthor() throws Exception {
+        HttpResponse<String> given = post("donations", """
+            {"donor": "Grace Hopper", "amount": "9.00", "currency": "EUR", "region": "eu-west"}
+            """);
+        String id = Path.of(location(given).getPath()).getFileName().toString();
+
+        post("adjustments", """
+            {"donation": "%s", "amount": "4.00", "currency": "EUR", "reason": "given twice"}
+            """.formatted(id));
+        post("erasures", "{\"donor\": \"Grace Hopper\"}");
+
+        service.shows("office refunded EUR 4.00");
+        service.shows("office erased a donor; donations with the name: 1");
+    }
+
+    private static HttpResponse<String> post(String path, String json) throws Exception {
+        return send(request(SHIPPED.resolve(path))
+                .header("Idempotency-Key", "audit")
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString(json)));
+    }
+
+    @Test
     void aChunkedUploadAboveTheDefaultLimitOfNginxArrivesWhole() throws Exception {
         String row = "a".repeat(900) + ",1.00,EUR,eu\n";
         byte[] csv = ("donor,amount,currency,region\n" + row.repeat(2_000)).getBytes(StandardCharsets.UTF_8);

@@ -74,7 +74,22 @@ final class Ledger02DataTest {
             assertThat(ledger.record(new Entry(donation("later"), refunded.zakat(), "api", "two", "worker", token)))
                     .isEqualTo(new Recording.Recorded());
             assertThat(ledger.totals()).contains(total("EUR", "eu-west", "api", 21, "240.50", "6.01", "5.00"));
+
+            checkErasure(ledger);
         }
+    }
+
+    /// An erasure replaces the id that release 0.2 has made of a name, and the imported row is still known.
+    private static void checkErasure(Ledger ledger) {
+        Entry imported =
+                ledger.find("examples:f79ed3f6f99afe5d5c574ce1a3c4b12f.1").orElseThrow();
+        List<GroupTotal> totals = ledger.totals();
+
+        assertThat(ledger.erase(imported.donation().donor().name())).isEqualTo(1);
+
+        assertThat(ledger.find(imported.donation().id())).isEmpty();
+        assertThat(ledger.record(imported)).isInstanceOf(Recording.Duplicate.class);
+        assertThat(ledger.totals()).isEqualTo(totals);
     }
 
     private static Donation donation(String id) {

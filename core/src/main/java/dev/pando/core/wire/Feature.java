@@ -57,6 +57,9 @@ public enum Feature {
     /// The node confirms that a server has handled a cast.
     CONFIRMED_CASTS,
 
+    /// The worker of a donation stores the client that an idempotency key belongs to.
+    CLIENT_KEYS,
+
     /// The node reads the answer to a `Call<Void>`.
     VOID_ANSWERS;
 

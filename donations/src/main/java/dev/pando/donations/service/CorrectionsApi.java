@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.pando.donations.Adjusting;
 import dev.pando.donations.Adjustment;
+import dev.pando.donations.ClientKey;
 import dev.pando.donations.Donor;
 import dev.pando.donations.Entry;
 import dev.pando.donations.Ledger;
@@ -11,9 +12,13 @@ import io.helidon.webserver.http.ServerRequest;
 import java.io.IOException;
 import java.util.List;
 import org.joda.money.Money;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Takes back donations, and erases the names of donors.
 final class CorrectionsApi {
+
+    private static final Logger audit = LoggerFactory.getLogger("dev.pando.donations.audit");
 
     private static final int OK = 200;
     private static final int CREATED = 201;
@@ -35,10 +40,14 @@ final class CorrectionsApi {
     }
 
     private Reply adjust(ServerRequest request) throws IOException {
-        Adjustment adjustment =
-                adjustment(IdempotencyKey.id(request), body(request, "donation", "amount", "currency", "reason"));
-        return switch (ledger.adjust(adjustment)) {
-            case Adjusting.Adjusted _ -> Reply.json(CREATED, json(adjustment));
+        ClientKey key = IdempotencyKey.of(request);
+        Adjustment adjustment = adjustment(key.id(), body(request, "donation", "amount", "currency", "reason"));
+        return switch (ledger.adjust(adjustment, key)) {
+            case Adjusting.Adjusted _ -> {
+                // Before the next read, which may fail. Not the donation's id: that may be a hash of the donor's name.
+                audit.info("{} refunded {}; key_hash {}", author(), adjustment.amount(), key.clientId());
+                yield Reply.json(CREATED, json(ledger.findAdjustment(key).orElseThrow()));
+            }
             case Adjusting.Duplicate(Adjustment existing, boolean sameContent)
             when sameContent -> Reply.json(OK, json(existing));
             case Adjusting.Duplicate _ ->
@@ -92,7 +101,13 @@ final class CorrectionsApi {
     /// The name is in the body, since URLs are logged on their way.
     private Reply erase(ServerRequest request) throws IOException {
         Donor donor = body(request, "donor").checked("donor", Donor::new);
-        return Reply.ok(Reply.object().put("donations", ledger.erase(donor.name())));
+        long donations = ledger.erase(donor.name(), author());
+        audit.info("{} erased a donor; donations with the name: {}", author(), donations);
+        return Reply.ok(Reply.object().put("donations", donations));
+    }
+
+    private static String author() {
+        return Gate.clientName().orElse("a local client");
     }
 
     private StrictJson body(ServerRequest request, String... fields) throws IOException {

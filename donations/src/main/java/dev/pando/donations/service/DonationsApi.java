@@ -2,6 +2,7 @@ package dev.pando.donations.service;
 
 import dev.pando.core.ExitException;
 import dev.pando.core.Node;
+import dev.pando.donations.ClientKey;
 import dev.pando.donations.Donation;
 import dev.pando.donations.DonationRouter;
 import dev.pando.donations.Entry;
@@ -11,6 +12,7 @@ import io.helidon.webserver.http.ServerRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.joda.money.Money;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,14 +46,24 @@ final class DonationsApi {
     }
 
     private Reply post(ServerRequest request) throws IOException {
-        String id = IdempotencyKey.id(request);
+        ClientKey key = IdempotencyKey.of(request);
         DonationBody body = DonationBody.read(RequestBody.read(request, limits));
+        // The second id is needed only if another client has used the key before.
+        return record(body, key, key.id())
+                .or(() -> record(body, key, key.clientId()))
+                .orElseThrow(() -> unknownOutcome(key.id(), "it is not in the ledger any more"));
+    }
+
+    /// Empty if the id belongs to another client.
+    private Optional<Reply> record(DonationBody body, ClientKey key, String id) {
         Donation donation = body.under(id, node.host().clock().now());
-        Receipt receipt = route(donation, body.source());
-        if (receipt.recorded()) {
-            return reply(CREATED, donation, receipt.zakat(), body.source());
-        }
-        Entry existing = ledger.find(id).orElseThrow(() -> unknownOutcome(id, "it is not in the ledger any more"));
+        Receipt receipt = route(donation, body.source(), key);
+        return receipt.recorded()
+                ? Optional.of(reply(CREATED, donation, receipt.zakat(), body.source()))
+                : ledger.findDonation(key).map(existing -> repeated(body, existing));
+    }
+
+    private static Reply repeated(DonationBody body, Entry existing) {
         if (!body.isSameAs(existing.donation(), existing.source())) {
             throw Problem.of(
                     Problem.CONFLICT,
@@ -61,7 +73,7 @@ final class DonationsApi {
         return reply(OK, existing.donation(), existing.zakat(), existing.source());
     }
 
-    private Receipt route(Donation donation, String source) {
+    private Receipt route(Donation donation, String source, ClientKey key) {
         if (node.whereis(DonationRouter.NAME).isEmpty()) {
             throw Problem.later(
                     Problem.UNAVAILABLE,
@@ -72,7 +84,7 @@ final class DonationsApi {
             // The ledger and the workers have logged that once.
             throw notKnown();
         }
-        var route = new DonationRouter.Route(donation, source, limits.request());
+        var route = new DonationRouter.RouteKeyed(new DonationRouter.Route(donation, source, limits.request()), key);
         try {
             return switch (node.call(
                     DonationRouter.NAME, route, limits.request().plus(GRACE))) {

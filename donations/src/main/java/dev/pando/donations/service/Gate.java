@@ -10,6 +10,7 @@ import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +25,7 @@ final class Gate {
     private static final Duration SOON = Duration.ofSeconds(1);
     private static final int SKIPPED_MAX = 1 << 20;
     private static final Tokens.Client<Role> ANYONE = new Tokens.Client<>("anyone", Role.ADMIN);
+    private static final ScopedValue<Optional<String>> CLIENT_NAME = ScopedValue.newInstance();
 
     private final Clock clock;
     private final Tokens<Role> tokens;
@@ -39,6 +41,11 @@ final class Gate {
         this.limits = limits;
         this.rate = new RateLimit(limits.perSecond());
         this.room = new Semaphore(limits.concurrent());
+    }
+
+    /// The name of the client whose request the calling thread handles; empty if the service has no tokens.
+    static Optional<String> clientName() {
+        return CLIENT_NAME.get();
     }
 
     /// Refuses all requests that need a role, and waits until those under way are answered.
@@ -120,7 +127,9 @@ final class Gate {
                     Problem.UNAVAILABLE, limits.concurrent() + " requests are under way, and there is no room", SOON);
         }
         try {
-            return operation.handler().answer(request);
+            Optional<String> name = tokens.areNeeded() ? Optional.of(client.name()) : Optional.empty();
+            return ScopedValue.where(CLIENT_NAME, name)
+                    .call(() -> operation.handler().answer(request));
         } finally {
             room.release();
         }

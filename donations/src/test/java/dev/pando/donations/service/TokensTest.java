@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +39,7 @@ class TokensTest {
         try (TestService service = TestService.start(tokens, ServiceLimits.standard())) {
             String[] shown = {"", "Bearer " + "x".repeat(32), "Bearer " + READ, "bearer " + DONATE, "Bearer " + ADMIN};
             int[] reading = {401, 401, 404, 403, 404};
-            int[] donating = {401, 401, 403, 201, 200};
+            int[] donating = {401, 401, 403, 201, 201};
             for (int i = 0; i < shown.length; i++) {
                 var read = service.request("/donations/none").header("Authorization", shown[i]);
                 var donate = service.donation("key", TestService.json()).header("Authorization", shown[i]);
@@ -47,6 +49,25 @@ class TokensTest {
             assertThat(service.get("/donations/none").header("WWW-Authenticate"))
                     .isEqualTo("Bearer");
             assertThat(service.get("/ready").status()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void twoClientsWithOneIdempotencyKeyRecordTwoDonationsAndANewTokenKeepsTheKeys() throws Exception {
+        Tokens<Role> tokens = tokens("donate website " + DONATE, "donate website " + READ, "admin office " + ADMIN);
+        try (TestService service = TestService.start(tokens, ServiceLimits.standard())) {
+            String[] shown = {DONATE, ADMIN, READ, ADMIN};
+            String[] keys = {"17", "17", "\"17\"", "\"17\""};
+            List<TestService.Answer> answers = new ArrayList<>();
+            for (int i = 0; i < shown.length; i++) {
+                answers.add(service.send(
+                        service.donation(keys[i], TestService.json()).header("Authorization", "Bearer " + shown[i])));
+            }
+
+            assertThat(answers).extracting(TestService.Answer::status).containsExactly(201, 201, 200, 200);
+            assertThat(answers.get(2).body()).isEqualTo(answers.get(0).body());
+            assertThat(answers.get(3).body()).isEqualTo(answers.get(1).body());
+            assertThat(service.rows()).isEqualTo(2);
         }
     }
 
