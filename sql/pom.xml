@@ -22,6 +22,12 @@
       <groupId>dev.pando</groupId>
       <artifactId>pando-core</artifactId>
     </dependency>
+    <!-- For SqlMeters only; whoever has meters has it. -->
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.flywaydb</groupId>
       <artifactId>flyway-core</artifactId>

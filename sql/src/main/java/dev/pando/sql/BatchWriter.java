@@ -77,6 +77,7 @@ public final class BatchWriter<W, R> implements AutoCloseable {
     private final WriteQueue<W, R> queue;
     private final Backlog<W, R> backlog = new Backlog<>();
     private final CountDownLatch ended = new CountDownLatch(1);
+    private final CommitCounter counter = new CommitCounter();
     private boolean durabilityChecked;
 
     private BatchWriter(Host host, String name, DataSource source, FencedTable<W, R> table, BatchConfig config) {
@@ -128,6 +129,20 @@ public final class BatchWriter<W, R> implements AutoCloseable {
         return queue.silence();
     }
 
+    /// The database's or driver's message that explains the current outage. Empty while the database is available, and
+    /// while it only does not answer.
+    public Optional<String> outageCause() {
+        return queue.trouble().filter(failure -> !Failures.isSilence(failure)).map(Failures::line);
+    }
+
+    CommitCounter counter() {
+        return counter;
+    }
+
+    int queued() {
+        return queue.size();
+    }
+
     /// Carries out what waits and ends the writer's thread. Writes that the database does not answer within 10
     /// seconds fail. The caller closes the data source afterwards.
     @Override
@@ -170,6 +185,7 @@ public final class BatchWriter<W, R> implements AutoCloseable {
             }
         } catch (SQLException | RuntimeException e) {
             if (queue.report(e)) {
+                counter.outageBegan();
                 log.warn("{} cannot be reached, and writes wait for it: {}", name, Failures.line(e));
             }
         }
@@ -227,8 +243,12 @@ public final class BatchWriter<W, R> implements AutoCloseable {
     private void commit(Session session, Batch<W, R> batch) throws SQLException {
         var transaction = new BatchTransaction<>(session, table, batch);
         try {
+            long start = now();
             begin(session, LOCK_TIMEOUT);
-            transaction.run(this::reached);
+            transaction.run(() -> {
+                counter.committed(now() - start);
+                reached();
+            });
             backlog.locked(batch.with(transaction.locked()), now());
         } catch (SQLException | RuntimeException | Error thrown) {
             Exception cause = Failures.first(thrown);

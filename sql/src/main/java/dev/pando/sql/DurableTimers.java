@@ -339,4 +339,8 @@ public final class DurableTimers implements Supervisable {
                     : new SQLException(e.getMessage(), state, e);
         }
     }
+
+    TimerBacklog backlog(Node node) {
+        return new TimerBacklog(node.host(), store, application);
+    }
 }

@@ -1,7 +1,9 @@
 package dev.pando.sql;
 
+import java.net.SocketTimeoutException;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.util.Objects;
 
 /// Unwraps and describes the errors of a database. [Dialect] classifies them.
@@ -27,12 +29,23 @@ final class Failures {
         return failure instanceof SQLException e && UNIQUE_VIOLATION.equals(e.getSQLState()) ? 5 : 1;
     }
 
-    /// The innermost message on one line: pools wrap the driver's reason in their own.
-    static String line(Exception failure) {
+    /// Whether a timeout on this side is all that is known: the database has neither refused nor said anything.
+    static boolean isSilence(Exception failure) {
+        Throwable root = root(failure);
+        return root instanceof SocketTimeoutException || root instanceof SQLTransientConnectionException;
+    }
+
+    private static Throwable root(Exception failure) {
         Throwable root = failure;
         while (root.getCause() != null) {
             root = root.getCause();
         }
+        return root;
+    }
+
+    /// The innermost message on one line: pools wrap the driver's reason in their own.
+    static String line(Exception failure) {
+        Throwable root = root(failure);
         return Objects.requireNonNullElse(root.getMessage(), root.toString())
                 .lines()
                 .findFirst()

@@ -178,4 +178,8 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
         writer.close();
         host.scheduler().close();
     }
+
+    BatchWriter<?, ?> writer() {
+        return writer;
+    }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -205,6 +206,24 @@ final class WriteQueue<W, R> {
         lock.lock();
         try {
             return asked || trouble != null;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    int size() {
+        lock.lock();
+        try {
+            return writes.size();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    Optional<Exception> trouble() {
+        lock.lock();
+        try {
+            return Optional.ofNullable(trouble);
         } finally {
             lock.unlock();
         }

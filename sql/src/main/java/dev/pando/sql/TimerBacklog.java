@@ -1,0 +1,64 @@
+package dev.pando.sql;
+
+import dev.pando.core.StateStoreException;
+import dev.pando.core.TimerStore;
+import dev.pando.core.spi.Host;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// Counts the late and dead timers of an application for [SqlMeters]. A reader gets the last count at once and starts
+/// the next one in the background, so that a scrape never waits for the database.
+final class TimerBacklog {
+
+    private static final Duration LATE = Duration.ofSeconds(10);
+    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(10);
+    private static final int COUNT_MAX = 1_000;
+
+    /// `NaN` before the first count, and while the database is unavailable.
+    record Counts(double late, double dead) {
+        static final Counts UNKNOWN = new Counts(Double.NaN, Double.NaN);
+    }
+
+    private final Host host;
+    private final TimerStore store;
+    private final String application;
+    private final AtomicBoolean counting = new AtomicBoolean();
+    private volatile Counts counts = Counts.UNKNOWN;
+    private volatile long dueNanos;
+
+    TimerBacklog(Host host, TimerStore store, String application) {
+        this.host = host;
+        this.store = store;
+        this.application = application;
+        this.dueNanos = host.clock().nanos();
+    }
+
+    String application() {
+        return application;
+    }
+
+    Counts counts() {
+        if (host.clock().nanos() - dueNanos >= 0 && counting.compareAndSet(false, true)) {
+            host.scheduler().start("timer meters", this::count);
+        }
+        return counts;
+    }
+
+    private void count() {
+        try {
+            Instant lateSince = host.clock().now().minus(LATE);
+            counts = new Counts(
+                    store.due(application, lateSince, Optional.empty(), COUNT_MAX)
+                            .receivers()
+                            .size(),
+                    store.deadLetters(application, 0, COUNT_MAX).size());
+        } catch (StateStoreException e) {
+            counts = Counts.UNKNOWN;
+        } finally {
+            dueNanos = host.clock().nanos() + REFRESH_INTERVAL.toNanos();
+            counting.set(false);
+        }
+    }
+}
