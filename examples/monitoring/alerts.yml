@@ -1,4 +1,144 @@
 groups:
+  # The health checks that /ready, pando status and the console show, too.
+  - name: pando-health
+    rules:
+      - alert: PandoDatabaseUnavailable
+        expr: pando_health_problem{check="ledger"} == 1
+        for: 3s
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.node }} cannot write to the database, and refuses donations"
+          description: "The database is down, read-only or hanging. `pando status` and the console show the reason. Nodes recover without a restart."
+
+      - alert: PandoNoMajority
+        expr: pando_health_problem{check=~".+[.]majority"} == 1
+        # Longer than voters take to confirm their majority after an outage of the database.
+        for: 6s
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.node }} sees no majority of the voters, and runs no children"
+          description: "Start or reconnect the voters that `pando status` lists as missing."
+
+      - alert: PandoNotReady
+        expr: pando_health_problem{severity="critical", check!~"ledger|.+[.]majority"} == 1
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.node }} is not ready: the check {{ $labels.check }} fails"
+          description: "`pando status` and the console show the reason."
+
+      - alert: PandoNodeMissing
+        expr: pando_health_problem{check="members"} == 1
+        for: 3s
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.node }} misses a voter or an expected node"
+          description: "`pando status` names it. Restart it before another one fails."
+
+      - alert: PandoHealthWarning
+        expr: pando_health_problem{severity="warning", check!="members"} == 1
+        for: 30s
+        labels:
+          severity: warning
+        annotations:
+          summary: "The check {{ $labels.check }} of {{ $labels.node }} fails"
+          description: "`pando status` and the console show the reason."
+
+      - alert: PandoNodeDrained
+        expr: pando_health_problem{check=~".+[.]drained"} == 1
+        labels:
+          severity: info
+        annotations:
+          summary: "{{ $labels.node }} is drained, and runs no children"
+          description: "Undrain it in the console when the maintenance is over."
+
+      - alert: PandoNodeSilent
+        expr: up{job="pando"} == 0
+        for: 3s
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} does not answer Prometheus"
+          description: "Its process is dead or frozen, or the network to it is down."
+
+      - alert: PandoNoNodeReady
+        expr: absent(pando_ready == 1)
+        for: 10s
+        labels:
+          severity: critical
+        annotations:
+          summary: "No node is ready: requests fail"
+          description: "Other alerts name the cause."
+
+  # What clients experience.
+  - name: pando-traffic
+    rules:
+      - alert: PandoRequestsFail
+        expr: sum(rate(pando_http_requests_seconds_count{status=~"5.."}[1m])) / sum(rate(pando_http_requests_seconds_count[1m])) > 0.05
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the requests fail"
+
+      - alert: PandoDonationsSlow
+        expr: histogram_quantile(0.99, sum by (le) (rate(pando_http_requests_seconds_bucket{method="POST", route="/donations"}[5m]))) > 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "One donation in 100 takes longer than {{ $value | humanizeDuration }}"
+
+      - alert: PandoCallsFail
+        expr: sum by (server) (rate(pando_calls_seconds_count{outcome!="ok"}[5m])) / sum by (server) (rate(pando_calls_seconds_count[5m])) > 0.05
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the calls to {{ $labels.server }} fail"
+
+      - alert: PandoStoreUnavailable
+        expr: pando_store_silence_seconds{store!="ledger"} > 5
+        labels:
+          severity: critical
+        annotations:
+          summary: "The database of {{ $labels.store }} has accepted no write of {{ $labels.node }} for {{ $value | humanizeDuration }}"
+
+      - alert: PandoStoreFlaps
+        expr: increase(pando_store_outages_total[15m]) > 3
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.node }} keeps losing the database of {{ $labels.store }}"
+
+      - alert: PandoStoreBacklog
+        expr: pando_store_queued > 1000
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} writes of {{ $labels.node }} wait for the database of {{ $labels.store }}"
+
+      - alert: PandoTimersLate
+        expr: max by (application) (pando_timers_late) > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Timers of application '{{ $labels.application }}' are more than 10 seconds late"
+
+      - alert: PandoTimersDead
+        expr: max by (application) (pando_timers_dead) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} timers of application '{{ $labels.application }}' could not be delivered"
+          description: "List them with DurableTimers.deadLetters, and retry or discard each."
+
   - name: pando
     rules:
       - alert: PandoNodeLost
@@ -7,14 +147,6 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.node }} has lost another node, which did not leave in order"
-
-      - alert: PandoNodeSilent
-        expr: up{job="pando"} == 0
-        for: 1m
-        labels:
-          severity: critical
-        annotations:
-          summary: "{{ $labels.instance }} has not answered for a minute"
 
       - alert: PandoTooFewNodes
         expr: pando_cluster_members < pando_cluster_expected

@@ -1,7 +1,8 @@
 # Reads the meters of three nodes: prometheus --config.file=prometheus.yml
 global:
-  scrape_interval: 15s
-  evaluation_interval: 15s
+  # With these intervals an outage is an alert within 20 seconds.
+  scrape_interval: 3s
+  evaluation_interval: 3s
 
 rule_files:
   - alerts.yml

@@ -1,6 +1,6 @@
-// Takes pictures of the views with the mock's cluster: node pictures.js [--all FOLDER]
+// Takes pictures of the views with the mock's cluster: node pictures.js --all FOLDER
 //
-// Without an option it makes docs/console.png. It finds Chromium on the PATH, or where CHROMIUM says.
+// It finds Chromium on the PATH, or where CHROMIUM says. The README's picture is of a real cluster, see ServiceHealthIT.
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -8,6 +8,7 @@ import { parseArgs } from "node:util";
 import { chromium } from "playwright-core";
 
 const { values: options } = parseArgs({ options: { all: { type: "string" } } });
+if (!options.all) throw new Error("usage: node pictures.js --all FOLDER");
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
 const browserPath =
     process.env.CHROMIUM ??
@@ -53,18 +54,9 @@ async function all(folder) {
 }
 
 try {
-    if (options.all) {
-        await new Promise((done) => setTimeout(done, 8_000));
-        await cause("kill?node=gamma@10.0.0.3");
-        await all(options.all);
-    } else {
-        const page = await open("light", 1200, 900);
-        await cause("kill?node=gamma@10.0.0.3");
-        // The rates between nodes are those of the last seconds.
-        await page.waitForTimeout(6_000);
-        const { y, height } = await page.locator(".pair").boundingBox();
-        await page.screenshot({ path: here("../../docs/console.png"), clip: { x: 0, y: 0, width: 1200, height: y + height + 16 } });
-    }
+    await new Promise((done) => setTimeout(done, 8_000));
+    await cause("kill?node=gamma@10.0.0.3");
+    await all(options.all);
 } finally {
     await browser.close();
     mock.kill();

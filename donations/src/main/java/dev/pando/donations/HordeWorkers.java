@@ -16,6 +16,7 @@ import dev.pando.horde.Placement;
 import dev.pando.horde.SupervisorOptions;
 import dev.pando.horde.SupervisorStatus;
 import dev.pando.observer.console.Console;
+import dev.pando.observer.http.HealthChecks;
 import java.time.Duration;
 import java.util.List;
 
@@ -70,6 +71,11 @@ final class HordeWorkers implements Workers {
     @Override
     public Console shownBy(Console console) {
         return console.supervisor(supervisor);
+    }
+
+    @Override
+    public HealthChecks checkedBy(HealthChecks health) {
+        return health.supervisor(supervisor);
     }
 
     @Override

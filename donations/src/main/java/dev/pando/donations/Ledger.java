@@ -3,11 +3,14 @@ package dev.pando.donations;
 import static org.jdbi.v3.core.transaction.TransactionIsolationLevel.REPEATABLE_READ;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.pando.core.Node;
 import dev.pando.core.spi.Host;
 import dev.pando.sql.BatchConfig;
 import dev.pando.sql.BatchWriter;
+import dev.pando.sql.SqlMeters;
 import dev.pando.sql.TokenFence;
 import dev.pando.sql.WriteException;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -309,6 +312,17 @@ public final class Ledger implements AutoCloseable {
     /// ([LedgerConfig#timeout]). Returns at once, and starts a probe if nothing is being recorded.
     public boolean isCutOff() {
         return writer.silence().compareTo(config.timeout()) >= 0;
+    }
+
+    /// The database's or driver's message that explains why the ledger [is cut off][#isCutOff]; empty if the database
+    /// only does not answer.
+    public Optional<String> outageCause() {
+        return writer.outageCause();
+    }
+
+    /// The [SqlMeters] of this ledger, as the store `ledger` of a node.
+    public MeterBinder meters(Node node) {
+        return SqlMeters.of(node, "ledger", writer);
     }
 
     /// Commits what is being recorded, and closes this process's connections.

@@ -12,8 +12,10 @@ import dev.pando.global.GlobalConfig;
 import dev.pando.horde.Placement;
 import dev.pando.horde.SupervisorOptions;
 import dev.pando.observer.console.Console;
+import dev.pando.observer.http.HealthChecks;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// The workers of donations as one node sees them: who keeps their names, and who starts them. All
 /// that the application has to know of whether it is one node or many is decided here.
@@ -73,6 +75,12 @@ public sealed interface Workers extends Supervisable permits NamedWorkers, Globa
     /// Has a console show the workers, as far as other nodes know them.
     default Console shownBy(Console console) {
         return console;
+    }
+
+    /// Adds the checks that hold while workers can be started. Their names begin with `donations.`.
+    default HealthChecks checkedBy(HealthChecks health) {
+        return health.check(
+                "donations.workers", () -> isReady(1) ? Optional.empty() : Optional.of("no worker can start"));
     }
 
     /// Whether workers can be started, with so many nodes to run them where nodes share them.

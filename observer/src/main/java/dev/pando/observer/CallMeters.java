@@ -60,6 +60,7 @@ public final class CallMeters implements MeterBinder {
     private static Optional<String> server(Class<?> request) {
         String name = request.getName();
         boolean internal = name.startsWith("dev.pando.core.")
+                || name.startsWith("dev.pando.cluster.")
                 || name.startsWith("dev.pando.observer.console.")
                 || name.startsWith("dev.pando.observer.http.")
                 || (name.startsWith("dev.pando.") && name.contains(".internal."));

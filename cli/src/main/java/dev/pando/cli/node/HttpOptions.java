@@ -10,10 +10,12 @@ import dev.pando.core.Strategy;
 import dev.pando.core.Supervisor;
 import dev.pando.global.GlobalMeters;
 import dev.pando.global.GlobalRegistry;
+import dev.pando.observer.CallMeters;
 import dev.pando.observer.ClusterMonitor;
 import dev.pando.observer.MonitorConfig;
 import dev.pando.observer.console.Console;
 import dev.pando.observer.console.Role;
+import dev.pando.observer.http.HealthChecks;
 import dev.pando.observer.http.HttpEndpoint;
 import dev.pando.observer.http.Metrics;
 import dev.pando.observer.http.ReadinessCheck;
@@ -21,10 +23,8 @@ import dev.pando.observer.http.Tokens;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -104,12 +104,17 @@ public final class HttpOptions {
     /// @return where the page is; empty if there is none
     /// @throws UsageException when the port is taken
     Optional<URI> start(Cluster cluster, Topologies topologies, Optional<GlobalRegistry> global, NodeFile file) {
-        SortedMap<String, ReadinessCheck> checks = new TreeMap<>();
-        checks.put("cluster", ReadinessCheck.joined(topologies));
-        global.ifPresent(names -> checks.put("registry " + names.name(), new QuorumCheck(cluster, names)));
+        HealthChecks health = HealthChecks.of(cluster.node())
+                .check("cluster", ReadinessCheck.joined(topologies))
+                .members(cluster, monitor(file).expected(), List.of());
+        if (global.isPresent()) {
+            health = health.check("registry " + global.get().name(), new QuorumCheck(cluster, global.get()));
+        }
+        Metrics metrics = Metrics.create().tokens(tokens(file));
         Console console = Console.of(cluster)
                 .topologies(topologies)
-                .ready(ReadinessCheck.all(checks))
+                .health(health)
+                .meters(metrics.registry())
                 .tokens(tokens(file));
         if (global.isPresent()) {
             console = console.registry(global.get());
@@ -121,13 +126,11 @@ public final class HttpOptions {
             return Optional.empty();
         }
         InetSocketAddress address = address(place.get());
-        HttpEndpoint endpoint = HttpEndpoint.of(node, address);
-        for (Map.Entry<String, ReadinessCheck> check : checks.entrySet()) {
-            endpoint = endpoint.check(check.getKey(), check.getValue());
-        }
+        HttpEndpoint endpoint = HttpEndpoint.of(node, address).health(health);
         // A node in a container listens for probes on all addresses, as it did before there was a console.
         boolean shown = address.getAddress().isLoopbackAddress() || tokens(file).areNeeded();
-        Metrics metrics = Metrics.create().tokens(tokens(file));
+        health.bindTo(metrics.registry());
+        new CallMeters(node).bindTo(metrics.registry());
         global.ifPresent(names -> new GlobalMeters(names).bindTo(metrics.registry()));
         if (shown) {
             endpoint = endpoint.serve("/console/", console).serve("/metrics", metrics);

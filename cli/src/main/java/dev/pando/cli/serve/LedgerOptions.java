@@ -13,10 +13,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Option;
 
 /// Where donations are recorded.
 final class LedgerOptions {
+
+    private static final Logger log = LoggerFactory.getLogger(LedgerOptions.class);
 
     private static final String URL = "jdbc:";
     private static final int CONNECTIONS = 8;
@@ -44,7 +48,8 @@ final class LedgerOptions {
     @Nullable
     Path passwordFile;
 
-    /// @throws UsageException if it cannot be reached, or nodes of a cluster would each have their own
+    /// @throws LedgerException if its database server is unavailable for now
+    /// @throws UsageException if it cannot be used, or nodes of a cluster would each have their own
     OpenLedger open(NodeFile file, boolean hasCluster) {
         Given<String> place = Given.first(
                         "--ledger", ledger, "ledger", file.service().ledger())
@@ -57,6 +62,9 @@ final class LedgerOptions {
                     ? ofServer(place, file)
                     : ofFolder(place, hasCluster);
         } catch (LedgerException e) {
+            if (e.isTemporary() && place.value().startsWith(URL)) {
+                throw e;
+            }
             throw place.refused(e);
         }
     }
@@ -89,14 +97,31 @@ final class LedgerOptions {
         return config.connections(CONNECTIONS).timeout(PATIENCE);
     }
 
-    /// The user may have no right to create tables, and then needs none if they are up to date.
+    /// Always checks for migrations, since not each one adds something that opening the ledger would miss. Opens the
+    /// ledger first, because that has a timeout.
     private static Ledger migrated(LedgerConfig config) {
         try {
-            return Ledger.open(config);
+            Ledger.open(config).close();
         } catch (LedgerException e) {
+            if (e.isTemporary()) {
+                throw e;
+            }
             Ledger.migrate(config);
             return Ledger.open(config);
         }
+        try {
+            Ledger.migrate(config);
+        } catch (LedgerException e) {
+            if (e.isTemporary()) {
+                throw e;
+            }
+            // The user may have no right to create tables or to read their history.
+            log.warn(
+                    "{}. The node starts, since the tables have all columns that it needs. Start one node as the owner"
+                            + " of the tables to apply any pending migration",
+                    e.getMessage());
+        }
+        return Ledger.open(config);
     }
 
     private String password(NodeFile file) {

@@ -18,6 +18,7 @@ import dev.pando.donations.service.ServiceConfig;
 import dev.pando.donations.service.ServiceLimits;
 import dev.pando.horde.Placement;
 import dev.pando.horde.Quorum;
+import dev.pando.observer.MonitorConfig;
 import dev.pando.observer.http.Tokens;
 import dev.pando.opentelemetry.OpenTelemetryTracing;
 import io.opentelemetry.api.GlobalOpenTelemetry;
@@ -85,6 +86,14 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
                     + " node1,node2,node3. The same on all nodes. Default: takes them during a partition, too.")
     List<String> voters = new ArrayList<>();
 
+    @Option(
+            names = "--expected",
+            paramLabel = "N",
+            description = "How many nodes there should be. With fewer, the console, pando status and /metrics warn."
+                    + " Default: the number of voters, or 1.")
+    @Nullable
+    Integer expected;
+
     @Option(names = "--verbose", description = "Logs what the node does, to standard error.")
     boolean verbose;
 
@@ -93,7 +102,7 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
     private CommandSpec spec;
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         if (verbose && LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             context.getLogger("dev.pando").setLevel(Level.INFO);
         }
@@ -101,6 +110,7 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
         boolean hasCluster = member.hasCluster(file);
         Optional<ClusterConfig> cluster = hasCluster ? Optional.of(member.cluster(file)) : Optional.empty();
         Placement placement = placement(file, hasCluster);
+        int nodes = expected(file, placement);
         ServiceConfig config = config(file);
         Given<String> name = member.name(file).orElseGet(() -> {
             if (hasCluster) {
@@ -112,7 +122,11 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
         if (GlobalOpenTelemetry.isSet()) {
             OpenTelemetryTracing.bind(GlobalOpenTelemetry.get());
         }
-        LedgerOptions.OpenLedger open = ledger.open(file, hasCluster);
+        LedgerOptions.OpenLedger open = LedgerWait.until(
+                () -> ledger.open(file, hasCluster),
+                name,
+                config,
+                spec.commandLine().getErr());
         try (Node node = name.use(called -> Node.start(called, DonationProtocols.all(), Resources.of(open.ledger())))) {
             Optional<String> region = Optional.ofNullable(member.labels(file).get("region"));
             ServiceNode service = new ServiceNode(
@@ -123,11 +137,20 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
                     region,
                     spec.commandLine().getOut());
             return cluster.isPresent()
-                    ? service.runInCluster(cluster.get(), placement, member.topologies(file, true))
+                    ? service.runInCluster(cluster.get(), placement, member.topologies(file, true), nodes)
                     : service.runAlone();
         } finally {
             open.close();
         }
+    }
+
+    private int expected(NodeFile file, Placement placement) {
+        return Given.first("--expected", expected, "expected", file.expected())
+                .map(given -> given.use(MonitorConfig::of).expected())
+                .orElseGet(() -> placement
+                        .required()
+                        .map(quorum -> quorum.voters().size())
+                        .orElse(1));
     }
 
     private Placement placement(NodeFile file, boolean hasCluster) {

@@ -9,8 +9,8 @@ import dev.pando.cluster.discovery.Topologies;
 import dev.pando.cluster.discovery.Topology;
 import dev.pando.core.Application;
 import dev.pando.core.ChildSpec;
-import dev.pando.core.ExitException;
 import dev.pando.core.Node;
+import dev.pando.core.NodeName;
 import dev.pando.core.ProcessBody;
 import dev.pando.core.Restart;
 import dev.pando.core.Strategy;
@@ -24,9 +24,12 @@ import dev.pando.donations.service.Notices;
 import dev.pando.donations.service.Role;
 import dev.pando.donations.service.ServiceConfig;
 import dev.pando.horde.Placement;
+import dev.pando.horde.Quorum;
+import dev.pando.observer.CallMeters;
 import dev.pando.observer.ClusterMonitor;
 import dev.pando.observer.MonitorConfig;
 import dev.pando.observer.console.Console;
+import dev.pando.observer.http.HealthChecks;
 import dev.pando.observer.http.Metrics;
 import dev.pando.observer.http.PathHandler;
 import dev.pando.observer.http.Probes;
@@ -35,7 +38,6 @@ import dev.pando.observer.http.Tokens;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,8 +55,6 @@ record ServiceNode(
         Optional<String> region,
         PrintWriter out) {
 
-    private static final Duration ANSWER = Duration.ofMillis(500);
-
     /// Runs a node that shares nothing with others, and returns the exit code.
     int runAlone() {
         Workers workers = Workers.local(node, Workers.idleTime());
@@ -64,11 +64,13 @@ record ServiceNode(
         Cluster cluster = Cluster.of(node, () -> {
             throw new IllegalStateException(node + " is in no cluster");
         });
-        return run(children, notices, new TreeMap<>(), cluster, workers.shownBy(Console.of(cluster)));
+        return run(children, workers, notices, HealthChecks.of(node), cluster, Console.of(cluster), 1);
     }
 
     /// Runs a node of a cluster, and returns the exit code.
-    int runInCluster(ClusterConfig joining, Placement placement, List<Topology> all) {
+    ///
+    /// @param expected how many nodes there should be
+    int runInCluster(ClusterConfig joining, Placement placement, List<Topology> all, int expected) {
         Cluster cluster = Cluster.of(node, joining);
         Workers workers = Workers.horde(cluster, placement);
         Notices notices = Notices.of(cluster, region);
@@ -76,35 +78,45 @@ record ServiceNode(
         // The last one stops first, so the node hands its workers over while it still has the cluster.
         List<Supervisable> children =
                 List.of(cluster, workers.childSpec(), new DonationRouter(workers).childSpec(), notices, topologies);
-        SortedMap<String, ReadinessCheck> checks = new TreeMap<>();
-        checks.put("cluster", ReadinessCheck.joined(topologies));
+        List<NodeName> voters = placement.required().map(Quorum::voters).orElse(List.of());
+        HealthChecks checks = HealthChecks.of(node)
+                .check("cluster", ReadinessCheck.joined(topologies))
+                .members(cluster, expected, voters);
         return run(
-                children,
-                notices,
-                checks,
-                cluster,
-                workers.shownBy(Console.of(cluster).topologies(topologies)));
+                children, workers, notices, checks, cluster, Console.of(cluster).topologies(topologies), expected);
     }
 
     /// The HTTP server is beside the tree, so that it answers while that starts and stops.
     private int run(
             List<Supervisable> children,
+            Workers workers,
             Notices notices,
-            SortedMap<String, ReadinessCheck> checks,
+            HealthChecks checks,
             Cluster cluster,
-            Console shown) {
-        checks.put("ledger", new LedgerCheck(open.ledger()));
-        checks.put("workers", this::workersProblem);
-        Probes probes = Probes.start(node, checks);
-        Tokens<dev.pando.observer.console.Role> tokens = config.tokens().map(ServiceNode::role);
-        Console console = shown.ready(probes::notReady).tokens(tokens);
+            Console shown,
+            int expected) {
+        // A node stops its workers while the ledger is unavailable.
+        HealthChecks health = workers.checkedBy(checks)
+                .check("donations.router", this::routerProblem)
+                .check("ledger", new LedgerCheck(open.ledger()))
+                .inhibit("ledger", "donations");
+        Probes probes = Probes.of(node, health);
+        Tokens<dev.pando.observer.console.Role> tokens = consoleTokens(config);
         Metrics metrics = Metrics.create().tokens(tokens);
-        ClusterMonitor monitor = ClusterMonitor.of(cluster, metrics.registry(), MonitorConfig.of(1));
+        Console console = notices.shownBy(workers.shownBy(shown))
+                .health(health)
+                .meters(metrics.registry())
+                .tokens(tokens);
+        ClusterMonitor monitor = ClusterMonitor.of(cluster, metrics.registry(), MonitorConfig.of(expected));
         SortedMap<String, PathHandler> others = new TreeMap<>();
         others.put("/console/", console);
         others.put("/metrics", metrics);
         DonationService service =
                 corsOrigins.use(DonationService.of(node, config, notices, probes, others)::corsOrigins);
+        health.bindTo(metrics.registry());
+        service.bindTo(metrics.registry());
+        open.ledger().meters(node).bindTo(metrics.registry());
+        new CallMeters(node).bindTo(metrics.registry());
         ClusterOptions.start(node, Supervisor.of(Strategy.ONE_FOR_ONE, service, console, monitor));
         URI page = HttpOptions.page(new InetSocketAddress(config.address().getAddress(), service.port()));
         out.println("see the cluster at " + page);
@@ -126,6 +138,10 @@ record ServiceNode(
         return ChildSpec.of("sign", sign).restart(Restart.TEMPORARY);
     }
 
+    static Tokens<dev.pando.observer.console.Role> consoleTokens(ServiceConfig config) {
+        return config.tokens().map(ServiceNode::role);
+    }
+
     /// What the holder of a token of the service may do in the console.
     private static Optional<dev.pando.observer.console.Role> role(Role role) {
         return switch (role) {
@@ -135,13 +151,7 @@ record ServiceNode(
         };
     }
 
-    private Optional<String> workersProblem() {
-        try {
-            return node.call(DonationRouter.NAME, new DonationRouter.Ready(1), ANSWER)
-                    ? Optional.empty()
-                    : Optional.of("this node sees no majority of the voters");
-        } catch (ExitException e) {
-            return Optional.of("they do not run yet: " + e.reason().describe());
-        }
+    private Optional<String> routerProblem() {
+        return node.whereis(DonationRouter.NAME).isPresent() ? Optional.empty() : Optional.of("it does not run yet");
     }
 }

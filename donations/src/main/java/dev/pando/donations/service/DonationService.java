@@ -17,6 +17,7 @@ import io.helidon.http.Method;
 import io.helidon.webserver.WebServer;
 import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.HttpRouting;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,6 +54,7 @@ public final class DonationService implements Supervisable {
     private final List<Operation> operations;
     private final Imports imports;
     private final Gate gate;
+    private final RequestMeters meters;
     private final AtomicInteger port = new AtomicInteger();
 
     private final SortedMap<String, PathHandler> others;
@@ -66,6 +68,7 @@ public final class DonationService implements Supervisable {
         this.cors = new Cors(List.of());
         this.gate = new Gate(node.host().clock(), config.tokens(), config.limits());
         this.imports = new Imports(node);
+        this.meters = new RequestMeters(node);
         Ledger ledger = node.resources().get(Ledger.class);
         this.operations = Stream.of(
                         new DonationsApi(node, ledger, config.limits()).operations(),
@@ -84,6 +87,7 @@ public final class DonationService implements Supervisable {
         this.operations = service.operations;
         this.imports = service.imports;
         this.gate = service.gate;
+        this.meters = service.meters;
         this.others = service.others;
         this.cors = cors;
     }
@@ -125,6 +129,11 @@ public final class DonationService implements Supervisable {
                         Strategy.ONE_FOR_ONE,
                         imports.childSpec(),
                         ChildSpec.of(NAME.value(), new Server(this)).name(NAME)));
+    }
+
+    /// Records the rate, status and duration of the API's requests from now on, in the timer `pando.http.requests`.
+    public void bindTo(MeterRegistry registry) {
+        meters.bindTo(registry, operations);
     }
 
     /// Where it listens; 0 before it does.
@@ -178,7 +187,8 @@ public final class DonationService implements Supervisable {
         Map<String, List<String>> methods = new TreeMap<>();
         for (Operation operation : operations) {
             Handler pass = cors.allowing(new TracedHandler(
-                    operation.path(), (request, response) -> gate.pass(operation, request, response)));
+                    operation.path(),
+                    meters.measuring(operation, (request, response) -> gate.pass(operation, request, response))));
             List<String> known = methods.computeIfAbsent(operation.path(), _ -> new ArrayList<>());
             routing.route(operation.method(), operation.path(), pass);
             known.add(operation.method().text());

@@ -9,8 +9,12 @@ public record LedgerCheck(Ledger ledger) implements ReadinessCheck {
 
     @Override
     public Optional<String> problem() {
-        return ledger.isCutOff()
-                ? Optional.of("its database does not answer; this node refuses donations until it does")
-                : Optional.empty();
+        if (!ledger.isCutOff()) {
+            return Optional.empty();
+        }
+        String cause = ledger.outageCause()
+                .map(message -> "the database is unavailable for writes (" + message + ")")
+                .orElse("the database does not answer");
+        return Optional.of(cause + ". Check its server and the network to it; nodes recover without a restart");
     }
 }

@@ -14,6 +14,7 @@ import dev.pando.core.Step;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
+import dev.pando.observer.console.Console;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +50,11 @@ public final class Notices implements Supervisable {
     /// @param region that of this node, if it has one
     public static Notices of(Cluster cluster, Optional<String> region) {
         return new Notices(cluster.node(), Optional.of(Groups.of(cluster, "donations")), region);
+    }
+
+    /// Has a console show the groups of the regions.
+    public Console shownBy(Console console) {
+        return groups.map(console::groups).orElse(console);
     }
 
     /// To be started after the cluster's.

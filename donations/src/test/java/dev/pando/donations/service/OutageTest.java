@@ -6,6 +6,9 @@ import dev.pando.core.Supervisor;
 import dev.pando.donations.DonationRouter;
 import dev.pando.donations.service.TestService.Answer;
 import dev.pando.observer.http.Tokens;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
@@ -59,6 +62,33 @@ class OutageTest {
 
             service.node.call(service.tree, new Supervisor.RestartChild(router));
             assertThat(service.donate("key", TestService.json()).status()).isEqualTo(201);
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void metersCountRequestsByRouteAndStatusAndLeaveProbesOut() throws Exception {
+        try (TestService service = TestService.start()) {
+            MeterRegistry meters = new SimpleMeterRegistry();
+            service.service.bindTo(meters);
+
+            service.get("/ready");
+            service.donate("key", TestService.json());
+            service.service.drain();
+            service.donate("other", TestService.json());
+
+            // A request is recorded after its answer has left.
+            while (meters.find("pando.http.requests").timers().stream()
+                            .mapToLong(Timer::count)
+                            .sum()
+                    < 2) {
+                TimeUnit.MILLISECONDS.sleep(10);
+            }
+            assertThat(meters.get("pando.http.requests").timers())
+                    .filteredOn(timer -> timer.count() > 0)
+                    .extracting(timer ->
+                            timer.getId().getTag("route") + " " + timer.getId().getTag("status"))
+                    .containsExactlyInAnyOrder("/donations 201", "/donations 503");
         }
     }
 

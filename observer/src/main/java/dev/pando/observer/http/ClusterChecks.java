@@ -51,7 +51,8 @@ final class ClusterChecks {
                 .toList();
         int present = quorum.voters().size() - absent.size();
         if (present >= quorum.majority()) {
-            return "no majority: enough voters are connected, but too few have answered recently";
+            return "enough voters are connected, but they have not confirmed their majority yet. This is normal for"
+                    + " some seconds after a start or an outage";
         }
         return "no majority: " + present + " of " + quorum.voters().size() + " voters available, " + quorum.majority()
                 + " needed. Start or reconnect " + names(absent);

@@ -1,11 +1,15 @@
 package dev.pando.observer.http;
 
+import com.sun.management.OperatingSystemMXBean;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 
@@ -24,6 +28,7 @@ public final class Metrics implements PathHandler {
     private static final int OK = 200;
     private static final int UNAUTHORIZED = 401;
     private static final int NOT_ALLOWED = 405;
+    private static final double NANOS_PER_SECOND = 1e9;
     private static final String TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
     private final PrometheusMeterRegistry registry;
@@ -39,8 +44,23 @@ public final class Metrics implements PathHandler {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         new JvmMemoryMetrics().bindTo(registry);
         new JvmThreadMetrics().bindTo(registry);
-        new ProcessorMetrics().bindTo(registry);
+        bindProcessors(registry);
         return new Metrics(registry, Tokens.<Nobody>none());
+    }
+
+    /// Replaces two of Micrometer's meters, whose names `promtool check metrics` rejects.
+    private static void bindProcessors(MeterRegistry registry) {
+        new ProcessorMetrics().bindTo(registry);
+        registry.find("system.cpu.count").meters().forEach(registry::remove);
+        registry.find("process.cpu.time").meters().forEach(registry::remove);
+        Gauge.builder("system.cpus", Runtime.getRuntime()::availableProcessors)
+                .description("processors that the JVM may use")
+                .register(registry);
+        OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        FunctionCounter.builder("process.cpu", system, bean -> bean.getProcessCpuTime() / NANOS_PER_SECOND)
+                .description("processor time that the JVM has used")
+                .baseUnit("seconds")
+                .register(registry);
     }
 
     private enum Nobody {}

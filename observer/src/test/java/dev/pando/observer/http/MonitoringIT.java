@@ -79,6 +79,7 @@ final class MonitoringIT {
             Metrics metrics = Metrics.create();
             GlobalRegistry names = GlobalRegistry.of(
                     cluster, "names", GlobalConfig.voters("n1", "n2", "n3").directory(folder));
+            HealthChecks.of(node).members(cluster, 3, List.of()).bindTo(metrics.registry());
             new GlobalMeters(names).bindTo(metrics.registry());
             node.start(Supervisor.of(
                     Strategy.REST_FOR_ONE,
@@ -129,6 +130,8 @@ final class MonitoringIT {
         assertThat(meters).contains("pando_cluster_members{node=\"n1@localhost\"} 3.0");
         for (String file : List.of("alerts.yml", "dashboard.json")) {
             Set<String> used = metersIn(expressions(EXAMPLES.resolve(file)).collect(Collectors.joining("\n")));
+            // ServiceHealthIT compares those of the service.
+            used.removeIf(name -> name.matches("pando_(http|calls|store|timers)_.*"));
             assertThat(used).as(file).hasSizeGreaterThan(5).isSubsetOf(metersIn(meters));
         }
     }
@@ -142,7 +145,7 @@ final class MonitoringIT {
         Path config = Files.writeString(
                 folder.resolve("prometheus.yml"),
                 Files.readString(EXAMPLES.resolve("prometheus.yml"))
-                        .replace("15s", "1s")
+                        .replace(": 3s", ": 1s")
                         .replace("8081", String.valueOf(ports.get(3)))
                         .replace("8082", String.valueOf(ports.get(4)))
                         .replace("8083", String.valueOf(ports.get(5))));
