@@ -2,6 +2,7 @@ package dev.pando.observer.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pando.browser.Browser;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import java.net.URI;

@@ -2,6 +2,7 @@ package dev.pando.observer.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pando.browser.Browser;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;

@@ -2,6 +2,7 @@ package dev.pando.observer.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pando.browser.Browser;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;

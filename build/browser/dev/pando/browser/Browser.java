@@ -1,4 +1,4 @@
-package dev.pando.observer.console;
+package dev.pando.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,14 +27,14 @@ import org.openqa.selenium.logging.LoggingPreferences;
 import org.openqa.selenium.remote.RemoteWebDriver;
 
 /// Chromium without a window, which shows the console's page. It reaches this machine only.
-record Browser(ChromeDriverService service, RemoteWebDriver driver) implements AutoCloseable {
+public record Browser(ChromeDriverService service, RemoteWebDriver driver) implements AutoCloseable {
 
-    static final Dimension DESKTOP = new Dimension(1280, 900);
+    public static final Dimension DESKTOP = new Dimension(1280, 900);
 
     private static final Duration DEADLINE = Duration.ofSeconds(20);
 
     /// Skips the test where there is no browser.
-    static Browser start() throws IOException {
+    public static Browser start() throws IOException {
         Path chromium = find("chromium");
         ChromeOptions options = new ChromeOptions();
         options.setBinary(chromium.toFile());
@@ -65,7 +65,7 @@ record Browser(ChromeDriverService service, RemoteWebDriver driver) implements A
     }
 
     /// A program on the `PATH`; the test is skipped without it.
-    static Path find(String program) {
+    public static Path find(String program) {
         List<String> folders = List.of(System.getenv("PATH").split(File.pathSeparator));
         Optional<Path> found = Stream.concat(folders.stream(), Stream.of("/usr/bin"))
                 .map(folder -> Path.of(folder, program))
@@ -76,7 +76,7 @@ record Browser(ChromeDriverService service, RemoteWebDriver driver) implements A
     }
 
     /// Loads the page anew, with a view open.
-    void open(URI page, String view) {
+    public void open(URI page, String view) {
         // An address that differs only in what follows # would not load the page again.
         driver.get("about:blank");
         // The former page may have complained that its server is gone.
@@ -84,11 +84,11 @@ record Browser(ChromeDriverService service, RemoteWebDriver driver) implements A
         driver.get(page + "#/" + view);
     }
 
-    List<WebElement> all(String selector) {
+    public List<WebElement> all(String selector) {
         return driver.findElements(By.cssSelector(selector));
     }
 
-    WebElement find(String selector, String text) {
+    public WebElement find(String selector, String text) {
         return until(
                 "%s with '%s'".formatted(selector, text),
                 () -> all(selector).stream()
@@ -97,7 +97,7 @@ record Browser(ChromeDriverService service, RemoteWebDriver driver) implements A
     }
 
     /// Waits for something. The page may replace an element while it is looked at.
-    <T> T until(String what, Supplier<Optional<T>> look) {
+    public <T> T until(String what, Supplier<Optional<T>> look) {
         long end = System.nanoTime() + DEADLINE.toNanos();
         while (true) {
             try {
@@ -117,7 +117,7 @@ record Browser(ChromeDriverService service, RemoteWebDriver driver) implements A
     }
 
     /// What the browser has complained of since it was asked last.
-    List<String> complaints() {
+    public List<String> complaints() {
         return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
                 .map(LogEntry::getMessage)
                 .toList();
