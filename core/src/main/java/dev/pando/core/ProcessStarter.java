@@ -233,10 +233,11 @@ final class ProcessStarter {
 
     /// Servers go on handling messages while the node shuts down, and their handlers may need plain processes.
     private boolean refuses(Behaviour behaviour) {
-        return closed
-                && (stopped
-                        || !(behaviour instanceof ProcessBody)
-                        || !(Self.orNull() instanceof LocalProcess caller && node.isHere(caller.pid)));
+        if (!closed) {
+            return false;
+        }
+        LocalProcess caller = Self.orNull();
+        return stopped || !(behaviour instanceof ProcessBody) || caller == null || !node.isHere(caller.pid);
     }
 
     /// Stops the roots, last started first, and runs `then`. Does nothing when the node is closed already.
