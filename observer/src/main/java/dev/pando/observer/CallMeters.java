@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// Counts and times the calls that a node makes, by the type of the server.
 ///
 /// ```java
-/// new CallMeters(node).bindTo(metrics.registry());
+/// new CallMeters(node).bindTo(metrics);
 /// ```
 ///
 /// The timer `pando.calls` measures what the caller waits for: the network, the mailbox, the handler and the commit of

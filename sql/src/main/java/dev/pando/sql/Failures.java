@@ -11,6 +11,9 @@ final class Failures {
 
     private static final String UNIQUE_VIOLATION = "23505";
 
+    /// A driver closes its connection after a timeout, and reports this state for each later use.
+    private static final String CLOSED_BY_CLIENT = "08003";
+
     private Failures() {}
 
     /// What has failed, as an exception. Of a batch it is the first failure: the exception of the batch itself can
@@ -32,7 +35,9 @@ final class Failures {
     /// Whether a timeout on this side is all that is known: the database has neither refused nor said anything.
     static boolean isSilence(Exception failure) {
         Throwable root = root(failure);
-        return root instanceof SocketTimeoutException || root instanceof SQLTransientConnectionException;
+        return root instanceof SocketTimeoutException
+                || root instanceof SQLTransientConnectionException
+                || (root instanceof SQLException e && CLOSED_BY_CLIENT.equals(e.getSQLState()));
     }
 
     private static Throwable root(Exception failure) {

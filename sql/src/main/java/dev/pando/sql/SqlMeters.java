@@ -11,8 +11,9 @@ import java.util.concurrent.TimeUnit;
 /// Meters of stores and durable timers for Micrometer, which your application has to depend on.
 ///
 /// ```java
-/// SqlMeters.of(node, "states", store).bindTo(registry);
-/// SqlMeters.of(node, timers).bindTo(registry);
+/// SqlStateStore store = SqlStateStore.open(dataSource);
+/// SqlMeters.of(node, "states", store).bindTo(metrics);
+/// SqlMeters.of(node, DurableTimers.of(store, "accounts")).bindTo(metrics);
 /// ```
 ///
 /// | meter | measures |

@@ -32,6 +32,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 
 /// The service as an operator runs it: three voters in processes of their own, PostgreSQL, and Prometheus with the
 /// configuration of `examples/monitoring`. Everything listens on 127.0.0.1.
@@ -53,6 +54,7 @@ final class Deployment implements AutoCloseable {
     private final List<ProcessHandle> frozen = new ArrayList<>();
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final CommandLine pando = Main.commandLine();
     private @Nullable Process prometheus;
 
     /// Starts nothing yet.
@@ -188,8 +190,7 @@ final class Deployment implements AutoCloseable {
     /// The output of `pando status` at the first node, and a last line with its exit code.
     String status() {
         StringWriter out = new StringWriter();
-        int exit = Main.commandLine()
-                .setOut(new PrintWriter(out, true))
+        int exit = pando.setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(out, true))
                 .execute("status", address(1), "--token", TOKEN);
         return out + "exit " + exit;

@@ -27,14 +27,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ```java
 /// HealthChecks health = HealthChecks.of(node)
-///         .check("database", () -> store.isAvailable(Duration.ofMillis(500))
-///                 ? Optional.empty()
-///                 : Optional.of("it accepts no writes"))
+///         .check("disk", () -> Files.isWritable(folder) ? Optional.empty() : Optional.of(folder + " is read-only"))
 ///         .members(cluster, 3, List.of())
-///         .supervisor(carts);
-/// health.bindTo(metrics.registry());
-/// Console console = Console.of(cluster).supervisor(carts).health(health);
-/// HttpEndpoint http = HttpEndpoint.of(node, address).health(health);
+///         .supervisor(workers);
+/// health.bindTo(metrics);
+/// Console console = Console.of(cluster).supervisor(workers).health(health);
+/// HttpEndpoint http = HttpEndpoint.of(node, new InetSocketAddress("127.0.0.1", 8080)).health(health);
 /// ```
 ///
 /// Checks run when somebody asks, in parallel, and as [ReadinessCheck#problem] describes. The node is ready while no
