@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -31,6 +32,7 @@ public final class LedgerServer implements AutoCloseable {
     private static final int FILL_PERCENT_MIN = 50;
     private static final String USER = "DONATIONS";
     private static final String NAME = "ledger";
+    private static final String OWNER_ONLY = "rw-------";
 
     /// Each commit is in the file at once. Compressed pages take a third of the space, and no more time. What is
     /// free in the file is given back at the end, for 3 seconds at most unless it is most of the file.
@@ -93,8 +95,11 @@ public final class LedgerServer implements AutoCloseable {
             throw new IllegalArgumentException("the directory of a ledger must have no ; in its name: " + directory);
         }
         try {
-            Files.createDirectories(directory);
+            if (Files.notExists(directory)) {
+                restrict(Files.createDirectories(directory), "rwx------");
+            }
             String password = password(database);
+            restrict(rowsFile(database), OWNER_ONLY);
             H2Loopback.require();
             H2Recovery.findLastCommit(rowsFile(database));
             return start(database.toString(), password, SETTINGS);
@@ -131,6 +136,12 @@ public final class LedgerServer implements AutoCloseable {
         Path draft = Files.createTempFile(file.getParent(), NAME, ".draft");
         Files.writeString(draft, content);
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private static void restrict(Path path, String permissions) throws IOException {
+        if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions));
+        }
     }
 
     private static LedgerServer start(String database, String adminPassword, String settings) {
@@ -214,8 +225,13 @@ public final class LedgerServer implements AutoCloseable {
         try (admin) {
             if (!admin.isClosed()) {
                 shutDown();
+                // To compact a file, H2 replaces it by one with the default permissions.
+                String database = embedded.place().substring("jdbc:h2:".length());
+                if (!database.startsWith("mem:") && Files.exists(rowsFile(Path.of(database)))) {
+                    restrict(rowsFile(Path.of(database)), OWNER_ONLY);
+                }
             }
-        } catch (SQLException e) {
+        } catch (SQLException | IOException e) {
             throw LedgerException.of(config, "cannot be closed", e);
         }
     }

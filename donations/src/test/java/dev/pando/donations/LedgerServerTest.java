@@ -227,6 +227,18 @@ class LedgerServerTest {
     }
 
     @Test
+    void theFolderAndTheCompactedFileAreForTheirOwnerOnly(@TempDir Path parent) throws IOException {
+        assumeTrue(FileSystems.getDefault().supportedFileAttributeViews().contains("posix"), "POSIX permissions");
+        Path created = parent.resolve("new");
+
+        LedgerServer.at(created).close();
+
+        assertThat(Files.getPosixFilePermissions(created)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        assertThat(Files.getPosixFilePermissions(created.resolve("ledger.mv.db")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+
+    @Test
     void filesAreForTheirOwnerOnly() throws IOException {
         assumeTrue(FileSystems.getDefault().supportedFileAttributeViews().contains("posix"), "POSIX permissions");
         try (var server = LedgerServer.at(directory);
