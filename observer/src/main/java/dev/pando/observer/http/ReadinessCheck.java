@@ -17,8 +17,8 @@ public interface ReadinessCheck {
 
     /// Says why the node is not ready, for an operator to read; empty when this condition holds.
     ///
-    /// Runs on a virtual thread of its own whenever somebody asks for the node's health, but never twice at once. If
-    /// it throws, the check fails. The same holds if it does not return within 800 ms; then it is interrupted.
+    /// Runs on a virtual thread of its own whenever the node's health is read, but never twice at once. The check
+    /// fails if it throws, or if it does not return within 800 ms; then it is interrupted.
     Optional<String> problem() throws Exception;
 
     /// Holds while all of them do, and otherwise names the first one that does not.
