@@ -156,7 +156,9 @@ class DonationPagesTest {
             place = open();
             Ledger.migrate(place.config());
             Connection connection = place.connect();
+            connection.setAutoCommit(false);
             new DonationTable(Ledger.FENCE).write(connection, ENTRIES);
+            connection.setAutoCommit(true);
             try (Statement statement = connection.createStatement()) {
                 // PostgreSQL does this by itself after a while.
                 statement.execute("analyze");
