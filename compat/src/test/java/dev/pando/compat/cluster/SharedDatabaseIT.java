@@ -70,7 +70,7 @@ class SharedDatabaseIT {
 
     @Test
     void todaysBuildMigratesUnderARunningNodeOfRelease02WhichLeavesAndComesBack() throws Exception {
-        startOld();
+        startOld(true);
         Waits.until("release 0.2 runs", this::oldHasStarted);
         startNew();
         awaitBoth();
@@ -81,18 +81,20 @@ class SharedDatabaseIT {
         post(NEW, "alone");
         requireAllOnce();
 
-        startOld();
+        startOld(true);
         awaitBoth();
         useBoth("second");
         stopOld();
         requireAllOnce();
     }
 
+    /// Release 0.2 migrates the durable states, but only opens the ledger. Its `Ledger.migrate` needs Flyway's default
+    /// history table, which a new ledger leaves to the application.
     @Test
     void release02JoinsADatabaseThatTodaysBuildHasCreated() throws Exception {
         startNew();
         post(NEW, "alone");
-        startOld();
+        startOld(false);
         awaitBoth();
         useBoth("first");
         stopOld();
@@ -163,13 +165,17 @@ class SharedDatabaseIT {
     }
 
     private void startNew() {
-        banks.add(Bank.open("new", url, cookie, ports.getLast(), hosts));
+        banks.add(Bank.open("new", url, true, cookie, ports.getLast(), hosts));
         bank().node().start(bank().tree());
     }
 
-    private void startOld() throws IOException {
-        List<String> arguments = new ArrayList<>(
-                List.of("old", url, cookie.toString(), ports.getFirst().toString()));
+    private void startOld(boolean migrateLedger) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of(
+                "old",
+                url,
+                Boolean.toString(migrateLedger),
+                cookie.toString(),
+                ports.getFirst().toString()));
         arguments.addAll(hosts);
         oldJvms.add(
                 LoggedProgram.start(folder, "old", ONLY_ERRORS, Build.RELEASE_02.classPath(), Bank.class, arguments));
@@ -210,6 +216,10 @@ class SharedDatabaseIT {
     private void stopOld() throws IOException, InterruptedException {
         LoggedProgram jvm = oldJvms.getLast();
         jvm.stop();
-        assertThat(jvm.complaints()).as(jvm.log().toString()).isEmpty();
+        // A node that starts first is alone until the other one has migrated, and warns of that after some seconds.
+        assertThat(jvm.complaints())
+                .as(jvm.log().toString())
+                .allMatch(
+                        complaint -> complaint.lines().findFirst().orElseThrow().contains("is alone in the cluster"));
     }
 }
