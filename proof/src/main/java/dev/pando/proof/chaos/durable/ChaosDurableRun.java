@@ -198,6 +198,8 @@ final class ChaosDurableRun implements AutoCloseable {
         for (int tries = 0; tries < SPREAD_TRIES && hasIdleNode(); tries++) {
             command(process(0), ChaosDurableNode.REDISTRIBUTE);
             Thread.sleep(SPREAD_MILLIS);
+            // A server that is still moving would count for the node that it has left.
+            awaitRecovery("all servers after a redistribution");
         }
     }
 
