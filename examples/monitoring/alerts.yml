@@ -12,9 +12,9 @@ groups:
           description: "The database is down, read-only or hanging. `pando status` and the console show the reason. Nodes recover without a restart."
 
       - alert: PandoNoMajority
-        expr: pando_health_problem{check=~".+[.]majority"} == 1
-        # Longer than voters take to confirm their majority after an outage of the database.
-        for: 6s
+        # After an outage of the database, voters take some seconds to confirm their majority.
+        expr: pando_health_problem{check=~".+[.]majority"} == 1 unless on (node) max_over_time(pando_health_problem{check="ledger"}[12s]) == 1
+        for: 3s
         labels:
           severity: critical
         annotations:
