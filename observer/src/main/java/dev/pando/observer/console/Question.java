@@ -24,6 +24,8 @@ sealed interface Question {
     @Requires(Feature.HEALTH)
     record SetDrained(boolean drained) implements Question, Call<Drained> {}
 
+    /// The outcome of [SetDrained].
+    ///
     /// @param refusal why the node stays as it was
     /// @param left how many children are on the node after a drain
     @Requires(Feature.HEALTH)
