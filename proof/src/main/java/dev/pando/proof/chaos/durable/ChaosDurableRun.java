@@ -43,14 +43,14 @@ final class ChaosDurableRun implements AutoCloseable {
     private static final int PAUSE_MILLIS_MAX = 3_000;
     private static final int DOWN_MILLIS_MAX = 3_000;
     private static final int POLL_MILLIS = 30;
-    private static final int SPREAD_TRIES = 5;
+    private static final int SPREAD_TRIES = 10;
     private static final int SPREAD_MILLIS = 2_000;
 
     /// Answers that were on their way when a fault began have arrived after this time.
     private static final int IN_FLIGHT_MILLIS = 300;
 
-    /// For servers on healthy nodes while another node is stopped.
-    private static final Duration UNAFFECTED_TIMEOUT = Duration.ofSeconds(8);
+    /// For servers on healthy nodes while another node is stopped. Shorter than a failover, which they must not need.
+    private static final Duration UNAFFECTED_TIMEOUT = Duration.ofSeconds(4);
 
     private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(2);
 
@@ -193,19 +193,22 @@ final class ChaosDurableRun implements AutoCloseable {
         return true;
     }
 
-    /// Kills gather the servers on the oldest node. A stop shows more when each node has some.
+    /// Kills gather the servers on the oldest node, and a stop shows more when each node has some. Goes on until a
+    /// redistribution moves nothing, since a server that is moving to the stopped node would count as unaffected.
     private void spreadServers() throws IOException, InterruptedException {
-        for (int tries = 0; tries < SPREAD_TRIES && hasIdleNode(); tries++) {
+        List<Set<String>> before = List.of();
+        for (int tries = 0; tries < SPREAD_TRIES && !serversByNode().equals(before); tries++) {
+            before = serversByNode();
             command(process(0), ChaosDurableNode.REDISTRIBUTE);
             Thread.sleep(SPREAD_MILLIS);
-            // A server that is still moving would count for the node that it has left.
             awaitRecovery("all servers after a redistribution");
         }
     }
 
-    private boolean hasIdleNode() {
+    private List<Set<String>> serversByNode() {
         return IntStream.range(0, NODES)
-                .anyMatch(node -> accounts.serversOn(name(node)).isEmpty());
+                .mapToObj(node -> accounts.serversOn(name(node)))
+                .toList();
     }
 
     private static void command(Process node, String line) throws IOException {
