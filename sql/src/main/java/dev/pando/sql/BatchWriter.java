@@ -70,6 +70,15 @@ public final class BatchWriter<W, R> implements AutoCloseable {
 
     private static final Duration PROBE_LOCK_TIMEOUT = Duration.ofMillis(500);
 
+    /// A pool with a free connection is faster than this.
+    private static final Duration LINGER_MIN = Duration.ofMillis(1);
+
+    private static final Duration LINGER_MAX = Duration.ofMillis(20);
+
+    /// After this an idle writer returns its connection at once, so that other users of a small pool get their
+    /// turn.
+    private static final Duration LINGER_PERIOD = Duration.ofSeconds(1);
+
     private final Host host;
     private final String name;
     private final DataSource source;
@@ -129,8 +138,8 @@ public final class BatchWriter<W, R> implements AutoCloseable {
         return queue.silence();
     }
 
-    /// The database's or driver's message that explains the current outage. Empty while the database is available, and
-    /// while it only does not answer.
+    /// The database's or driver's message that explains the current outage. Empty while the database is available,
+    /// and while it only does not answer.
     public Optional<String> outageCause() {
         return queue.trouble().filter(failure -> !Failures.isSilence(failure)).map(Failures::line);
     }
@@ -170,8 +179,13 @@ public final class BatchWriter<W, R> implements AutoCloseable {
     }
 
     /// Borrows a connection for as long as there is work.
+    ///
+    /// Without a pool, a caller that writes in a loop would pay for a new connection with each commit. So an idle
+    /// writer keeps a connection for as long as it took to get one, if that was long.
     private void contact() {
+        long asked = now();
         try (Session session = Session.open(host, source)) {
+            long linger = Math.min(now() - asked, LINGER_MAX.toNanos());
             boolean busy = true;
             while (busy && !queue.isOverdue()) {
                 backlog.expire();
@@ -182,6 +196,9 @@ public final class BatchWriter<W, R> implements AutoCloseable {
                 busy = carryOut(session, Optional.of(Batch.of(queue.take(backlog.keys()))));
                 busy |= carryOut(session, backlog.pollReady());
                 busy |= carryOut(session, backlog.pollDelayed(now()));
+                if (!busy && linger >= LINGER_MIN.toNanos() && now() - asked < LINGER_PERIOD.toNanos()) {
+                    busy = queue.awaitWrite(backlog.keys(), linger);
+                }
             }
         } catch (SQLException | RuntimeException e) {
             if (queue.report(e)) {

@@ -188,6 +188,22 @@ final class WriteQueue<W, R> {
         }
     }
 
+    /// Waits briefly for a write that can be taken; `false` if none has come.
+    boolean awaitWrite(Set<String> retried, long nanos) {
+        lock.lock();
+        try {
+            long left = nanos;
+            while (!closed && !asked && !canTake(retried) && left > 0) {
+                left = work.awaitNanos(left);
+            }
+            return canTake(retried);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException("nobody interrupts the writer's thread", e);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private boolean canTake(Set<String> retried) {
         return hasRoomFor(retried) && writes.stream().anyMatch(write -> !retried.contains(write.key()));
     }
