@@ -25,6 +25,7 @@ import dev.pando.core.Strategy;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
 import dev.pando.core.Via;
+import dev.pando.horde.internal.CastQueues;
 import dev.pando.horde.internal.Retry;
 import dev.pando.horde.internal.supervisor.ChildDirectory;
 import dev.pando.horde.internal.supervisor.ChildNames;
@@ -102,6 +103,7 @@ public final class DistributedSupervisor implements Supervisable {
     private final ChildDirectory directory;
     private final Succession succession = new Succession();
     private final Registry children = new Children();
+    private final CastQueues.Active casts = new CastQueues.Active();
 
     private DistributedSupervisor(Cluster cluster, String name, SupervisorOptions options) {
         options.placement().required().ifPresent(quorum -> requireMargin(quorum, cluster.failureTimeout()));
@@ -174,7 +176,9 @@ public final class DistributedSupervisor implements Supervisable {
                                 .name(server)
                                 .shutdown(Duration.ofSeconds(30)),
                         ChildSpec.of("drain", new Drain(this))
-                                .shutdown(options.drain().plusSeconds(1)))
+                                .shutdown(options.drain()
+                                        .plus(CastQueues.SHUTDOWN_TIMEOUT)
+                                        .plusSeconds(1)))
                 .intensity(0, Duration.ofSeconds(1));
     }
 
@@ -444,7 +448,12 @@ public final class DistributedSupervisor implements Supervisable {
         return server.value();
     }
 
-    /// Hands the children over when the node stops.
+    /// The casts that routers still have to deliver to the children.
+    CastQueues.Active casts() {
+        return casts;
+    }
+
+    /// Hands the children over when the node stops, after the casts of its routers.
     private record Drain(DistributedSupervisor supervisor) implements GenServer<Drain.Nothing, Drain.State> {
 
         /// It handles no messages.
@@ -465,6 +474,7 @@ public final class DistributedSupervisor implements Supervisable {
 
         @Override
         public void terminate(ExitReason reason, State state) {
+            supervisor.casts.await(supervisor.node);
             supervisor.drain();
         }
     }

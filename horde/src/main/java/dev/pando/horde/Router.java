@@ -59,10 +59,13 @@ public final class Router<K> {
     /// @param specOf makes the spec of a key's child. Equal keys must have equal ids, and different keys
     ///     different ones.
     public static <K> Router<K> byKey(DistributedSupervisor supervisor, Function<K, ChildSpec> specOf) {
-        return to(
-                supervisor.node(),
+        Node node = supervisor.node();
+        return new Router<>(
+                node,
                 (key, within) ->
-                        supervisor.startOrGet(specOf.apply(key), within).pid());
+                        supervisor.startOrGet(specOf.apply(key), within).pid(),
+                Retry.on(node),
+                new CastQueues<>(node, supervisor.casts()));
     }
 
     /// A router to processes that something else starts and finds. One try takes at most 5 seconds.
@@ -70,7 +73,7 @@ public final class Router<K> {
     /// @param startOrGet returns the process of a key within the time. If it throws an [ExitException], it is
     ///     called again for the same reasons for which a call is tried again.
     public static <K> Router<K> to(Node node, BiFunction<K, Duration, Pid> startOrGet) {
-        return new Router<>(node, startOrGet, Retry.on(node), new CastQueues<>(node));
+        return new Router<>(node, startOrGet, Retry.on(node), new CastQueues<>(node, new CastQueues.Active()));
     }
 
     /// With another limit for one try. A worker that does not answer within it is asked again.
@@ -102,6 +105,7 @@ public final class Router<K> {
     ///
     /// @param idempotencyKey any text that is not empty
     public <R> R callOnce(String idempotencyKey, K key, Call<R> request, Duration timeout) {
+        Objects.requireNonNull(idempotencyKey, "the idempotency key is null");
         return call(Ref.ofKey(idempotencyKey), AnswerRetention.RECENT, key, request, timeout);
     }
 
@@ -147,10 +151,11 @@ public final class Router<K> {
     /// as a call is. The casts of this router to one key arrive in order, and before its later calls to that key.
     ///
     /// A cast is dropped with a warning if the worker does not accept it, crashes in it or fails to start. Casts
-    /// wait in this node's memory: they are lost if it crashes, or closes while their worker is unavailable. A
-    /// worker on a node of release 0.2 gets them at most once.
+    /// wait in this node's memory, and are lost if it crashes. A graceful shutdown of the node or of the router's
+    /// supervisor waits 4 seconds for them; an error in the log counts the rest. A worker on a node of release 0.2
+    /// gets them at most once.
     ///
-    /// @throws ExitException with `Overloaded` if 10,000 casts wait for the key, and none is handled in 5 seconds
+    /// @throws ExitException with `Overloaded` if 1,000 casts wait for the key, and none is handled in 5 seconds
     /// @throws dev.pando.core.wire.WireException if the message is not serializable, wherever the worker runs
     public void cast(K key, Cast message) {
         var _ = node.encode(message);

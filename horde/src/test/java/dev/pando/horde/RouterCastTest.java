@@ -80,7 +80,7 @@ class RouterCastTest {
         wallets.store.fail(Duration.ofMinutes(5));
 
         Object outcome = wallets.outcome(() -> {
-            upTo(10_100).forEach(i -> router.cast("a", new Wallet.Drop(i)));
+            upTo(1_100).forEach(i -> router.cast("a", new Wallet.Drop(i)));
             return "all were taken";
         });
 
@@ -95,6 +95,37 @@ class RouterCastTest {
         wallets.nodes.runFor(Duration.ofSeconds(30));
 
         assertThat(wallets.node().processCount()).isLessThanOrEqualTo(before);
+    }
+
+    @Test
+    void aSupervisorThatStopsDeliversThemFirst() {
+        var second = wallets.nodes.member("n2");
+        wallets.nodes.run(second.node(), () -> {
+            DistributedSupervisor other =
+                    DistributedSupervisor.of(second.cluster(), "other", Placement.consistentHash());
+            Pid tree = second.node().start(Supervisor.of(Strategy.ONE_FOR_ONE, other));
+            Router<String> toOther = Router.byKey(other, id -> ChildSpec.of(id, new Wallet(id)));
+            upTo(200).forEach(i -> toOther.cast("a", new Wallet.Drop(i)));
+            second.node().stop(tree, TIMEOUT);
+        });
+
+        assertThat(wallets.coins("a")).isEqualTo(upTo(200));
+    }
+
+    @Test
+    void thoseThatAShutdownDropsAreCounted() {
+        try (Logged logged = new Logged()) {
+            wallets.store.fail(Duration.ofMinutes(5));
+            wallets.run(() -> upTo(30).forEach(i -> router.cast("a", new Wallet.Drop(i))));
+
+            wallets.nodes.shutDown("n1");
+
+            assertThat(logged.with("has dropped 30 casts to 'a'"))
+                    .singleElement()
+                    .asString()
+                    .startsWith("ERROR");
+            assertThat(logged.with("was killed")).isEmpty();
+        }
     }
 
     record Unlisted() implements Cast {}
@@ -122,9 +153,9 @@ class RouterCastTest {
         try (Node node = Node.start("alpha", Protocols.of(Wallet.class))) {
             Pid tally = node.start(new Tally(handled));
             Router<String> toIt = Router.to(node, (_, _) -> tally);
-            upTo(2_000).forEach(i -> toIt.cast("a", new Wallet.Drop(i)));
+            upTo(900).forEach(i -> toIt.cast("a", new Wallet.Drop(i)));
         }
 
-        assertThat(handled).hasValue(2_000);
+        assertThat(handled).hasValue(900);
     }
 }

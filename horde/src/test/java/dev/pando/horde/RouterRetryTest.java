@@ -47,6 +47,43 @@ class RouterRetryTest {
         assertThat(wallets.coins(key)).containsExactly(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {4, 10, 30})
+    void aCallerLearnsThatItsChangeIsNotConfirmed(int seconds) {
+        wallets.pid("a");
+        wallets.store.fail(Duration.ofMinutes(5));
+
+        Object outcome = wallets.outcome(() -> router.call("a", new Wallet.Add(1), Duration.ofSeconds(seconds)));
+
+        assertThat(StateNotStored.in((ExitReason) outcome).map(StateNotStored::outcome))
+                .contains(StateNotStored.Outcome.NOT_CONFIRMED);
+    }
+
+    @Test
+    void aTimeoutNamesTheCallersTime() {
+        var slow = new Wallet.AddSlowly(1, TIMEOUT);
+
+        assertThat(wallets.outcome(() -> router.call("a", slow, Duration.ofSeconds(12))))
+                .isEqualTo(new ExitReason.Timeout(Duration.ofSeconds(12)));
+    }
+
+    @Test
+    void aCallerLearnsWhyARestartFails() {
+        Pid first = wallets.pid("a");
+        wallets.run(() -> {
+            Token later =
+                    wallets.node().nextTokenAfter(wallets.node().nextToken().stamp() + 1_000_000);
+            wallets.store.open("a", later, TIMEOUT);
+            var unreadable = new StateStore.Change(new byte[] {-1}, List.of(), List.of());
+            wallets.store.write("a", later, unreadable, TIMEOUT);
+            wallets.node().exit(first, ExitReason.killed());
+        });
+
+        Object outcome = wallets.outcome(() -> router.call("a", new Wallet.Read(), TIMEOUT));
+
+        assertThat(outcome).asString().contains("child 'a' failed to restart", "cannot read the stored state");
+    }
+
     @Test
     void anUnknownOutcomeIsNotReportedAsNotHandled() {
         Pid first = wallets.pid("a");

@@ -94,8 +94,8 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
         return Optional.of(timers);
     }
 
-    /// One `select` for all keys that are checked at the same time, without a lock, a write or a commit. A read-only
-    /// database counts as unavailable, because a standby may not have the latest token yet.
+    /// One `select` for all keys that are checked at the same time, without a lock, a write or a commit. A
+    /// read-only database counts as unavailable, because a standby may not have the latest token yet.
     @Override
     public boolean isCurrent(String key, Token token, Duration timeout) {
         return !(ask(new StateRequest.Highest(key), timeout) instanceof Outcome.Held(Token highest))
@@ -105,6 +105,8 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
     /// On PostgreSQL the order is that of the keys' bytes, whatever the collation of the database is.
     @Override
     public List<String> keys(String prefix, String after, int max, Duration timeout) {
+        Objects.requireNonNull(prefix, "the prefix is null; use \"\" for all keys");
+        Objects.requireNonNull(after, "'after' is null; use \"\" for the first page");
         if (max < 1) {
             throw new IllegalArgumentException("a page of " + max + " keys: use 1 or more");
         }

@@ -10,8 +10,13 @@ import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -19,16 +24,21 @@ import org.slf4j.LoggerFactory;
 
 /// The casts of a router that their workers have not confirmed yet: one queue for each key that has any.
 ///
-/// A queue is the mailbox of a process, which delivers one cast after the other and ends when none is left. The node
-/// stops such a process before whatever was started earlier, so a graceful shutdown delivers the rest.
+/// A queue is the mailbox of a process, which delivers one cast after the other and ends when none is left. A graceful
+/// shutdown delivers the rest: the node stops a queue before whatever was started earlier, and a supervisor waits for
+/// the queues of its routers ([Active]).
 ///
 /// Thread-safe.
 public final class CastQueues<K> {
 
     private static final Logger log = LoggerFactory.getLogger(CastQueues.class);
 
-    /// How many casts can wait for one key.
-    public static final int LENGTH_MAX = 10_000;
+    /// How many casts can wait for one key: no more than a durable server commits in [#SHUTDOWN_TIMEOUT].
+    private static final int LENGTH_MAX = 1_000;
+
+    /// How long a graceful shutdown waits for casts. With the default time of a drain it fits an application's
+    /// deadline.
+    public static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(4);
 
     private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
 
@@ -39,15 +49,44 @@ public final class CastQueues<K> {
 
     private record Deliver(Cast cast, Retry retry, Runnable attempt) implements Message, Cast {}
 
-    private record Flush() implements Message, Call<Void> {}
+    private record AwaitEarlierCasts() implements Message, Call<Void> {}
 
     private record End() implements Message, Cast {}
 
+    /// The queues of several routers that have casts now.
+    public static final class Active {
+
+        private final Set<Pid> processes = Collections.synchronizedSet(new LinkedHashSet<>());
+
+        /// Waits for the casts that are queued now, for at most [#SHUTDOWN_TIMEOUT].
+        public void await(Node node) {
+            List<Pid> all = List.copyOf(processes);
+            if (!all.isEmpty()) {
+                long deadline = node.host().clock().nanos() + SHUTDOWN_TIMEOUT.toNanos();
+                all.forEach(queue -> await(node, queue, deadline));
+            }
+        }
+
+        private static void await(Node node, Pid queue, long deadline) {
+            try {
+                node.call(
+                        queue,
+                        new AwaitEarlierCasts(),
+                        Duration.ofNanos(deadline - node.host().clock().nanos()));
+            } catch (ExitException _) {
+                // The queue has ended, or will log what it drops.
+                Self.checkpoint();
+            }
+        }
+    }
+
     private final Node node;
+    private final Active active;
     private final Map<K, Queue> queues = new ConcurrentHashMap<>();
 
-    public CastQueues(Node node) {
+    public CastQueues(Node node, Active active) {
         this.node = node;
+        this.active = active;
     }
 
     /// Puts a cast at the end of its key's queue.
@@ -75,7 +114,7 @@ public final class CastQueues<K> {
         }
         long begun = now();
         try {
-            node.call(queue.process(), new Flush(), timeout);
+            node.call(queue.process(), new AwaitEarlierCasts(), timeout);
         } catch (ExitException e) {
             if (!(e.reason() instanceof ExitReason.NoProcess)) {
                 throw e;
@@ -124,6 +163,7 @@ public final class CastQueues<K> {
     private final class CastQueue implements GenServer<Message, Integer> {
 
         private final K key;
+        private OptionalLong shutdownDeadline = OptionalLong.empty();
 
         CastQueue(K key) {
             this.key = key;
@@ -136,6 +176,7 @@ public final class CastQueues<K> {
 
         @Override
         public Integer init() {
+            active.processes.add(Self.pid());
             return 0;
         }
 
@@ -143,13 +184,21 @@ public final class CastQueues<K> {
         public Step<Integer> handle(Message message, Integer dropped) {
             return switch (message) {
                 case Deliver deliver -> {
-                    boolean done = dropped == 0 && deliver(deliver);
+                    boolean done = dropped == 0 && !isOutOfTime() && deliver(deliver);
                     release(key, Self.pid());
                     yield Step.noReply(done ? dropped : dropped + 1);
                 }
-                case Flush flush -> Step.reply(flush, dropped);
+                case AwaitEarlierCasts flush -> Step.reply(flush, dropped);
                 case End _ -> Step.stop(ExitReason.normal(), dropped);
             };
+        }
+
+        /// Whether the node closes, and the queue has to leave the remaining time to the supervision trees.
+        private boolean isOutOfTime() {
+            if (shutdownDeadline.isEmpty() && node.isClosed()) {
+                shutdownDeadline = OptionalLong.of(now() + SHUTDOWN_TIMEOUT.toNanos());
+            }
+            return shutdownDeadline.isPresent() && now() - shutdownDeadline.getAsLong() >= 0;
         }
 
         /// `false` if the node closes and the worker is unavailable.
@@ -180,9 +229,10 @@ public final class CastQueues<K> {
 
         @Override
         public void terminate(ExitReason reason, Integer dropped) {
+            active.processes.remove(Self.pid());
             if (dropped > 0) {
-                log.warn(
-                        "{} closes, and has dropped {} casts to '{}', whose worker is unavailable", node, dropped, key);
+                log.error(
+                        "{} has dropped {} casts to '{}', which were not handled before it closed", node, dropped, key);
             }
         }
     }

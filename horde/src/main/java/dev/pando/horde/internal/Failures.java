@@ -3,13 +3,14 @@ package dev.pando.horde.internal;
 import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
 import dev.pando.core.StateNotStored;
+import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The failed tries of one request, and the failure that its caller gets when the time is up.
 ///
-/// That is the last one, with two exceptions. The last try is often too short to find the worker, and its timeout would
-/// hide the cause. And a caller must not hear "not handled" when an earlier try may have been handled.
+/// That is the last one, with two exceptions. The last try is often short, and its timeout would hide the cause. And a
+/// caller must not hear "not handled" when an earlier try may have been handled.
 final class Failures {
 
     private @Nullable ExitException last;
@@ -17,28 +18,38 @@ final class Failures {
 
     /// @param sent whether the request was sent to a worker in this try
     void add(ExitException failure, boolean sent) {
+        boolean timedOut = failure.reason() instanceof ExitReason.Timeout;
+        if (timedOut && last != null && (!sent || is(last.reason(), StateNotStored.Outcome.NOT_CONFIRMED))) {
+            return;
+        }
+        last = failure;
         if (sent && !saysNotHandled(failure.reason())) {
             unknownOutcome = failure;
         }
-        if (sent || last == null || !(failure.reason() instanceof ExitReason.Timeout)) {
-            last = failure;
-        }
     }
 
-    ExitException toReport() {
+    /// @param timeout the caller's
+    ExitException toReport(Duration timeout) {
         ExitException failure = Objects.requireNonNull(last);
-        if (unknownOutcome == null || !saysNotHandled(failure.reason())) {
+        if (unknownOutcome != null && saysNotHandled(failure.reason())) {
+            unknownOutcome.addSuppressed(failure);
+            failure = unknownOutcome;
+        }
+        if (!(failure.reason() instanceof ExitReason.Timeout)) {
             return failure;
         }
-        unknownOutcome.addSuppressed(failure);
-        return unknownOutcome;
+        ExitException overall = new ExitException(new ExitReason.Timeout(timeout));
+        overall.initCause(failure);
+        return overall;
     }
 
     private static boolean saysNotHandled(ExitReason reason) {
         return reason instanceof ExitReason.NoProcess
                 || reason instanceof ExitReason.Overloaded
-                || StateNotStored.in(reason)
-                        .filter(why -> why.outcome() == StateNotStored.Outcome.NOT_HANDLED)
-                        .isPresent();
+                || is(reason, StateNotStored.Outcome.NOT_HANDLED);
+    }
+
+    private static boolean is(ExitReason reason, StateNotStored.Outcome outcome) {
+        return StateNotStored.in(reason).filter(why -> why.outcome() == outcome).isPresent();
     }
 }

@@ -111,8 +111,9 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
                 failures = failures == null ? new Failures() : failures;
                 failures.add(e, pid != null);
                 Duration left = end.left();
-                if (left.compareTo(TRY_MIN.multipliedBy(2)) < 0) {
-                    throw failures.toReport();
+                // The processes of a node that closes end by themselves.
+                if (left.compareTo(TRY_MIN.multipliedBy(2)) < 0 || (node.isClosed() && !Self.inProcess())) {
+                    throw failures.toReport(timeout);
                 }
                 long pause = Math.min(PAUSE_MIN.toNanos() << Math.min(tries, DOUBLINGS_MAX), left.toNanos() / 4);
                 pause(

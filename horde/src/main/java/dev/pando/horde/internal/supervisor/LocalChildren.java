@@ -400,6 +400,12 @@ final class LocalChildren {
             withdraw(key);
             refuse(local, entry, reason);
         } else {
+            if (!RestartHistory.isExternal(reason)) {
+                // Callers would otherwise time out without learning why. Routers retry this reason.
+                String text = "child '" + entry.id() + "' failed to restart on "
+                        + entry.owner().node() + ": " + reason.describe();
+                refuse(local, entry, new ExitReason.Overloaded(text, 0));
+            }
             postpone(entry, reason);
         }
     }
