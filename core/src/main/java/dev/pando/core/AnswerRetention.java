@@ -5,17 +5,17 @@ package dev.pando.core;
 ///
 /// In each case the server keeps the answer until the caller has received it or the caller's deadline has passed.
 public enum AnswerRetention {
-    /// No longer than that. For a caller that makes the id itself and never repeats an answered request, as `Router`
-    /// does. A [DurableServer] stores nothing for such a request unless it changes the state.
+    /// No longer than that. For a caller that makes the id itself and never repeats an answered request, as
+    /// `Router` does. A [DurableServer] stores nothing for such a request unless it changes the state.
     UNTIL_RECEIVED,
 
-    /// Also while it is among the server's last 1,000 answers of this kind, or [Durability#answersMax]. For a caller
-    /// that may repeat an answered request. This is the default of [Node#callOnce].
+    /// Also while it is among the server's last 1,000 answers of this kind, or [Durability#answersMax]. For a
+    /// caller that may repeat an answered request. This is the default of [Node#callOnce].
     RECENT,
 
-    /// Also while it is among the server's last 1,000 answers of this kind, which other callers do not displace. For
-    /// a sender that delivers from a durable queue, as `DurableTimers` does, and repeats its last requests after a
-    /// crash.
+    /// Also while it is among the server's last 1,000 answers of this kind, which other callers do not displace.
+    /// For a sender that delivers from a durable queue, as `DurableTimers` does, and repeats its last requests
+    /// after a crash. If a durable server ends with such a request open, its next process answers `null`.
     QUEUED;
 
     /// What stands for it on the wire and in stored answers. Release 0.2 sends none, which reads as 0.

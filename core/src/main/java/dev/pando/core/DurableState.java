@@ -58,14 +58,15 @@ final class DurableState<S> {
     private final Set<ReplyCache.Entry> touched = new LinkedHashSet<>(2);
     private final List<Runnable> held = new ArrayList<>(0);
 
-    /// Open requests that have not changed the state. Each later change may be theirs, so the next write stores them.
+    /// Open requests that have not changed the state. Each later change may be theirs, so the next write stores
+    /// them.
     private final Set<ReplyCache.Entry> openUnstored = new LinkedHashSet<>(2);
 
     /// The ids of stored answers that the next write deletes.
     private final Set<String> forgotten = new LinkedHashSet<>(2);
 
-    /// The calls that a former process has left open, by their addresses. Only callbacks can answer them: the answer
-    /// of another process may stem from a change that the former one did not store.
+    /// The calls that a former process has left open, by their addresses. Only callbacks can answer them: the
+    /// answer of another process may stem from a change that the former one did not store.
     private final Map<Ref, OpenCall> inherited = new LinkedHashMap<>(2);
 
     private @Nullable Write unconfirmed;
@@ -88,7 +89,7 @@ final class DurableState<S> {
         this.session = session;
         this.codec = new StateCodec<>(server, durability.key(), self.node);
         this.answers = Answers.durable(self, durability.answersMax(), this::forget);
-        this.commit = new PendingCommit(self.node.resources().get(StateStore.class));
+        this.commit = new PendingCommit(self.node.resources().get(StateStore.class), durability.key());
     }
 
     Answers answers() {
@@ -125,12 +126,16 @@ final class DurableState<S> {
         var encoded = new StoredAnswer.Encoded(content);
         StoredAnswer.Header header = encoded.header(self.node);
         Object answer = encoded;
-        if (header.address().isPresent()) {
+        Request.Repeatable request = header.inherited(self.node);
+        if (header.address().isPresent() && request.retention() == AnswerRetention.QUEUED) {
+            // Whoever was to answer may be gone, and a queue only needs to know that the request is handled.
+            answer = NoValue.INSTANCE;
+        } else if (header.address().isPresent()) {
             OpenCall call = new OpenCall(self, header.address().get(), header.request(), true);
             inherited.put(call.address, call);
             answer = call;
         }
-        ReplyCache.Entry entry = answers.add(header.inherited(self.node), answer);
+        ReplyCache.Entry entry = answers.add(request, answer);
         entry.stored = true;
         if (answers.entry(entry.id()) == null) {
             // It had expired, and left before it was marked.
@@ -234,7 +239,8 @@ final class DurableState<S> {
         return List.copyOf(both);
     }
 
-    /// A request that changes nothing can be handled again after a crash, unless its caller counts on the same answer.
+    /// A request that changes nothing can be handled again after a crash, unless its caller counts on the same
+    /// answer.
     private List<ReplyCache.Entry> answersToStore(boolean changes) {
         List<ReplyCache.Entry> toStore = new ArrayList<>(touched.size());
         for (ReplyCache.Entry entry : touched) {
@@ -277,8 +283,8 @@ final class DurableState<S> {
         }
     }
 
-    /// Returns when the store has confirmed a write, or without one the token. While the store is unavailable, calls
-    /// fail, and casts and signals stay in the mailbox.
+    /// Returns when the store has confirmed a write, or without one the token. While the store is unavailable,
+    /// calls fail, and casts and signals stay in the mailbox.
     private void persist(@Nullable Write write, @Nullable Request request) {
         for (Optional<String> outage = attempt(write); outage.isPresent(); outage = attempt(write)) {
             if (phase == Phase.STARTING) {

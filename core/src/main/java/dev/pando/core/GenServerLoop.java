@@ -29,6 +29,9 @@ final class GenServerLoop<M, S> implements Loop {
     /// The id of the request at hand. It stays if that request ends the server.
     private @Nullable Ref currentId;
 
+    /// What the caller of that request learns instead of the server's reason.
+    private @Nullable ExitReason currentFailure;
+
     @SuppressWarnings("unchecked") // whether the types fit is seen when the state is
     GenServerLoop(GenServer<M, S> server, Class<M> protocol, LocalProcess self) {
         this.server = server;
@@ -146,12 +149,39 @@ final class GenServerLoop<M, S> implements Loop {
         if (request.message() instanceof ConfirmedCast cast) {
             Object message = cast.message().value();
             return admits(request, message, !(message instanceof Call<?>))
-                    ? answered(cast.confirming(server.handle(accepted(message), before)), request)
+                    ? answered(cast.confirming(handleRequest(message, before)), request)
                     : null;
         }
         return admits(request, request.message(), true)
-                ? answered(server.handle(accepted(request.message()), before), request)
+                ? answered(handleRequest(request.message(), before), request)
                 : null;
+    }
+
+    /// A call that fails inside of the handler ends the server with that call's reason. The request's caller would
+    /// take a `Timeout`, say, for its own, and have the handler run again. So a caller that retries learns of a
+    /// crash.
+    private Step<S> handleRequest(Object message, S before) throws Exception {
+        try {
+            return server.handle(accepted(message), before);
+        } catch (ExitException e) {
+            if (currentId != null && self.exitRequest().isEmpty() && invitesRetry(e.reason())) {
+                currentFailure = ExitReason.Crash.of(e);
+            }
+            throw e;
+        }
+    }
+
+    private static boolean invitesRetry(ExitReason reason) {
+        return switch (reason) {
+            case ExitReason.Timeout _,
+                    ExitReason.NoProcess _,
+                    ExitReason.NoConnection _,
+                    ExitReason.NoQuorum _,
+                    ExitReason.Overloaded _,
+                    ExitReason.NameConflict _,
+                    ExitReason.Moved _ -> true;
+            default -> StateNotStored.in(reason).isPresent();
+        };
     }
 
     /// Whether the handler is to run for a request. Otherwise the request has been dealt with.
@@ -288,7 +318,10 @@ final class GenServerLoop<M, S> implements Loop {
     /// its caller learns that it can try again.
     ExitReason unanswered(Request request, ExitReason end) {
         Ref id = request.id();
-        if (id == null || id.equals(currentId) || end instanceof ExitReason.Moved) {
+        if (id != null && id.equals(currentId)) {
+            return Objects.requireNonNullElse(currentFailure, end);
+        }
+        if (id == null || end instanceof ExitReason.Moved) {
             return end;
         }
         if (durable != null && durable.isStored(request)) {

@@ -12,10 +12,12 @@ import java.util.Optional;
 public final class PendingCommit {
 
     private final StateStore store;
+    private final String key;
     private final List<StateStore.Effect> effects = new ArrayList<>(0);
 
-    PendingCommit(StateStore store) {
+    PendingCommit(StateStore store, String key) {
         this.store = store;
+        this.key = key;
     }
 
     /// The commit of the calling process. Empty unless that is a durable server in `init`, `restore` or a handler.
@@ -24,6 +26,18 @@ public final class PendingCommit {
         return self != null && self.loop() instanceof GenServerLoop<?, ?> server
                 ? server.pendingCommit()
                 : Optional.empty();
+    }
+
+    /// For [StateStore#delete]. A callback that deleted its own state would fence itself, and be retried.
+    ///
+    /// @throws IllegalStateException if the calling process has a commit pending for this state
+    public static void requireNone(StateStore store, String key) {
+        if (current()
+                .filter(commit -> commit.store.equals(store) && commit.key.equals(key))
+                .isPresent()) {
+            throw new IllegalStateException("a callback deletes its own state '" + key
+                    + "'; stop the server, and delete the state in terminate");
+        }
     }
 
     /// The store that will commit.

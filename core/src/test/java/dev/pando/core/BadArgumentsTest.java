@@ -31,8 +31,8 @@ final class BadArgumentsTest {
     private static final Duration SHORT = Duration.ofMillis(50);
 
     /// For the runtime's own modules, or refused by the codec.
-    private static final Set<String> SKIPPED =
-            Set.of("equals", "grant", "revoke", "attach", "understands", "encode", "encodeKey", "reply");
+    private static final Set<String> SKIPPED = Set.of(
+            "equals", "grant", "revoke", "attach", "understands", "encode", "encodeKey", "reply", "observeCalls");
 
     private final Node node = Node.start("alpha");
     private final LocalRegistry registry = LocalRegistry.of(node, "keys");

@@ -150,7 +150,7 @@ public final class Router<K> {
     /// The router retries without a time limit until the worker has handled the message, so it is handled as often
     /// as a call is. The casts of this router to one key arrive in order, and before its later calls to that key.
     ///
-    /// A cast is dropped with a warning if the worker does not accept it, crashes in it or fails to start. Casts
+    /// A cast is dropped with a warning if the worker does not accept it, or crashes in it. Casts
     /// wait in this node's memory, and are lost if it crashes. A graceful shutdown of the node or of the router's
     /// supervisor waits 4 seconds for them; an error in the log counts the rest. A worker on a node of release 0.2
     /// gets them at most once.

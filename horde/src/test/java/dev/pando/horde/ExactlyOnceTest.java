@@ -153,6 +153,42 @@ class ExactlyOnceTest {
         assertThat(wallets.coins("a")).containsExactly(7);
     }
 
+    @Test
+    void aHandlerWhoseOwnCallFailsIsNotRetried() {
+        Pid counter = wallets.pid("counter");
+
+        assertThat(wallets.outcome(() -> router.call("a", new Wallet.CallNobody(counter), TIMEOUT)))
+                .isInstanceOfSatisfying(
+                        ExitReason.Crash.class,
+                        crash -> assertThat(crash.message()).contains("nobody"));
+
+        assertThat(wallets.coins("counter")).hasSize(1);
+    }
+
+    @Test
+    void aQueuedRequestThatWasLeftOpenDoesNotBlockItsQueue() {
+        Ref id = node.newRef();
+        var leave = new Wallet.AddAndLeave(7);
+        Callable<Integer> fire =
+                () -> node.callOnce(id, node.start(new Wallet("a")), leave, TIMEOUT, TIMEOUT, AnswerRetention.QUEUED);
+        assertThat(wallets.outcome(fire)).isInstanceOf(ExitReason.NoProcess.class);
+
+        assertThat(wallets.outcome(fire)).isNull();
+
+        assertThat(wallets.coins("a")).containsExactly(7);
+    }
+
+    @Test
+    void aHandlerCannotDeleteItsOwnState() {
+        Node own = wallets.simulation.start("own", Protocols.of(Wallet.class), Resources.of(wallets.store));
+
+        wallets.simulation.run(
+                own,
+                () -> assertThatExceptionOfType(ExitException.class)
+                        .isThrownBy(() -> own.call(own.start(new Wallet("a")), new Wallet.DeleteOwnState()))
+                        .withMessageContaining("delete the state in terminate"));
+    }
+
     /// A build that has dropped the request of [Printing], and the type of its answer.
     record Plain() implements DurableServer<Plain.Get, String> {
         record Get() implements Call<String> {}

@@ -1,9 +1,12 @@
 package dev.pando.horde;
 
+import static dev.pando.horde.Wallets.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.pando.core.Cast;
+import dev.pando.core.ChildSpec;
+import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
 import dev.pando.core.GenServer;
 import dev.pando.core.Node;
@@ -11,6 +14,8 @@ import dev.pando.core.Pid;
 import dev.pando.core.Protocols;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
+import dev.pando.core.Strategy;
+import dev.pando.core.Supervisor;
 import dev.pando.core.wire.WireException;
 import java.time.Duration;
 import java.util.List;
@@ -126,6 +131,23 @@ class RouterCastTest {
                     .startsWith("ERROR");
             assertThat(logged.with("was killed")).isEmpty();
         }
+    }
+
+    @Test
+    void theyOutlastAWorkerThatFailsToStart() {
+        Pid wallet = wallets.pid("a");
+        AtomicInteger starts = new AtomicInteger();
+        Router<String> failing = Router.to(wallets.node(), (_, _) -> {
+            if (starts.incrementAndGet() < 4) {
+                throw new ExitException(ExitReason.Other.of("not yet"));
+            }
+            return wallet;
+        });
+
+        wallets.run(() -> failing.cast("a", new Wallet.Drop(0)));
+        wallets.nodes.runFor(Duration.ofSeconds(1));
+
+        assertThat(wallets.coins("a")).containsExactly(0);
     }
 
     record Unlisted() implements Cast {}

@@ -6,7 +6,11 @@ import dev.pando.core.Durability;
 import dev.pando.core.DurableServer;
 import dev.pando.core.ExitReason;
 import dev.pando.core.From;
+import dev.pando.core.Name;
+import dev.pando.core.Node;
+import dev.pando.core.Pid;
 import dev.pando.core.Self;
+import dev.pando.core.StateStore;
 import dev.pando.core.Step;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,6 +38,11 @@ record Wallet(String id, int answersMax) implements DurableServer<Wallet.Message
 
     /// The server stops without an answer.
     record AddAndLeave(int coin) implements Message, Call<Integer> {}
+
+    /// Has another process count the run, and then makes a call that fails.
+    record CallNobody(Pid counter) implements Message, Call<Integer> {}
+
+    record DeleteOwnState() implements Message, Call<Boolean> {}
 
     /// Changes nothing at first. A later callback adds the coin, and a worker answers after that.
     record AddLater(int coin) implements Message, Call<Integer> {}
@@ -107,6 +116,12 @@ record Wallet(String id, int answersMax) implements DurableServer<Wallet.Message
                 yield Step.stop(ExitReason.normal(), state.with(add.coin()));
             }
             case AddAndLeave add -> Step.stop(ExitReason.normal(), state.with(add.coin()));
+            case CallNobody call -> {
+                Self.cast(call.counter(), new Drop(1));
+                yield Step.reply(call, Self.call(new Name("nobody"), new Add(1)), state);
+            }
+            case DeleteOwnState delete ->
+                Step.reply(delete, Self.resource(StateStore.class).delete(id, Node.CALL), state);
             case AddLater add -> {
                 Self.cast(Self.pid(), new Continue(add.coin(), Self.from(add)));
                 yield Step.noReply(state);

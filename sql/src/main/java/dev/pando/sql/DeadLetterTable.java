@@ -9,6 +9,7 @@ import dev.pando.core.TimerStore.Timer;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,6 +22,7 @@ record DeadLetterTable(TimerTable timers) {
     void add(List<Settlement.Failed> failed) throws SQLException {
         String sql = "insert into durable_dead_letter (" + COLUMNS + ", application)"
                 + " values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+        boolean unicode = failed.isEmpty() || storesUnicode();
         timers.batch(sql, failed, (insert, each) -> {
             Timer timer = each.timer();
             insert.setString(1, timer.id());
@@ -31,9 +33,21 @@ record DeadLetterTable(TimerTable timers) {
             insert.setString(6, timer.schedule());
             insert.setObject(7, time(each.time()));
             insert.setInt(8, each.attempts());
-            insert.setString(9, each.error());
+            insert.setString(9, unicode ? each.error() : each.error().replaceAll("\\P{ASCII}", "?"));
             insert.setString(10, timers.application());
         });
+    }
+
+    /// A database with another encoding refuses some error texts, and with them the settlement of all other timers.
+    private boolean storesUnicode() throws SQLException {
+        if (timers.dialect() != Dialect.POSTGRES) {
+            return true;
+        }
+        try (Statement statement = timers.connection().createStatement();
+                ResultSet row =
+                        statement.executeQuery("select current_setting('server_encoding') in ('UTF8', 'SQL_ASCII')")) {
+            return row.next() && row.getBoolean(1);
+        }
     }
 
     List<DeadLetter> list(long after, int max) throws SQLException {

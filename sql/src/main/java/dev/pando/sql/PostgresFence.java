@@ -15,11 +15,12 @@ record PostgresFence(Connection connection, String table) {
 
     private static final String INSERT = """
         insert into %s (fence_key, stamp, node, incarnation)
-        select * from unnest(?, ?, ?, ?) as holder (fence_key, stamp, node, incarnation)
+        select * from unnest(?::varchar[], ?::bigint[], ?::varchar[], ?::bigint[])
+            as holder (fence_key, stamp, node, incarnation)
         """;
 
-    /// Locks the rows of the keys, and inserts those that are missing. Skips rows that another transaction has locked.
-    /// It waits only for a transaction that is inserting the same key, whose row it cannot see.
+    /// Locks the rows of the keys, and inserts those that are missing. Skips rows that another transaction has
+    /// locked. It waits only for a transaction that is inserting the same key, whose row it cannot see.
     ///
     /// @return the highest token of each key that this transaction holds now
     SortedMap<String, Token> lock(SortedMap<String, Token> holders) throws SQLException {

@@ -1,5 +1,6 @@
 package dev.pando.sql;
 
+import dev.pando.core.PendingCommit;
 import dev.pando.core.StateStore;
 import dev.pando.core.StateStoreException;
 import dev.pando.core.TimerStore;
@@ -120,6 +121,7 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
     /// The key's row in `durable_fence` stays. Timers are not deleted.
     @Override
     public boolean delete(String key, Duration timeout) {
+        PendingCommit.requireNone(this, key);
         long deadline = host.clock().nanos() + timeout.toNanos();
         Outcome outcome = ask(new StateRequest.Highest(key), timeout);
         while (true) {

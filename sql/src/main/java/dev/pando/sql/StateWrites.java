@@ -20,24 +20,27 @@ record StateWrites(Connection connection, Dialect dialect) {
     private record Sql(String postgres, String h2) {}
 
     private static final Sql PUT_STATES = new Sql("""
-        insert into durable_state (state_key, state, written_at) select *, current_timestamp from unnest(?, ?)
+        insert into durable_state (state_key, state, written_at)
+        select *, current_timestamp from unnest(?::varchar[], ?::bytea[])
         on conflict (state_key) do update set state = excluded.state, written_at = excluded.written_at
         """, """
             merge into durable_state (state_key, state, written_at) key (state_key) values (?, ?, current_timestamp)
             """);
 
     private static final Sql PUT_ANSWERS = new Sql("""
-        insert into durable_answer (state_key, request, answer) select * from unnest(?, ?, ?)
+        insert into durable_answer (state_key, request, answer)
+        select * from unnest(?::varchar[], ?::varchar[], ?::bytea[])
         on conflict (state_key, request) do update set answer = excluded.answer
         """, """
             merge into durable_answer (state_key, request, answer) key (state_key, request) values (?, ?, ?)
             """);
 
-    /// A join would leave it to the planner whether it reads the whole index. The subquery is one lookup for each row.
+    /// A join would leave it to the planner whether it reads the whole index. The subquery is one lookup for each
+    /// row.
     private static final Sql FORGET_ANSWERS = new Sql("""
         delete from durable_answer where ctid = any(array(
             select (select ctid from durable_answer where state_key = old.state_key and request = old.request)
-            from unnest(?, ?) as old (state_key, request)))
+            from unnest(?::varchar[], ?::varchar[]) as old (state_key, request)))
         """, """
             delete from durable_answer where state_key = ? and request = ?
             """);

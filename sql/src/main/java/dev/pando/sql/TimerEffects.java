@@ -106,7 +106,7 @@ final class TimerEffects {
             throws SQLException {
         String sql = switch (dialect) {
             case POSTGRES ->
-                "insert into durable_effect (state_key, change_id) select * from unnest(?, ?)"
+                "insert into durable_effect (state_key, change_id) select * from unnest(?::varchar[], ?::varchar[])"
                         + " on conflict (state_key) do update set change_id = excluded.change_id";
             case H2 -> "merge into durable_effect (state_key, change_id) key (state_key) select * from unnest(?, ?)";
         };

@@ -148,7 +148,8 @@ record TimerQueues(TimerTable table) {
         List<Candidate> candidates = new ArrayList<>();
         if (table.dialect() == Dialect.POSTGRES) {
             // One statement, so that both parts come from one snapshot.
-            String sql = "select head.* from unnest(?, ?) as wanted (name, size), lateral ((%s) union all (%s)) head"
+            String sql = ("select head.* from unnest(?::varchar[], ?::integer[]) as wanted (name, size),"
+                            + " lateral ((%s) union all (%s)) head")
                     .formatted(
                             head.formatted("wanted.name", true, "(wanted.size)"),
                             head.formatted("wanted.name", false, "(wanted.size)"));

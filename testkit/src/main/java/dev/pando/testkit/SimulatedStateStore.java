@@ -1,5 +1,6 @@
 package dev.pando.testkit;
 
+import dev.pando.core.PendingCommit;
 import dev.pando.core.Ref;
 import dev.pando.core.StateStore;
 import dev.pando.core.StateStoreException;
@@ -82,8 +83,8 @@ public final class SimulatedStateStore implements StateStore {
         return of(simulation, false);
     }
 
-    /// An empty store with an injected bug: it confirms the changes of durable servers before they are on its disk, so
-    /// a crash loses them. For tests that have to find that.
+    /// An empty store with an injected bug: it confirms the changes of durable servers before they are on its disk,
+    /// so a crash loses them. For tests that have to find that.
     public static SimulatedStateStore confirmingEarly(Simulation simulation) {
         return of(simulation, true);
     }
@@ -98,8 +99,8 @@ public final class SimulatedStateStore implements StateStore {
 
     // ---- faults
 
-    /// Ends the store as a power failure does, and starts it again after a while. Running transactions fail, before or
-    /// after their commit.
+    /// Ends the store as a power failure does, and starts it again after a while. Running transactions fail, before
+    /// or after their commit.
     public void crash(Duration away) {
         trace.accept("crashes", "for " + away);
         database.crash(away, () -> {
@@ -244,6 +245,7 @@ public final class SimulatedStateStore implements StateStore {
 
     @Override
     public boolean delete(String key, Duration timeout) {
+        PendingCommit.requireNone(this, key);
         return database.commit(timeout, () -> {
             Row row = rows.get(key);
             if (row == null) {

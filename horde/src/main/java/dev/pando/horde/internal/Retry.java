@@ -87,10 +87,22 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
 
     /// Sends a cast until it is handled, for as long as one try may take.
     public void cast(Ref id, Function<Duration, Pid> worker, Cast message) {
-        var _ = run(each, worker, (pid, time) -> {
+        var _ = run(each, within -> findForCast(worker, within), (pid, time) -> {
             node.castOnce(id, pid, message, time.left(), CAST_RETENTION);
             return true;
         });
+    }
+
+    /// A failed start is not the cast's fault, and no caller could send the cast again.
+    private Pid findForCast(Function<Duration, Pid> worker, Duration within) {
+        try {
+            return worker.apply(within);
+        } catch (ExitException e) {
+            checkpoint();
+            throw retried.test(e.reason())
+                    ? e
+                    : new ExitException(new ExitReason.NoProcess("a worker that does not start: " + e.getMessage()));
+        }
     }
 
     private <R> R run(Duration timeout, Function<Duration, Pid> worker, BiFunction<Pid, Deadline, R> send) {

@@ -402,8 +402,7 @@ final class LocalChildren {
         } else {
             if (!RestartHistory.isExternal(reason)) {
                 // Callers would otherwise time out without learning why. Routers retry this reason.
-                String text = "child '" + entry.id() + "' failed to restart on "
-                        + entry.owner().node() + ": " + reason.describe();
+                String text = "child '" + entry.id() + "' failed to restart on " + node + ": " + reason.describe();
                 refuse(local, entry, new ExitReason.Overloaded(text, 0));
             }
             postpone(entry, reason);
