@@ -65,6 +65,8 @@ public interface DurableServer<M, S> extends GenServer<M, S> {
     /// Converts states that earlier builds stored as another type, or with renamed or retyped fields.
     ///
     /// ```java
+    /// record Balance(long cents) {}
+    ///
     /// public List<StateMigration<Balance>> migrations() {
     ///     return List.of(StateMigration.from(Long.class, Balance::new));
     /// }

@@ -10,6 +10,7 @@ import java.util.function.Function;
 /// Converts a state that an earlier build stored in another form; see `DurableServer.migrations`.
 ///
 /// ```java
+/// record Balance(long cents, String currency) {}
 /// StateMigration<Balance> fromCents = StateMigration.from(Long.class, cents -> new Balance(cents, "EUR"));
 /// ```
 ///
