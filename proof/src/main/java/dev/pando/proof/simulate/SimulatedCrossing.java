@@ -61,6 +61,8 @@ final class SimulatedCrossing implements SimulationSuite.Body {
             nodes.converge(
                     CrossingClients.TIMEOUT.plusMinutes(1),
                     new PeriodicCheck(simulation, CHECK_INTERVAL, () -> pending(nodes, store, clients)));
+            // The last fault of the store may still go on.
+            store.heal();
             nodes.require(check(nodes, clients));
         }
     }
