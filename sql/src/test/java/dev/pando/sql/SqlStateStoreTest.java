@@ -191,7 +191,7 @@ class SqlStateStoreTest {
 
             Pid next = node.start(new Vault(MINE));
             assertThatExceptionOfType(ExitException.class)
-                    .isThrownBy(() -> node.callOnce(id, next, new Await(), LIMIT));
+                    .isThrownBy(() -> node.callOnce(id, next, new Await(), MOMENT));
             node.cast(next, new Drop(4));
 
             assertThat(node.callOnce(id, next, new Await(), LIMIT)).isEqualTo(5);

@@ -116,7 +116,7 @@ final class SimulateCommandTest {
     /// No seed is pinned, since a change to any module changes these runs.
     @ParameterizedTest
     @CsvSource({
-        "SPLIT_COMMIT, and its timer disagree",
+        "SPLIT_COMMIT, the timer of request",
         "FORGET_STORED_ANSWERS, twice",
         "ROUTER_GIVES_UP, the router gave up",
         "DEAD_FOR_GOOD, dead for good"
