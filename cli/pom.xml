@@ -53,13 +53,6 @@
     <dependency>
       <groupId>dev.pando</groupId>
       <artifactId>pando-donations</artifactId>
-      <exclusions>
-        <!-- Annotations of PostgreSQL's driver, which nothing reads at run time. They would only enlarge the archive. -->
-        <exclusion>
-          <groupId>org.checkerframework</groupId>
-          <artifactId>checker-qual</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>dev.pando</groupId>

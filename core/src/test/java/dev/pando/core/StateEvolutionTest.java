@@ -32,10 +32,10 @@ final class StateEvolutionTest {
         }
     }
 
-    record Change() implements Call<String> {}
+    record Update() implements Call<String> {}
 
     /// Changes its state once, and answers with the result.
-    private abstract static class Server<S> implements DurableServer<Change, S> {
+    private abstract static class Server<S> implements DurableServer<Update, S> {
         private final S first;
         private final UnaryOperator<S> change;
 
@@ -55,7 +55,7 @@ final class StateEvolutionTest {
         }
 
         @Override
-        public Step<S> handle(Change request, S state) {
+        public Step<S> handle(Update request, S state) {
             S next = change.apply(state);
             return Step.reply(request, next.toString(), next);
         }
@@ -65,7 +65,7 @@ final class StateEvolutionTest {
 
     private String run(Server<?> server) {
         try (Node node = Node.start("build", Protocols.of(server.getClass()), Resources.of(store))) {
-            return node.call(node.start(server), new Change());
+            return node.call(node.start(server), new Update());
         }
     }
 

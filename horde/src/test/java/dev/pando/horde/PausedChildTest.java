@@ -39,7 +39,9 @@ class PausedChildTest {
             crashed.add(pid);
             accounts.nodes.run(
                     accounts.on("n1").node(),
-                    () -> catchThrowableOfType(ExitException.class, () -> Self.call(pid, new Account.Deposit(-1))));
+                    () -> assertThat(catchThrowableOfType(
+                                    ExitException.class, () -> Self.call(pid, new Account.Deposit(-1))))
+                            .isNotNull());
             accounts.nodes.runFor(Duration.ofMillis(100));
         }
         assertThat(accounts.state("n1", "ada")).containsExactly(ChildState.CRASHED);

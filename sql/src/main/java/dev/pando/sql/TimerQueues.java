@@ -79,10 +79,9 @@ record TimerQueues(TimerTable table) {
     }
 
     private List<Available> available(String range, Object... bounds) throws SQLException {
-        String sql = "select receiver, taken_until, nr from %s where application = ? and %s"
-                + " order by application, taken_until, nr fetch first %d rows only";
-        try (PreparedStatement select =
-                table.connection().prepareStatement(sql.formatted(through("available"), range, ROWS_PER_QUERY))) {
+        String sql = "select receiver, taken_until, nr from " + through("available") + " where application = ? and "
+                + range + " order by application, taken_until, nr fetch first " + ROWS_PER_QUERY + " rows only";
+        try (PreparedStatement select = table.connection().prepareStatement(sql)) {
             select.setString(1, table.application());
             for (int i = 0; i < bounds.length; i++) {
                 select.setObject(2 + i, bounds[i]);

@@ -111,7 +111,9 @@ class PostgresFaultsTest {
 
         assertThatExceptionOfType(RuntimeException.class)
                 .isThrownBy(late::join)
-                .satisfies(e -> assertThat(e.getCause().getCause())
+                .satisfies(e -> assertThat(e)
+                        .cause()
+                        .cause()
                         .isInstanceOfSatisfying(
                                 WriteException.class,
                                 failure -> assertThat(failure.reason()).isEqualTo(WriteException.Reason.UNCONFIRMED)));
@@ -203,7 +205,7 @@ class PostgresFaultsTest {
             long deadline = System.nanoTime() + TIMEOUT.toNanos();
             while (!late.isClosed()) {
                 assertThat(System.nanoTime()).isLessThan(deadline);
-                Thread.yield();
+                Thread.onSpinWait();
             }
         }
     }
@@ -260,7 +262,8 @@ class PostgresFaultsTest {
         logger.setLevel(Level.WARN);
         logger.addAppender(logged);
         try {
-            assertThat(write(store, "a", 1) && write(store, "a", 1)).isTrue();
+            assertThat(write(store, "a", 1)).isTrue();
+            assertThat(write(store, "a", 1)).isTrue();
         } finally {
             logger.detachAppender(logged);
             logger.setLevel(null);

@@ -89,7 +89,7 @@ record VixieModel(Field minute, Field hour, Field day, Field month, Field weekda
             LocalDateTime clock = LocalDateTime.ofInstant(now, zone);
             long jump = Duration.between(done, clock).toMinutes();
             boolean corrected = Math.abs(jump) > 180;
-            boolean due = wildcard || corrected
+            boolean due = (wildcard || corrected)
                     ? matches(clock)
                     : Stream.iterate(clock, time -> time.minus(1, ChronoUnit.MINUTES))
                             .limit(Math.max(0, jump))
@@ -112,6 +112,6 @@ record VixieModel(Field minute, Field hour, Field day, Field month, Field weekda
         return minute.values().contains(time.getMinute())
                 && hour.values().contains(time.getHour())
                 && month.values().contains(time.getMonthValue())
-                && (day.star() || weekday.star() ? byDay && byWeekday : byDay || byWeekday);
+                && ((day.star() || weekday.star()) ? (byDay && byWeekday) : (byDay || byWeekday));
     }
 }

@@ -3,6 +3,8 @@ package dev.pando.testkit;
 import dev.pando.core.Self;
 import dev.pando.core.StateStoreException;
 import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -26,7 +28,7 @@ final class SimulatedDatabase {
 
     private final LongSupplier clock;
     private final RandomGenerator random;
-    private final long[] faultEndNanos = new long[Fault.values().length];
+    private final Map<Fault, Long> faultEndNanos = new EnumMap<>(Fault.class);
     private int crashes;
 
     /// @param clock in nanoseconds, from 0
@@ -40,7 +42,7 @@ final class SimulatedDatabase {
     }
 
     synchronized void inject(Fault fault, Duration time) {
-        faultEndNanos[fault.ordinal()] = Math.max(faultEndNanos[fault.ordinal()], nanos() + time.toNanos());
+        faultEndNanos.merge(fault, nanos() + time.toNanos(), Math::max);
     }
 
     /// Breaks all connections.
@@ -54,7 +56,7 @@ final class SimulatedDatabase {
 
     synchronized void heal() {
         for (Fault fault : Fault.values()) {
-            faultEndNanos[fault.ordinal()] = 0;
+            faultEndNanos.remove(fault);
         }
     }
 
@@ -125,7 +127,7 @@ final class SimulatedDatabase {
     }
 
     private synchronized long nanosLeft(Fault fault) {
-        return Math.max(0, faultEndNanos[fault.ordinal()] - nanos());
+        return Math.max(0, faultEndNanos.getOrDefault(fault, 0L) - nanos());
     }
 
     private void delay(Duration max) {

@@ -48,7 +48,7 @@ final class NodeFileTest {
         try (Stream<Path> files = Files.walk(Path.of("..", "examples"))) {
             return files
                     .filter(file -> file.toString().endsWith(".conf"))
-                    .filter(file -> !file.getParent().endsWith("nginx"))
+                    .filter(file -> !file.startsWith(Path.of("..", "examples", "nginx")))
                     .sorted()
                     .toList()
                     .stream();

@@ -147,7 +147,12 @@ final class Lineage {
             Deque<Part> left = same.get(next.get(i).identity());
             places[i] = left == null ? null : left.poll();
         }
-        Set<@Nullable Part> taken = new LinkedHashSet<>(Arrays.asList(places));
+        Set<Part> taken = new LinkedHashSet<>();
+        for (Part place : places) {
+            if (place != null) {
+                taken.add(place);
+            }
+        }
         Map<Optional<Object>, List<Part>> formerKeys = group(former, Part::firstField);
         Map<Optional<Object>, List<Part>> nextKeys = group(next, Part::firstField);
         for (int i = 0; i < places.length; i++) {

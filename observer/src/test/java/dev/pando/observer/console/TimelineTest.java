@@ -64,7 +64,7 @@ final class TimelineTest {
             timeline.add(event(i % 2 == 0 ? Event.Kind.CHILD_STARTED : Event.Kind.PROCESS_CRASHED, "number " + i, 1));
             // Half of them wait, as they do while nobody watches.
             if (i > Timeline.LENGTH_MAX) {
-                timeline.publish(i * 10 * SECOND);
+                timeline.publish(i * 10L * SECOND);
             }
         }
 

@@ -67,7 +67,8 @@ final class CrossingClients {
 
     private void send(Router<String> router, RandomGenerator random) {
         // The last accounts are so quiet that they are passivated between their requests.
-        CrossingBooks account = books.get(Math.min(random.nextInt(ACCOUNTS), random.nextInt(ACCOUNTS)));
+        int drawn = random.nextInt(ACCOUNTS);
+        CrossingBooks account = books.get(Math.min(drawn, random.nextInt(ACCOUNTS)));
         int kind = random.nextInt(100);
         if (kind < 20) {
             read(router, account);
