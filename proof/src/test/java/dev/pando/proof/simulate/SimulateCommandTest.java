@@ -78,7 +78,9 @@ final class SimulateCommandTest {
         // A node was given up, did not notice it since the link was whole again, and was cut off once more.
         "QUORUM, 167511766",
         // The store was still away when its states were read at the end.
-        "DURABLE, 2846"
+        "DURABLE, 2846",
+        // A third node relayed the record of a child that was passivated meanwhile, and its key stayed dead.
+        "CROSSING, 102560"
     })
     void thePromisesHoldWhereTheyOnceDidNot(SimulationSuite suite, int seed) {
         Run run = simulate("--seed", Integer.toString(seed), "--suite", suite.name());

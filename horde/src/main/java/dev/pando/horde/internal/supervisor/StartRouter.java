@@ -76,7 +76,10 @@ final class StartRouter {
     }
 
     private void routeToOwner(Entry entry, Pid requester, int hops) {
-        if (entry.serves() && records.mayKnow(requester, entry)) {
+        // Only the owner's session orders a record before its tombstone. A record that a third node relays can arrive
+        // after the tombstone of a passivation has expired, and would point to a dead process for good.
+        boolean relays = !records.isMine(entry) && !requester.equals(Self.pid());
+        if (!relays && entry.serves() && records.mayKnow(requester, entry)) {
             pending.answer(requester, entry, false);
         } else if (!records.isMine(entry)) {
             passToOwner(entry, requester, hops);
