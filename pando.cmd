@@ -20,25 +20,26 @@ if exist "%HERE%..\lib\pando-cli-*.jar" (
 )
 
 rem Commands that only maintainers need have modules of their own.
-set "MODULE=cli"
-if "%~1"=="simulate" set "MODULE=proof"
-if "%~1"=="chaos" set "MODULE=proof"
-if "%~1"=="bench" set "MODULE=bench"
+set "MODULE=apps\cli"
+if "%~1"=="simulate" set "MODULE=dev\proof"
+if "%~1"=="chaos" set "MODULE=dev\proof"
+if "%~1"=="bench" set "MODULE=dev\bench"
+for %%M in ("%MODULE%") do set "NAME=%%~nM"
 
 rem Sources are not compared with the jar here: after a change, run mvnw package -pl MODULE -am.
-call :jar "%HERE%%MODULE%\target\pando-%MODULE%-*.jar"
+call :jar "%HERE%%MODULE%\target\pando-%NAME%-*.jar"
 if defined JAR goto :run
 echo pando: compiling %MODULE% and the modules that it needs with %JDK%, once 1>&2
 set "JAVA_HOME=%JDK%"
 pushd "%HERE%"
-call mvnw.cmd -q -B -Dmaven.test.skip=true package -pl %MODULE% -am 1>&2
+call mvnw.cmd -q -B -Dmaven.test.skip=true package -pl :pando-%NAME% -am 1>&2
 if errorlevel 1 (
     popd
     echo pando: the build failed 1>&2
     exit /b 1
 )
 popd
-call :jar "%HERE%%MODULE%\target\pando-%MODULE%-*.jar"
+call :jar "%HERE%%MODULE%\target\pando-%NAME%-*.jar"
 
 :run
 "%JDK%\bin\java.exe" "-Djdk.serialFilter=!*" --add-opens java.base/java.lang=ALL-UNNAMED -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 %JAVA_OPTS% -cp "%JAR%" dev.pando.cli.Main %*

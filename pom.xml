@@ -34,21 +34,21 @@
 
   <!-- The published libraries. The programs are in a profile below. -->
   <modules>
-    <module>bom</module>
-    <module>core</module>
-    <module>sql</module>
-    <module>cluster</module>
-    <module>kubernetes</module>
-    <module>testkit</module>
-    <module>horde</module>
-    <module>global</module>
-    <module>observer</module>
-    <module>opentelemetry</module>
-    <module>donations</module>
+    <module>libs/bom</module>
+    <module>libs/core</module>
+    <module>libs/sql</module>
+    <module>libs/cluster</module>
+    <module>libs/kubernetes</module>
+    <module>libs/testkit</module>
+    <module>libs/horde</module>
+    <module>libs/global</module>
+    <module>libs/observer</module>
+    <module>libs/opentelemetry</module>
+    <module>apps/donations</module>
   </modules>
 
   <properties>
-    <!-- Where the project can be found; here and in bom/pom.xml. A release needs a real one. -->
+    <!-- Where the project can be found; here and in libs/bom/pom.xml. A release needs a real one. -->
     <pando.url>https://pando.invalid/pando</pando.url>
 
     <maven.compiler.release>25</maven.compiler.release>
@@ -476,7 +476,7 @@
         <directory>${project.basedir}/src/main/resources</directory>
       </resource>
       <resource>
-        <directory>${project.basedir}/..</directory>
+        <directory>${project.basedir}/../..</directory>
         <targetPath>META-INF</targetPath>
         <includes>
           <include>LICENSE</include>
@@ -633,8 +633,8 @@
             </goals>
             <configuration>
               <sources>
-                <source>${project.basedir}/../build/architecture</source>
-                <source>${project.basedir}/../build/tools</source>
+                <source>${project.basedir}/../../build/architecture</source>
+                <source>${project.basedir}/../../build/tools</source>
               </sources>
             </configuration>
           </execution>
@@ -705,12 +705,12 @@
         </property>
       </activation>
       <modules>
-        <module>cluster/it</module>
-        <module>cli</module>
-        <module>proof</module>
-        <module>cli/it</module>
-        <module>bench</module>
-        <module>compat</module>
+        <module>libs/cluster/it</module>
+        <module>apps/cli</module>
+        <module>dev/proof</module>
+        <module>apps/cli/it</module>
+        <module>dev/bench</module>
+        <module>dev/compat</module>
       </modules>
     </profile>
 

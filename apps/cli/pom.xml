@@ -7,6 +7,7 @@
     <groupId>dev.pando</groupId>
     <artifactId>pando-parent</artifactId>
     <version>0.3.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>pando-cli</artifactId>
@@ -123,8 +124,8 @@
             </goals>
             <configuration>
               <sources>
-                <source>${project.basedir}/../build/postgres</source>
-                <source>${project.basedir}/../build/browser</source>
+                <source>${project.basedir}/../../build/postgres</source>
+                <source>${project.basedir}/../../build/browser</source>
               </sources>
             </configuration>
           </execution>

@@ -7,6 +7,7 @@
     <groupId>dev.pando</groupId>
     <artifactId>pando-parent</artifactId>
     <version>0.3.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>pando-donations</artifactId>
@@ -128,7 +129,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>${project.basedir}/../build/postgres</source>
+                <source>${project.basedir}/../../build/postgres</source>
               </sources>
             </configuration>
           </execution>

@@ -67,7 +67,7 @@
         <configuration>
           <compileSourceRoots>${project.basedir}/../..</compileSourceRoots>
           <testIncludes>
-            <include>*/src/*/java/**/*.java</include>
+            <include>*/*/src/*/java/**/*.java</include>
             <include>build/*/dev/**/*.java</include>
           </testIncludes>
           <createMissingPackageInfoClass>false</createMissingPackageInfoClass>

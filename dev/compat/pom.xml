@@ -7,6 +7,7 @@
     <groupId>dev.pando</groupId>
     <artifactId>pando-parent</artifactId>
     <version>0.3.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>pando-compat</artifactId>
@@ -115,7 +116,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>${project.basedir}/../build/postgres</source>
+                <source>${project.basedir}/../../build/postgres</source>
               </sources>
             </configuration>
           </execution>

@@ -7,6 +7,7 @@
     <groupId>dev.pando</groupId>
     <artifactId>pando-parent</artifactId>
     <version>0.3.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>pando-proof</artifactId>
@@ -50,7 +51,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>${project.basedir}/../build/kubernetes</source>
+                <source>${project.basedir}/../../build/kubernetes</source>
               </sources>
             </configuration>
           </execution>
@@ -61,7 +62,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>${project.basedir}/../build/postgres</source>
+                <source>${project.basedir}/../../build/postgres</source>
               </sources>
             </configuration>
           </execution>
@@ -73,7 +74,7 @@
           <archive>
             <manifestEntries>
               <!-- For the pando script: the command's jar names all libraries. -->
-              <Class-Path>../../cli/target/pando-cli-${project.version}.jar</Class-Path>
+              <Class-Path>../../../apps/cli/target/pando-cli-${project.version}.jar</Class-Path>
             </manifestEntries>
           </archive>
         </configuration>

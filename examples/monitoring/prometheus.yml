@@ -9,7 +9,7 @@ rule_files:
 
 scrape_configs:
   - job_name: pando
-    # Nodes that other machines reach need a token, see docs/observing.md:
+    # Nodes that other machines reach need a token, see docs/operate/observing.md:
     # authorization:
     #   credentials_file: token
     static_configs:

@@ -7,6 +7,7 @@
     <groupId>dev.pando</groupId>
     <artifactId>pando-parent</artifactId>
     <version>0.3.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>pando-core</artifactId>
@@ -62,7 +63,7 @@
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
             <executions>
-              <!-- Where the JDK is not open to us, it schedules processes itself: adr/0024-processes-stay-together.md -->
+              <!-- Where the JDK is not open to us, it schedules processes itself: docs/internals/adr/0024-processes-stay-together.md -->
               <execution>
                 <id>closed-jdk</id>
                 <goals>

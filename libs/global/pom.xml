@@ -7,6 +7,7 @@
     <groupId>dev.pando</groupId>
     <artifactId>pando-parent</artifactId>
     <version>0.3.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>pando-global</artifactId>

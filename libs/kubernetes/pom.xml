@@ -7,6 +7,7 @@
     <groupId>dev.pando</groupId>
     <artifactId>pando-parent</artifactId>
     <version>0.3.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>pando-kubernetes</artifactId>
@@ -56,7 +57,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>${project.basedir}/../build/kubernetes</source>
+                <source>${project.basedir}/../../build/kubernetes</source>
               </sources>
             </configuration>
           </execution>

@@ -7,6 +7,7 @@
     <groupId>dev.pando</groupId>
     <artifactId>pando-parent</artifactId>
     <version>0.3.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>pando-observer</artifactId>
@@ -82,7 +83,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>${project.basedir}/../build/browser</source>
+                <source>${project.basedir}/../../build/browser</source>
               </sources>
             </configuration>
           </execution>

@@ -7,6 +7,7 @@
     <groupId>dev.pando</groupId>
     <artifactId>pando-parent</artifactId>
     <version>0.3.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>pando-sql</artifactId>
@@ -76,7 +77,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>${project.basedir}/../build/postgres</source>
+                <source>${project.basedir}/../../build/postgres</source>
               </sources>
             </configuration>
           </execution>

@@ -7,7 +7,7 @@
     <groupId>dev.pando</groupId>
     <artifactId>pando-parent</artifactId>
     <version>0.3.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
   <artifactId>pando-cluster-it</artifactId>
@@ -76,7 +76,7 @@
           <plugin>
             <artifactId>maven-failsafe-plugin</artifactId>
             <executions>
-              <!-- Where the JDK is not open to us, its own sockets are read: adr/0025-carriers-wait-for-sockets.md -->
+              <!-- Where the JDK is not open to us, its own sockets are read: docs/internals/adr/0025-carriers-wait-for-sockets.md -->
               <execution>
                 <id>closed-jdk</id>
                 <goals>

@@ -17,7 +17,7 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}/../build</directory>
+      <directory>${project.basedir}/../../build</directory>
       <outputDirectory>lib</outputDirectory>
       <includes>
         <include>launch</include>
@@ -27,7 +27,7 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}/../examples</directory>
+      <directory>${project.basedir}/../../examples</directory>
       <outputDirectory>examples</outputDirectory>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
@@ -48,13 +48,13 @@
   </fileSets>
   <files>
     <file>
-      <source>${project.basedir}/../pando.cmd</source>
+      <source>${project.basedir}/../../pando.cmd</source>
       <outputDirectory>bin</outputDirectory>
       <lineEnding>dos</lineEnding>
       <fileMode>0755</fileMode>
     </file>
     <file>
-      <source>${project.basedir}/../LICENSE</source>
+      <source>${project.basedir}/../../LICENSE</source>
       <fileMode>0644</fileMode>
     </file>
     <file>

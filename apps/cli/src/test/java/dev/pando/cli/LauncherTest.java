@@ -19,7 +19,7 @@ class LauncherTest {
     @Test
     @DisabledOnOs(OS.WINDOWS)
     void theLauncherPassesJavaOptsToTheJvm() throws Exception {
-        var launch = new ProcessBuilder("../build/launch", "none").redirectErrorStream(true);
+        var launch = new ProcessBuilder("../../build/launch", "none").redirectErrorStream(true);
         launch.environment().put("JAVA_OPTS", "-Dpando.sample=* -XshowSettings:properties -version");
         Process java = launch.start();
 
@@ -30,7 +30,7 @@ class LauncherTest {
 
     @Test
     void theImageHasTheLocalesAndCharsetsThatImportsNeed() throws Exception {
-        assertThat(Files.readAllLines(Path.of("../examples/Dockerfile")))
+        assertThat(Files.readAllLines(Path.of("../../examples/Dockerfile")))
                 .filteredOn(line -> line.startsWith("RUN jlink"))
                 .singleElement()
                 .asString()

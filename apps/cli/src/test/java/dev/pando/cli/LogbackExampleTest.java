@@ -37,7 +37,7 @@ final class LogbackExampleTest {
     }
 
     private static String example() throws IOException {
-        return Files.readString(Path.of("..", "examples", "logback.xml"));
+        return Files.readString(Path.of("../..", "examples", "logback.xml"));
     }
 
     /// One line as it is written.

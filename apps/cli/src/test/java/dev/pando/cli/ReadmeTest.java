@@ -89,7 +89,8 @@ class ReadmeTest {
     Path folder;
 
     @ParameterizedTest
-    @CsvSource({"README.md, 2", "docs/discovery.md, 1", "docs/running.md, 1", "docs/observing.md, 1"})
+    @CsvSource({"README.md, 2", "docs/guide/cluster.md, 1", "docs/operate/running.md, 1", "docs/operate/observing.md, 1"
+    })
     void everySampleCompiles(String page, int count) throws IOException {
         List<String> samples = samples(page);
 
@@ -104,7 +105,7 @@ class ReadmeTest {
     void everyExampleOfTheJavadocAndForElixirCompiles() throws IOException {
         List<String> examples = new ArrayList<>();
         for (String module : LIBRARIES) {
-            try (Stream<Path> files = Files.walk(Path.of("..", module, "src", "main", "java"))) {
+            try (Stream<Path> files = Files.walk(Path.of("../../libs", module, "src", "main", "java"))) {
                 for (Path file : files.filter(path -> path.toString().endsWith(".java"))
                         .sorted()
                         .toList()) {
@@ -146,7 +147,7 @@ class ReadmeTest {
     }
 
     private static List<String> samples(String page) throws IOException {
-        return samplesIn(Files.readString(Path.of("..").resolve(page)));
+        return samplesIn(Files.readString(Path.of("../..").resolve(page)));
     }
 
     private static List<String> samplesIn(String text) {

@@ -19,7 +19,7 @@ import javax.tools.ToolProvider;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 
-/// The code of `docs/testing-your-cluster.md`, compiled.
+/// The code of `docs/guide/testing.md`, compiled.
 final class TestingGuide implements AutoCloseable {
 
     private static final Pattern SAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
@@ -32,7 +32,7 @@ final class TestingGuide implements AutoCloseable {
     TestingGuide(Path folder) throws IOException {
         List<String> arguments =
                 new ArrayList<>(List.of("-cp", System.getProperty("java.class.path"), "-d", folder.toString()));
-        Matcher samples = SAMPLE.matcher(Files.readString(Path.of("..", "docs", "testing-your-cluster.md")));
+        Matcher samples = SAMPLE.matcher(Files.readString(Path.of("../..", "docs", "guide", "testing.md")));
         while (samples.find()) {
             Matcher type = TYPE.matcher(samples.group(1));
             assertThat(type.find()).as(samples.group(1)).isTrue();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.testkit.engine.Events;
 
-/// The cluster test that `docs/testing-your-cluster.md` shows, on real nodes.
+/// The cluster test that `docs/guide/testing.md` shows, on real nodes.
 @Tag("thorough")
 final class TestingGuideIT {
 

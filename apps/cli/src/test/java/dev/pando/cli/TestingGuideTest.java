@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.testkit.engine.Events;
 
-/// The tests that `docs/testing-your-cluster.md` shows compile, and pass.
+/// The tests that `docs/guide/testing.md` shows compile, and pass.
 final class TestingGuideTest {
 
     @TempDir

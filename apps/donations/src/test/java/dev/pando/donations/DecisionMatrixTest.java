@@ -263,7 +263,7 @@ class DecisionMatrixTest {
             rows.add(row(question.title, columns.stream().map(column -> column.get(question))));
         }
 
-        assertThat(Files.readString(Path.of("..", "docs", "decision-matrix.md")))
+        assertThat(Files.readString(Path.of("../..", "docs", "decision-matrix.md")))
                 .contains(String.join("\n", rows));
     }
 

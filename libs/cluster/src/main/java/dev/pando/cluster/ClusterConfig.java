@@ -201,7 +201,7 @@ public record ClusterConfig(
     /// Raise it when healthy nodes lose each other because their machines or their network are overloaded. Give all
     /// nodes the same. Heartbeats, failure detection and merges slow down in proportion. With 20 seconds a node
     /// sends a quarter of the heartbeats, and takes four times as long to notice a crash or a cut. See
-    /// `docs/scaling.md`.
+    /// `docs/operate/scaling.md`.
     public ClusterConfig failureTimeout(Duration failureTimeout) {
         return new ClusterConfig(
                 cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, cookies, failureTimeout);

@@ -112,7 +112,7 @@ class GroupsIT {
     void theGuideShowsThisVeryExample() throws IOException {
         String source = Files.readString(Path.of("src/test/java/dev/pando/cluster/DonationGroup.java"));
 
-        assertThat(Files.readString(Path.of("..", "docs", "elixir.md")))
+        assertThat(Files.readString(Path.of("../..", "docs", "elixir.md")))
                 .contains(source.substring(source.indexOf("record DonationGroup(")));
     }
 

@@ -259,7 +259,7 @@ class TlsTest {
     void theCommandsForATryOutMakeWhatIsTaken() throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/bin/sh")), "a shell");
         List<String> commands = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("..", "SECURITY.md")))
+                .matcher(Files.readString(Path.of("../..", "SECURITY.md")))
                 .results()
                 .map(match -> match.group(1))
                 .toList();

@@ -46,7 +46,7 @@ class DistributedProcessorTest {
     void theGuideShowsThisVeryExample() throws IOException {
         String source = Files.readString(Path.of("src/test/java/dev/pando/global/DistributedProcessor.java"));
 
-        assertThat(Files.readString(Path.of("..", "docs", "elixir.md")))
+        assertThat(Files.readString(Path.of("../..", "docs", "elixir.md")))
                 .contains(source.substring(source.indexOf("record DistributedProcessor(")));
     }
 }

@@ -52,7 +52,7 @@ class DonationWorkersTest {
     void theGuideShowsThisVeryExample() throws IOException {
         String source = Files.readString(Path.of("src/test/java/dev/pando/horde/DonationWorkers.java"));
 
-        assertThat(Files.readString(Path.of("..", "docs", "elixir.md")))
+        assertThat(Files.readString(Path.of("../..", "docs", "elixir.md")))
                 .contains(source.substring(source.indexOf("record DonationWorkers(")));
     }
 

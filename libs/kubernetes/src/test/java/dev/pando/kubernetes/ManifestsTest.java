@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The manifests in the examples are what Kubernetes knows, fit each other, and fit the strategy.
 final class ManifestsTest {
 
-    private static final Path FOLDER = Path.of("..", "examples", "kubernetes");
+    private static final Path FOLDER = Path.of("../..", "examples", "kubernetes");
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
     private static final Pattern ASKED = Pattern.compile("/apis?/(?:([^/]+)/)?v1/namespaces/[^/]+/([a-z]+)\\?(.*)");
 

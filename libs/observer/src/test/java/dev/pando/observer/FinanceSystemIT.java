@@ -118,7 +118,7 @@ class FinanceSystemIT {
     void theGuideShowsThisVeryExample() throws IOException {
         String source = Files.readString(Path.of("src/test/java/dev/pando/observer/FinanceSystem.java"));
 
-        assertThat(Files.readString(Path.of("..", "docs", "elixir.md")))
+        assertThat(Files.readString(Path.of("../..", "docs", "elixir.md")))
                 .contains(source.substring(source.indexOf("record FinanceSystem(")));
     }
 }

@@ -55,7 +55,7 @@ import org.slf4j.LoggerFactory;
 ///   [BatchConfig#roomTimeout].
 ///
 /// On PostgreSQL a statement waits 50 ms for a lock and 10 seconds for an answer, and the server ends a transaction
-/// that is idle for 2 seconds. A transaction takes 20 seconds at most. See "The database" in `docs/durable-state.md`.
+/// that is idle for 2 seconds. A transaction takes 20 seconds at most. See "The database" in `docs/guide/durable-state.md`.
 ///
 /// Thread-safe. Use one writer for a table on each node. Writers of several nodes can write the same keys.
 ///

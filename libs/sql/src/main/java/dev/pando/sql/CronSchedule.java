@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /// - An expression whose minute or hour **begins with `*`** follows the wall clock. It does not fire for skipped
 ///   times, and fires in both passes of a repeated hour.
 ///
-/// @param expression as in a `crontab`; `docs/timers.md` has the whole syntax
+/// @param expression as in a `crontab`; `docs/guide/timers.md` has the whole syntax
 public record CronSchedule(String expression, ZoneId zone) {
 
     /// From here on each zone has only the changes that recur every year.

@@ -28,7 +28,7 @@ import javax.sql.DataSource;
 /// written by the next one (see [BatchWriter]). A [TokenFence] refuses the changes of former holders.
 ///
 /// Connections need the isolation `READ COMMITTED`, which is the default of both databases. A state has 1 MB at
-/// most in H2. See `docs/durable-state.md`.
+/// most in H2. See `docs/guide/durable-state.md`.
 public final class SqlStateStore implements StateStore, AutoCloseable {
 
     private static final TokenFence FENCE = TokenFence.in("durable_fence");

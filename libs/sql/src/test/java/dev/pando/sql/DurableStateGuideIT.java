@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The examples of `docs/durable-state.md` and `docs/timers.md`, compiled and run.
+/// The examples of `docs/guide/durable-state.md` and `docs/guide/timers.md`, compiled and run.
 final class DurableStateGuideIT {
 
     private static final Pattern SAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
@@ -54,7 +54,7 @@ final class DurableStateGuideIT {
 
     private void compile(String page) throws IOException {
         List<String> arguments = new ArrayList<>(List.of("-cp", classPath(), "-d", folder.toString()));
-        Matcher samples = SAMPLE.matcher(Files.readString(Path.of("..", "docs", page)));
+        Matcher samples = SAMPLE.matcher(Files.readString(Path.of("../../docs/guide", page)));
         while (samples.find()) {
             Matcher type = TYPE.matcher(samples.group(1));
             assertThat(type.find()).as(samples.group(1)).isTrue();

@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Takes donations over HTTP and records each one once. SIGTERM and Ctrl-C stop it in order.",
             "Without options it is one node on 127.0.0.1. With --listen, --connect or topologies it is a node of a"
-                    + " cluster. See docs/service.md."
+                    + " cluster. See docs/donations/service.md."
         })
 public final class ServeCommand implements Subcommand, Callable<Integer> {
 

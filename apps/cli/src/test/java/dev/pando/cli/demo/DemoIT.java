@@ -139,7 +139,7 @@ class DemoIT {
     void anImportIsRecordedOnceWhateverItsFileIsCalled() throws IOException {
         Path first = folder.resolve("gifts.csv");
         Path second = folder.resolve("هدايا 二.csv");
-        Path example = Path.of("..", "examples", "donations.csv");
+        Path example = Path.of("../..", "examples", "donations.csv");
         Files.copy(example, first);
         Files.copy(example, second);
         String ledger = folder.resolve("ledger").toString();
@@ -183,7 +183,7 @@ class DemoIT {
     @Tag("thorough")
     @Test
     void theRealReceiptsAreRecorded() throws IOException {
-        Path receipts = Path.of("..", "..", "shared", "data", "australian-party-receipts-2017-18.csv");
+        Path receipts = Path.of("../..", "..", "shared", "data", "australian-party-receipts-2017-18.csv");
         assumeTrue(Files.exists(receipts), receipts + " is not here");
 
         Outcome outcome = pando(

@@ -45,10 +45,10 @@ final class NodeFileTest {
     }
 
     static Stream<Path> examples() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of("..", "examples"))) {
+        try (Stream<Path> files = Files.walk(Path.of("../..", "examples"))) {
             return files
                     .filter(file -> file.toString().endsWith(".conf"))
-                    .filter(file -> !file.startsWith(Path.of("..", "examples", "nginx")))
+                    .filter(file -> !file.startsWith(Path.of("../..", "examples", "nginx")))
                     .sorted()
                     .toList()
                     .stream();
@@ -64,7 +64,7 @@ final class NodeFileTest {
     @Test
     void theFileOfADonationServiceIsRead() throws IOException {
         Matcher page = Pattern.compile("```hocon\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("..", "docs", "service.md")));
+                .matcher(Files.readString(Path.of("../..", "docs", "donations", "service.md")));
         assertThat(page.find()).isTrue();
         NodeFile file = read(page.group(1));
 
@@ -76,7 +76,7 @@ final class NodeFileTest {
 
     @Test
     void theConfigMapOfTheExampleForKubernetesIsRead() throws IOException {
-        String map = Files.readString(Path.of("..", "examples", "kubernetes", "config.yaml"));
+        String map = Files.readString(Path.of("../..", "examples", "kubernetes", "config.yaml"));
         NodeFile file = read(map.substring(map.indexOf("pando {")).replace("${POD_IP}", "127.0.0.1"));
 
         assertThat(file.name()).contains("donation@127.0.0.1");

@@ -39,7 +39,7 @@ import picocli.CommandLine;
 final class Deployment implements AutoCloseable {
 
     static final String TOKEN = "t".repeat(32);
-    static final Path MONITORING = Path.of("..", "examples", "monitoring");
+    static final Path MONITORING = Path.of("../..", "examples", "monitoring");
 
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
     private static final String DONATION = """

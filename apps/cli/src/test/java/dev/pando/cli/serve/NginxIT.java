@@ -109,7 +109,7 @@ class NginxIT {
 
     /// The shipped file, changed only where its first lines say.
     private static Path configuration() throws IOException {
-        String shipped = Files.readString(Path.of("../examples/nginx/pando.conf"));
+        String shipped = Files.readString(Path.of("../../examples/nginx/pando.conf"));
         assertThat(shipped).containsOnlyOnce("listen ").contains("listen 443 ssl;", "server 127.0.0.1:8080;");
         return Files.writeString(folder.resolve("nginx.conf"), """
             daemon off;

@@ -104,7 +104,7 @@ class ServeCommandIT {
     @Test
     void whatTheReadmeRecordsIsStillThereAfterARestart() throws Exception {
         Tools.need(Files.isExecutable(Path.of("/usr/bin/curl")), "this test needs curl (Debian: apt-get install curl)");
-        Matcher readme = README.matcher(Files.readString(Path.of("..", "README.md")));
+        Matcher readme = README.matcher(Files.readString(Path.of("../..", "README.md")));
         assertThat(readme.find()).isTrue();
         assertThat(readme.group("command")).isEqualTo("serve");
         Terminal terminal = serve(0);
@@ -120,7 +120,7 @@ class ServeCommandIT {
                         readme.group("requests")
                                 .replace("./pando", "sh " + launcher)
                                 .replace("localhost:8080", "localhost:" + ports.getFirst()))
-                .directory(Path.of("..").toFile())
+                .directory(Path.of("../..").toFile())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         String answers = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

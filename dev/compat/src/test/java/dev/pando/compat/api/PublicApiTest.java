@@ -18,7 +18,8 @@ final class PublicApiTest {
     @FieldSource("dev.pando.compat.api.ReleasedApi#MODULES")
     void keepsWhatProgramsUse(String module) throws IOException {
         SortedMap<String, ApiType> former = ReleasedApi.read(module);
-        SortedMap<String, ApiType> today = ApiReader.read(Path.of("..", module, "target", "classes"));
+        String group = module.equals("donations") ? "apps" : "libs";
+        SortedMap<String, ApiType> today = ApiReader.read(Path.of("../..", group, module, "target", "classes"));
 
         List<String> breaks = Compatibility.breaks(former, today, Growing.NAMES);
 

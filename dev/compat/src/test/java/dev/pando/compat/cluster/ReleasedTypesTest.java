@@ -104,7 +104,7 @@ final class ReleasedTypesTest {
                         type -> type.required().map(FEATURES_OF_02::contains).orElse(true))
                 .filteredOn(type -> !IN_NEW_FIELDS.contains(type.name()))
                 .as("new types: mark them with @Requires and a new Feature, and ask Node.understands before sending"
-                        + " them; see adr/0026-features-of-a-peer.md")
+                        + " them; see docs/internals/adr/0026-features-of-a-peer.md")
                 .isEmpty();
     }
 }

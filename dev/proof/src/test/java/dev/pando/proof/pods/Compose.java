@@ -28,7 +28,7 @@ record Compose(String namespaces, Path folder, Image image) implements NetworkPr
 
     static final String DATABASE = "postgres";
 
-    private static final Path EXAMPLE = Path.of("..", "examples", "compose");
+    private static final Path EXAMPLE = Path.of("../..", "examples", "compose");
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final Duration CHECK = Duration.ofSeconds(30);
     private static final String DONATION = """

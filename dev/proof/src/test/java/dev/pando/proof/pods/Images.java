@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /// The images that pods run. Each is made of the jars that the archive for users has.
 final class Images {
 
-    private static final Path DOCKERFILE = Path.of("..", "examples", "Dockerfile");
+    private static final Path DOCKERFILE = Path.of("../..", "examples", "Dockerfile");
     private static final Path CAMPAIGNS = Path.of("src/test/java/dev/pando/proof/pods/campaigns");
     private static final Path RELEASED = Path.of("..", "compat", "src", "test", "resources", "f25e999", "lib");
 

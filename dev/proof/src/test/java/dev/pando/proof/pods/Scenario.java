@@ -31,7 +31,7 @@ record Scenario(
         int limit)
         implements NetworkProgram {
 
-    private static final Path EXAMPLE = Path.of("..", "examples", "kubernetes");
+    private static final Path EXAMPLE = Path.of("../..", "examples", "kubernetes");
     private static final int MORE = 100;
     private static final int DETECTOR = 7900;
     private static final int COMPLAINTS_MAX = 5;
@@ -62,7 +62,7 @@ record Scenario(
         if (configuration.isEmpty()) {
             return new Kubernetes.Release(image, List.of(), Map.of(), slowly);
         }
-        Path file = Path.of("..", "examples", "discovery", configuration).toRealPath();
+        Path file = Path.of("../..", "examples", "discovery", configuration).toRealPath();
         return new Kubernetes.Release(
                 image,
                 List.of(

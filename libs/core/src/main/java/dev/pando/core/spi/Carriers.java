@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// behind its waker and wakes nobody, as the BEAM does. In return somebody has to look, while it is [#watch]ed, whether
 /// one [#waits] there for too long, and to wake a carrier that helps.
 ///
-/// See `adr/0024-processes-stay-together.md`.
+/// See `docs/internals/adr/0024-processes-stay-together.md`.
 final class Carriers implements Executor {
 
     /// None where the JDK does not let us.

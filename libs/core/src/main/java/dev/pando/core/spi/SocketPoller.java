@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /// for the carrier, it looks at the sockets between them.
 ///
 /// There is one for all sockets of a JVM. While there are any, there is one carrier more, since one of them may always
-/// be waiting. See `adr/0025-carriers-wait-for-sockets.md`.
+/// be waiting. See `docs/internals/adr/0025-carriers-wait-for-sockets.md`.
 public final class SocketPoller {
 
     private static final Logger log = LoggerFactory.getLogger(SocketPoller.class);

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /// starts a virtual thread ten times a second. When that has not run after 100 ms, it adds carriers. They share the
 /// processors by the operating system's time slices, and are taken back once they are idle.
 ///
-/// See `adr/0023-room-for-what-comes-from-outside.md`.
+/// See `docs/internals/adr/0023-room-for-what-comes-from-outside.md`.
 final class SpareCarriers {
 
     /// The JDK's carriers of virtual threads.

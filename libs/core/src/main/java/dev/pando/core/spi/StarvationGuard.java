@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /// its time, those put aside go on. While all processes are idle the thread sleeps.
 ///
 /// There is one for all hosts of a JVM, since they share the carriers. See
-/// `adr/0023-room-for-what-comes-from-outside.md`.
+/// `docs/internals/adr/0023-room-for-what-comes-from-outside.md`.
 final class StarvationGuard {
 
     static final StarvationGuard OF_JVM = new StarvationGuard();

@@ -8,7 +8,7 @@ import java.util.Set;
 ///
 /// Nodes tell each other their features when a session begins. Whatever is new on the wire gets a constant here: a
 /// message, a case of a sealed type, a constant of an enum. Mark the new type with [Requires], and ask
-/// `Node.understands` before you send it. See `adr/0026-features-of-a-peer.md`.
+/// `Node.understands` before you send it. See `docs/internals/adr/0026-features-of-a-peer.md`.
 ///
 /// The name of a constant travels: never rename one, and never use a name again for something else.
 public enum Feature {

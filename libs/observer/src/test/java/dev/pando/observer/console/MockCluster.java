@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The cluster that `observer/page/mock.js` plays: `alpha`, `beta`, `gamma` and `delta` with 10,000 children.
+/// The cluster that `libs/observer/page/mock.js` plays: `alpha`, `beta`, `gamma` and `delta` with 10,000 children.
 record MockCluster(Process process, URI page) implements AutoCloseable {
 
     private static final Duration DEADLINE = Duration.ofSeconds(10);

@@ -51,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class MonitoringIT {
 
     private static final Duration DEADLINE = Duration.ofSeconds(40);
-    private static final Path EXAMPLES = Path.of("..", "examples", "monitoring");
+    private static final Path EXAMPLES = Path.of("../..", "examples", "monitoring");
     private static final Pattern METER = Pattern.compile("\\b(?:pando|jvm|process|system)_[a-z_]+\\b");
 
     private final List<Integer> ports = FreePorts.take(7);
