@@ -5,6 +5,7 @@ import dev.pando.donations.FileImport.Overlap;
 import dev.pando.donations.files.DateOrder;
 import dev.pando.donations.files.DecimalMark;
 import dev.pando.donations.files.FileOptions;
+import dev.pando.donations.files.ReadOptions;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.UnsupportedCharsetException;
@@ -181,6 +182,30 @@ public final class ReadingOptions {
 
     public Overlap overlap() {
         return overlap;
+    }
+
+    /// The options that were given.
+    public ReadOptions options() {
+        var given = new java.util.LinkedHashMap<String, List<String>>();
+        given.put("donor", donor);
+        given.put("amount", List.of(amount));
+        List<String> names = List.of(
+                "id", "currency", "currency-column", "region", "region-column", "time", "time-column", "delimiter",
+                "charset", "decimal", "dates");
+        @Nullable
+        Object[] values = {
+            id, currency, currencyColumn, region, regionColumn, time, timeColumn, delimiter, charset, decimal, dates
+        };
+        for (int i = 0; i < values.length; i++) {
+            if (values[i] != null) {
+                given.put(names.get(i), List.of(values[i] instanceof Enum<?> e ? word(e) : values[i].toString()));
+            }
+        }
+        try {
+            return ReadOptions.of(given);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException("--" + e.getMessage(), e);
+        }
     }
 
     /// The same in the terms of the reader.

@@ -2,6 +2,7 @@ package dev.pando.cli.imports;
 
 import dev.pando.cli.UsageException;
 import dev.pando.donations.files.DonationFile;
+import dev.pando.donations.files.FileItem;
 import dev.pando.donations.files.FileRow;
 import dev.pando.donations.files.TableRow;
 import dev.pando.donations.files.TableRow.Rejected;
@@ -43,6 +44,10 @@ final class Rejections implements AutoCloseable {
     /// @param path where to write the rows, if anywhere
     Rejections(@Nullable Path path) {
         this.path = path;
+    }
+
+    void see(DonationFile file, FileItem item) {
+        see(file, item.asTableRow());
     }
 
     void see(DonationFile file, TableRow row) {

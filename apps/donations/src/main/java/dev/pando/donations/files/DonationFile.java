@@ -102,6 +102,22 @@ public final class DonationFile {
         return layout.delimiter();
     }
 
+    /// Whether this is a file of rejected rows that an import has written.
+    public boolean isRejects() {
+        return layout.header().names("rejected");
+    }
+
+    /// What the rows mean, in the order of the file. Close the stream.
+    public Stream<FileItem> items() {
+        return rows().map(row -> switch (row) {
+            case TableRow.Gift gift -> new FileItem.Donated(gift, Optional.empty());
+            case TableRow.Refund refund -> reader.refund(refund);
+            case TableRow.Nothing _ -> new FileItem.LeftOut(row.row(), FileItem.LeftOut.ZERO, Optional.empty());
+            case TableRow.Total _ -> new FileItem.LeftOut(row.row(), FileItem.LeftOut.TOTAL, Optional.empty());
+            case TableRow.Rejected bad -> new FileItem.Rejected(row.row(), bad.reason(), Optional.empty(), bad.inDoubt());
+        });
+    }
+
     /// The rows, in the order of the file. Close the stream.
     public Stream<TableRow> rows() {
         var records = new CsvRecords(file.lines(), layout.delimiter());

@@ -68,6 +68,12 @@ record RowReader(
         return amount.isNegative() ? new Refund(row, amount.negated()) : gift(row, donor, amount);
     }
 
+    FileItem refund(Refund refund) {
+        Gift gift = gift(refund.row(), donor(refund.row()), refund.amount());
+        return new FileItem.Refunded(
+                gift.row(), gift.donor(), gift.amount(), gift.region(), gift.time(), gift.id(), Optional.empty(), false);
+    }
+
     private Gift gift(FileRow row, String donor, Money amount) {
         return new Gift(
                 row,

@@ -1,0 +1,132 @@
+package dev.pando.donations.files;
+
+import dev.pando.donations.files.ReadOptions.Option;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/// The reading options, and the values that each accepts.
+final class OptionTable {
+
+    private static final Map<String, Option> OPTIONS = new LinkedHashMap<>();
+
+    /// Each returns the value in its standard spelling, or throws an [IllegalArgumentException].
+    private static final Map<String, UnaryOperator<String>> CHECKS = Map.of(
+            "delimiter", OptionTable::delimiter,
+            "charset", OptionTable::charset,
+            "currency", code -> CurrencyMarks.currency(code).getCode(),
+            "decimal", mark -> mark.equals(".") ? "point" : mark.equals(",") ? "comma" : mark,
+            "zone", zone -> Zones.named(zone).getId(),
+            "where", Rule::checked,
+            "skip", Rule::checked,
+            "refund-where", Rule::checked);
+
+    static {
+        one("layout", "NAME", "A built-in layout, or none. Default: recognised by the header.");
+        many("donor", "COLUMN", "Column of the donor's name. Repeat it for first and last name. Default: donor.");
+        many("donor-fallback", "COLUMN", "Column that names the donor where the donor's columns are empty.");
+        choice("anonymous", "What to do with rows that name no donor. Default: record.", "record", "reject");
+        many("amount", "COLUMN", "Column of the amount. If repeated, each amount is a donation. Default: amount.");
+        choice("units", "Whether amounts count whole (major) units or cents (minor).", "major", "minor");
+        choice("round", "How to round amounts with too many decimals. Default: reject.", "half-up", "half-even");
+        one("currency", "CODE", "Currency of the amounts that name none, such as AUD.");
+        one("currency-column", "COLUMN", "Column of the currency. Default: currency.");
+        one("region", "NAME", "Region of all donations or, with a region column, of those without one.");
+        one("region-column", "COLUMN", "Column of the region. Default: region, unless a region is given.");
+        one("time", "TIME", "Time of all donations, such as 2025-01-31.");
+        many("time-column", "COLUMN", "Column of the time. Repeat it for date and time of day. Default: none.");
+        one("zone", "ZONE", "Time zone of times without an offset, such as Europe/Berlin. Default: UTC.");
+        one("zone-column", "COLUMN", "Column of the time zone.");
+        choice("calendar", "Calendar of the dates. Default: gregorian.", "gregorian", "hijri", "buddhist");
+        one("id", "COLUMN", "Column of the id. Default: ids are derived from the source and the content.");
+        one("source-column", "COLUMN", "Column of the source, as in an export of a ledger.");
+        many("where", "COLUMN=VALUE", "Reads only such rows. A|B is either value, * is any text, != negates.");
+        many("skip", "COLUMN=VALUE", "Leaves such rows out.");
+        many("refund-where", "COLUMN=VALUE", "Such rows are refunds.");
+        choice("negative", "What a negative amount is. Default: refund.", "refund", "expense");
+        one("refunded-column", "COLUMN", "Column of the amount that was refunded of the row's donation.");
+        one("refund-time-column", "COLUMN", "Column of the time of that refund.");
+        one("refund-of", "COLUMN", "Column with the id of the donation that a refund row belongs to.");
+        one("fee-column", "COLUMN", "Column of the fee, whose sum is reported. Donations are recorded gross.");
+        choice("totals", "What to do with rows that may be totals or donations. Default: ask.", "skip", "record");
+        many("ignore", "COLUMN", "A column that is not to be asked about.");
+        one("sheet", "NAME", "Sheet of a workbook, or * for all. Default: the only one with data.");
+        one("delimiter", "CHAR", "The character between columns, such as ; or tab. Default: detected.");
+        one("charset", "NAME", "Encoding of a file without a byte-order mark. Default: UTF-8.");
+        choice("decimal", "The mark before the decimals of an amount. Default: detected.", "point", "comma");
+        choice(
+                "dates",
+                "What 03/02/13 means; excel for numbers of days. Default: detected.",
+                "day-first",
+                "month-first",
+                "year-first",
+                "excel");
+    }
+
+    private OptionTable() {}
+
+    private static void one(String name, String label, String description) {
+        OPTIONS.put(name, new Option(name, label, false, List.of(), description));
+    }
+
+    private static void many(String name, String label, String description) {
+        OPTIONS.put(name, new Option(name, label, true, List.of(), description));
+    }
+
+    private static void choice(String name, String description, String... choices) {
+        OPTIONS.put(name, new Option(name, String.join("|", choices), false, List.of(choices), description));
+    }
+
+    static List<Option> options() {
+        return new ArrayList<>(OPTIONS.values());
+    }
+
+    static Option option(String name) {
+        Option option = OPTIONS.get(name);
+        if (option == null) {
+            throw new IllegalArgumentException(name + ": there is no such option");
+        }
+        return option;
+    }
+
+    /// The value in its standard spelling.
+    static String checked(String name, String value) {
+        List<String> choices = option(name).choices();
+        try {
+            String text = CHECKS.getOrDefault(name, UnaryOperator.identity()).apply(value);
+            if (text.isBlank() && !name.equals("delimiter")) {
+                throw new IllegalArgumentException("is empty");
+            }
+            if (choices.isEmpty()) {
+                return text.replace('\n', ' ').replace('\r', ' ');
+            }
+            if (!choices.contains(text.toLowerCase(Locale.ROOT))) {
+                throw new IllegalArgumentException("is none of " + String.join(", ", choices));
+            }
+            return text.toLowerCase(Locale.ROOT);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static String delimiter(String text) {
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "tab", "\\t", "\t" -> "tab";
+            case "space", " " -> "space";
+            case "\"", "\n", "\r" -> throw new IllegalArgumentException("must not be a quote or a line break");
+            case String _ when text.length() == 1 -> text;
+            default -> throw new IllegalArgumentException("is not one character, nor tab");
+        };
+    }
+
+    private static String charset(String name) {
+        if (!name.matches("[A-Za-z0-9][A-Za-z0-9._:+-]{0,39}") || !Charset.isSupported(name)) {
+            throw new IllegalArgumentException("is unknown; try UTF-8 or windows-1252");
+        }
+        return Charset.forName(name).name();
+    }
+}

@@ -1,0 +1,51 @@
+package dev.pando.donations.files;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/// A condition on a column, as the options `where`, `skip` and `refund-where` state it: `Status=Paid|Refunded`,
+/// `Type!=*Hold*`. Case does not matter.
+///
+/// @param patterns folded, each cut at its wildcards
+record Rule(String column, boolean negated, List<List<String>> patterns) {
+
+    static Rule of(String text) {
+        int equals = text.indexOf('=');
+        boolean negated = equals > 0 && text.charAt(equals - 1) == '!';
+        String column = text.substring(0, Math.max(0, negated ? equals - 1 : equals)).strip();
+        if (column.isEmpty()) {
+            throw new IllegalArgumentException("expected COLUMN=VALUE, such as Status=Paid");
+        }
+        return new Rule(
+                column,
+                negated,
+                Stream.of(text.substring(equals + 1).split("\\|", -1))
+                        .map(value -> List.of(PlainText.folded(value).split("\\*", -1)))
+                        .toList());
+    }
+
+    static String checked(String text) {
+        var _ = of(text);
+        return text;
+    }
+
+    /// @param value folded
+    boolean matches(String value) {
+        return negated != patterns.stream().anyMatch(parts -> matches(parts, value));
+    }
+
+    private static boolean matches(List<String> parts, String value) {
+        if (parts.size() == 1 || !value.startsWith(parts.getFirst())) {
+            return parts.size() == 1 && value.equals(parts.getFirst());
+        }
+        int at = parts.getFirst().length();
+        for (String part : parts.subList(1, parts.size() - 1)) {
+            int found = value.indexOf(part, at);
+            if (found < 0) {
+                return false;
+            }
+            at = found + part.length();
+        }
+        return value.length() - parts.getLast().length() >= at && value.endsWith(parts.getLast());
+    }
+}

@@ -1,0 +1,70 @@
+package dev.pando.donations.files;
+
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Time zones as files name them: `Europe/Berlin`, `PDT`, `GMT+01:00`.
+final class Zones {
+
+    /// India, Ireland or Israel; North America, China or Cuba; the Atlantic or Arabia.
+    private static final Set<String> AMBIGUOUS = Set.of("ist", "ast");
+
+    /// An abbreviation states an offset, whatever the date. The JDK maps some to regions, and `BST` to Bangladesh.
+    /// `CST` is read as in PayPal's files, for North America.
+    private static final String ABBREVIATIONS = """
+        z utc ut gmt wet=+00 bst west cet mez wat=+01 cest mesz eet sast cat=+02 eest msk eat trt idt=+03 gst=+04 \
+        pkt=+05 npt=+05:45 ict wib=+07 sgt hkt myt pht awst wita=+08 jst kst wit=+09 acst=+09:30 aest=+10 \
+        acdt=+10:30 aedt=+11 nzst=+12 nzdt=+13 ndt=-02:30 adt brt art=-03 nst=-03:30 edt=-04 est cdt cot=-05 \
+        cst mdt=-06 mst pdt=-07 pst akdt=-08 akst=-09 hst=-10""";
+
+    private static final Pattern OFFSET = Pattern.compile("(?:utc|gmt)? ?([+-])([0-9]{1,2})(?::?([0-9]{2}))?");
+    private static final Map<String, ZoneId> NAMES = names();
+
+    private Zones() {}
+
+    private static Map<String, ZoneId> names() {
+        Map<String, ZoneId> names = new HashMap<>();
+        ZoneId.getAvailableZoneIds().stream()
+                .filter(id -> id.contains("/"))
+                .forEach(id -> names.put(id.toLowerCase(Locale.ROOT), ZoneId.of(id)));
+        Matcher group = Pattern.compile("([a-z ]+)=(\\S+)").matcher(ABBREVIATIONS);
+        while (group.find()) {
+            for (String name : group.group(1).strip().split(" ", -1)) {
+                names.put(name, ZoneOffset.of(group.group(2)));
+            }
+        }
+        return Map.copyOf(names);
+    }
+
+    static Optional<ZoneId> find(String text) {
+        String name = PlainText.folded(text);
+        Matcher offset = OFFSET.matcher(name);
+        if (!offset.matches()) {
+            return Optional.ofNullable(NAMES.get(name));
+        }
+        int sign = offset.group(1).equals("-") ? -1 : 1;
+        int minutes = offset.group(3) == null ? 0 : Integer.parseInt(offset.group(3));
+        try {
+            return Optional.of(ZoneOffset.ofHoursMinutes(sign * Integer.parseInt(offset.group(2)), sign * minutes));
+        } catch (DateTimeException _) {
+            return Optional.empty();
+        }
+    }
+
+    static boolean isAmbiguous(String text) {
+        return AMBIGUOUS.contains(PlainText.folded(text));
+    }
+
+    static ZoneId named(String text) {
+        return find(text)
+                .orElseThrow(() -> new IllegalArgumentException("is no time zone such as Europe/Berlin or +05:30"));
+    }
+}
