@@ -113,10 +113,13 @@ final class Demo implements AutoCloseable {
     // ---- start
 
     /// Starts the ledger, the nodes and this process's own node, and waits until all know each other.
-    void start(@Nullable Path ledgerFolder) throws IOException, InterruptedException {
+    ///
+    /// @param guard sees the ledger before any node starts
+    void start(@Nullable Path ledgerFolder, Consumer<Ledger> guard) throws IOException, InterruptedException {
         Runtime.getRuntime().addShutdownHook(shutdown);
         LedgerServer server = keep(ledgerFolder == null ? LedgerServer.inMemory() : LedgerServer.at(ledgerFolder));
         Ledger ledger = keep(Ledger.open(server.config()));
+        guard.accept(ledger);
         List<Integer> taken = FreePorts.take(2 * size + 1);
         List<Integer> ports = taken.subList(0, size + 1);
         List<Integer> pages = taken.subList(size + 1, taken.size());

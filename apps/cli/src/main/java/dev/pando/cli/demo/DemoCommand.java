@@ -64,6 +64,9 @@ public final class DemoCommand implements Subcommand, Callable<Integer> {
     @Nullable
     Path ledger;
 
+    @Option(names = "--force", description = "Adds the demo's donations also to a ledger that has other ones.")
+    boolean force;
+
     @Option(
             names = "--resume",
             description = "Goes on with the ledger of a run after which no node was left, and kills none.")
@@ -118,7 +121,11 @@ public final class DemoCommand implements Subcommand, Callable<Integer> {
                         verbose ? "INFO" : "WARN",
                         err::println)) {
             try {
-                demo.start(ledger);
+                demo.start(ledger, open -> {
+                    if (!force) {
+                        LedgerGuard.requireOnlyDemoDonations(open, imports.sourceName());
+                    }
+                });
             } catch (LedgerException | IllegalArgumentException e) {
                 throw ledger == null ? e : new UsageException("--ledger: " + e.getMessage(), e);
             }

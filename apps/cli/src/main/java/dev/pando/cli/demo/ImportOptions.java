@@ -9,6 +9,9 @@ import picocli.CommandLine.Option;
 /// Which donations the demonstration processes.
 final class ImportOptions {
 
+    /// The source of the invented donations.
+    static final String SAMPLE = "sample";
+
     @Option(
             names = "--input",
             paramLabel = "FILE",
@@ -19,6 +22,6 @@ final class ImportOptions {
     ReadingOptions reading = new ReadingOptions();
 
     String sourceName() {
-        return inputs.isEmpty() ? "sample" : reading.source();
+        return inputs.isEmpty() ? SAMPLE : reading.source();
     }
 }
