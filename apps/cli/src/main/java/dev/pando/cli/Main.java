@@ -1,6 +1,7 @@
 package dev.pando.cli;
 
 import dev.pando.core.spi.MinRunnable;
+import dev.pando.donations.LedgerException;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import picocli.AutoComplete.GenerateCompletion;
@@ -48,10 +49,10 @@ public final class Main implements Runnable {
         ServiceLoader.load(Subcommand.class).forEach(subcommand -> pando.addSubcommand(new CommandLine(subcommand)));
         return pando.setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionExceptionHandler((failure, commandLine, _) -> {
-                    // One line for what the user can mend; the log has the rest when asked for.
-                    if (failure instanceof UsageException) {
+                    // One line for what the user can fix; the log has the rest when asked for.
+                    if (failure instanceof UsageException || failure instanceof LedgerException) {
                         commandLine.getErr().println("pando: " + failure.getMessage());
-                        return 2;
+                        return failure instanceof UsageException ? 2 : 1;
                     }
                     commandLine.getErr().println("pando: " + failure);
                     failure.printStackTrace(commandLine.getErr());

@@ -3,20 +3,21 @@ package dev.pando.cli.imports;
 import de.siegmar.fastcsv.writer.CsvWriter;
 import dev.pando.cli.Subcommand;
 import dev.pando.cli.UsageException;
+import dev.pando.cli.node.Given;
 import dev.pando.donations.Donation;
 import dev.pando.donations.DonationQuery;
-import dev.pando.donations.Entry;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -42,9 +43,8 @@ public final class ExportCommand implements Subcommand, Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private Path file;
 
-    @Option(names = "--ledger", paramLabel = "FOLDER", required = true, description = "The ledger's folder.")
-    @SuppressWarnings("NullAway.Init") // picocli sets it
-    private Path ledger;
+    @Mixin
+    ReaderOptions from = new ReaderOptions();
 
     @Option(names = "--source", paramLabel = "NAME", description = "Only donations from this source.")
     @Nullable
@@ -55,30 +55,48 @@ public final class ExportCommand implements Subcommand, Callable<Integer> {
     private CommandSpec spec;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws InterruptedException {
         DonationQuery query =
-                source == null ? DonationQuery.all() : DonationQuery.all().source(source);
+                source == null ? DonationQuery.all() : new Given<>("--source", source).use(DonationQuery.all()::source);
         long count;
-        try (LedgerFolder folder = LedgerFolder.openExisting(ledger);
-                Writer writer = Files.newBufferedWriter(file, StandardOpenOption.CREATE_NEW)) {
-            // Else Excel takes it for the encoding of Windows.
-            writer.write(BYTE_ORDER_MARK);
-            try (CsvWriter csv = CsvWriter.builder().build(writer);
-                    Stream<Entry> entries = folder.ledger().entries(query)) {
-                csv.writeRecord("id", "donor", "amount", "currency", "region", "time", "zakat", "source");
-                count = entries.peek(entry -> write(csv, entry)).count();
-            }
+        try (LedgerReader ledger = from.open(spec.commandLine().getErr())) {
+            count = export(ledger, query);
         } catch (FileAlreadyExistsException e) {
             throw new UsageException(file + ": exists already. Pass a new file", e);
-        } catch (IOException e) {
-            throw new UsageException(file + ": cannot be written: " + e.getMessage(), e);
+        } catch (IOException | UncheckedIOException e) {
+            throw new UsageException(file + ": cannot be written: " + e, e);
         }
         spec.commandLine().getOut().println(ImportReport.counted(count, "donation", "donations") + " in " + file);
         spec.commandLine().getOut().flush();
         return 0;
     }
 
-    private static void write(CsvWriter csv, Entry entry) {
+    /// A failed export leaves no file that could pass for a whole one. A temporary file is readable by its owner only.
+    private long export(LedgerReader ledger, DonationQuery query) throws IOException, InterruptedException {
+        if (Files.exists(file)) {
+            throw new FileAlreadyExistsException(file.toString());
+        }
+        Path draft = Files.createTempFile(file.toAbsolutePath().getParent(), ".export", ".draft");
+        try {
+            AtomicLong count = new AtomicLong();
+            try (Writer writer = Files.newBufferedWriter(draft);
+                    CsvWriter csv = CsvWriter.builder().build(writer)) {
+                // Else Excel takes it for the encoding of Windows.
+                writer.write(BYTE_ORDER_MARK);
+                csv.writeRecord("id", "donor", "amount", "currency", "region", "time", "zakat", "source");
+                ledger.forEach(query, row -> {
+                    write(csv, row);
+                    count.incrementAndGet();
+                });
+            }
+            Files.move(draft, file);
+            return count.get();
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+    }
+
+    private static void write(CsvWriter csv, LedgerReader.Row entry) {
         Donation donation = entry.donation();
         csv.writeRecord(
                 text(donation.id()),

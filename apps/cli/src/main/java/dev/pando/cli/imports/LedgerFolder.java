@@ -8,7 +8,6 @@ import dev.pando.donations.ImportRun.Counts;
 import dev.pando.donations.Ledger;
 import dev.pando.donations.LedgerException;
 import dev.pando.donations.LedgerServer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// The ledger in a folder, as `pando demo --ledger` makes it, opened by this process.
@@ -35,14 +34,6 @@ final class LedgerFolder implements Destination {
         } catch (LedgerException | IllegalArgumentException e) {
             throw new UsageException("--ledger: " + e.getMessage(), e);
         }
-    }
-
-    /// Opens a ledger that exists.
-    static LedgerFolder openExisting(Path folder) {
-        if (!Files.isDirectory(folder)) {
-            throw new UsageException("--ledger: there is no ledger " + folder);
-        }
-        return open(folder);
     }
 
     Ledger ledger() {

@@ -53,7 +53,8 @@ final class ServiceClient implements AutoCloseable {
     /// A service.
     ///
     /// @param url without a path, or with that of a proxy
-    record Target(URI url, Optional<String> token) {}
+    /// @param option the option that has named it, for messages
+    record Target(URI url, Optional<String> token, String option) {}
 
     /// Why a request has to wait, and how long.
     private record Delay(String why, Duration pause) {}
@@ -66,7 +67,7 @@ final class ServiceClient implements AutoCloseable {
     }
 
     /// Reads the URL of a service. Messages do not repeat it, since it may have a password.
-    static URI url(String text) {
+    static URI url(String option, String text) {
         try {
             URI url = new URI(text.endsWith("/") ? text.substring(0, text.length() - 1) : text);
             boolean isWeb = url.getScheme() != null
@@ -78,7 +79,7 @@ final class ServiceClient implements AutoCloseable {
         } catch (URISyntaxException e) {
             // The same message serves.
         }
-        throw new UsageException("--to: is no URL such as http://localhost:8080, without a user and parameters");
+        throw new UsageException(option + ": is no URL such as http://localhost:8080, without a user and parameters");
     }
 
     /// What is there; nothing if it is not.
@@ -123,7 +124,7 @@ final class ServiceClient implements AutoCloseable {
             } catch (IOException e) {
                 if (!reached) {
                     throw new UsageException(
-                            "--to: " + target.url() + " cannot be reached ("
+                            target.option() + ": " + target.url() + " cannot be reached ("
                                     + e.getClass().getSimpleName() + "). Start the service, or pass another URL",
                             e);
                 }
@@ -179,7 +180,7 @@ final class ServiceClient implements AutoCloseable {
     }
 
     private UsageException failure(String why) {
-        return new UsageException("--to: " + target.url() + ": " + why);
+        return new UsageException(target.option() + ": " + target.url() + ": " + why);
     }
 
     @Override

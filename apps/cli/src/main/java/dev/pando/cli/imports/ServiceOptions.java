@@ -37,10 +37,15 @@ final class ServiceOptions {
             }
             return Optional.empty();
         }
-        return Optional.of(new ServiceClient.Target(ServiceClient.url(to), token()));
+        return Optional.of(target("--to", to, tokenFile));
     }
 
-    private Optional<String> token() {
+    /// A service, with the token of the file or else of the environment.
+    static ServiceClient.Target target(String option, String url, @Nullable Path tokenFile) {
+        return new ServiceClient.Target(ServiceClient.url(option, url), token(tokenFile), option);
+    }
+
+    private static Optional<String> token(@Nullable Path tokenFile) {
         if (tokenFile == null) {
             return Optional.ofNullable(System.getenv(VARIABLE)).map(text -> checked(VARIABLE, text));
         }

@@ -6,7 +6,6 @@ import dev.pando.cli.Json;
 import dev.pando.cli.Subcommand;
 import dev.pando.donations.GroupTotal;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -14,6 +13,7 @@ import java.util.function.Function;
 import org.joda.money.Money;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -26,9 +26,8 @@ import picocli.CommandLine.Spec;
         description = "Sums what a ledger holds, by currency.")
 public final class TotalsCommand implements Subcommand, Callable<Integer> {
 
-    @Option(names = "--ledger", paramLabel = "FOLDER", required = true, description = "The ledger's folder.")
-    @SuppressWarnings("NullAway.Init") // picocli sets it
-    private Path ledger;
+    @Mixin
+    ReaderOptions from = new ReaderOptions();
 
     @Option(names = "--source", paramLabel = "NAME", description = "Only donations from this source.")
     @Nullable
@@ -51,10 +50,10 @@ public final class TotalsCommand implements Subcommand, Callable<Integer> {
             SortedMap<String, String> refunded) {}
 
     @Override
-    public Integer call() throws JsonProcessingException {
+    public Integer call() throws JsonProcessingException, InterruptedException {
         SortedMap<String, GroupTotal> sums = new TreeMap<>();
-        try (LedgerFolder folder = LedgerFolder.openExisting(ledger)) {
-            folder.ledger().totals().stream()
+        try (LedgerReader ledger = from.open(spec.commandLine().getErr())) {
+            ledger.totals().stream()
                     .filter(group -> source == null || source.equals(group.source()))
                     .forEach(group -> sums.merge(group.currency(), group, TotalsCommand::plus));
         }

@@ -6,6 +6,7 @@
 /// - `ReadingOptions` says how to read the files; `pando demo` has the same options.
 /// - `Spool` keeps standard input, and `Rejections` the rows that are no donations.
 /// - `ImportReport` is the result.
+/// - `TotalsCommand` and `ExportCommand` use a `LedgerReader`, which `ReaderOptions` opens.
 @NullMarked
 package dev.pando.cli.imports;
 

@@ -96,7 +96,7 @@ public record NodeFile(
 
     /// @throws UsageException when it cannot be read, has something that nobody asks for, or an option that cannot be;
     ///     the message says where
-    static NodeFile read(Path file) {
+    public static NodeFile read(Path file) {
         return from(new Options("", parsed(file)));
     }
 

@@ -1,8 +1,8 @@
 package dev.pando.cli.serve;
 
+import dev.pando.cli.ledger.OpenLedger;
 import dev.pando.cli.node.ClusterOptions;
 import dev.pando.cli.node.Given;
-import dev.pando.cli.serve.LedgerOptions.OpenLedger;
 import dev.pando.cluster.Cluster;
 import dev.pando.core.Node;
 import dev.pando.core.Strategy;

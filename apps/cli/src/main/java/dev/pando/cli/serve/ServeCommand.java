@@ -4,6 +4,8 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import dev.pando.cli.Subcommand;
 import dev.pando.cli.UsageException;
+import dev.pando.cli.ledger.LedgerOptions;
+import dev.pando.cli.ledger.OpenLedger;
 import dev.pando.cli.node.Given;
 import dev.pando.cli.node.HttpOptions;
 import dev.pando.cli.node.MemberOptions;
@@ -122,7 +124,7 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
         if (GlobalOpenTelemetry.isSet()) {
             OpenTelemetryTracing.bind(GlobalOpenTelemetry.get());
         }
-        LedgerOptions.OpenLedger open = LedgerWait.until(
+        OpenLedger open = LedgerWait.until(
                 () -> ledger.open(file, hasCluster),
                 name,
                 config,

@@ -1,5 +1,6 @@
 package dev.pando.cli.serve;
 
+import dev.pando.cli.ledger.OpenLedger;
 import dev.pando.cli.node.ClusterOptions;
 import dev.pando.cli.node.Given;
 import dev.pando.cli.node.HttpOptions;
@@ -51,7 +52,7 @@ record ServiceNode(
         Node node,
         ServiceConfig config,
         Given<List<String>> corsOrigins,
-        LedgerOptions.OpenLedger open,
+        OpenLedger open,
         Optional<String> region,
         PrintWriter out) {
 

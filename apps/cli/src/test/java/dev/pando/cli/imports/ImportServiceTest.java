@@ -247,7 +247,9 @@ class ImportServiceTest {
         HttpServer server = script("503 {\"detail\": \"the ledger does not answer\"}");
         List<String> news = new ArrayList<>();
         try (var client = new ServiceClient(
-                new ServiceClient.Target(URI.create(url(server)), Optional.empty()), Duration.ZERO, news::add)) {
+                new ServiceClient.Target(URI.create(url(server)), Optional.empty(), "--to"),
+                Duration.ZERO,
+                news::add)) {
             assertThatThrownBy(() -> client.get("/imports/1"))
                     .isInstanceOf(UsageException.class)
                     .hasMessageContaining("the ledger does not answer. Run the same command again to go on");

@@ -1,4 +1,4 @@
-package dev.pando.cli.serve;
+package dev.pando.cli.ledger;
 
 import dev.pando.cli.UsageException;
 import dev.pando.cli.node.Given;
@@ -17,23 +17,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Option;
 
-/// Where donations are recorded.
-final class LedgerOptions {
+/// The options that name a ledger, the same for `pando serve` and for each command that uses one.
+public final class LedgerOptions {
 
     private static final Logger log = LoggerFactory.getLogger(LedgerOptions.class);
 
     private static final String URL = "jdbc:";
     private static final int CONNECTIONS = 8;
 
-    /// Short, so that a client soon hears that the database is away.
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    /// Short, so that a client soon hears that the database is unavailable.
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     @Option(
             names = "--ledger",
             paramLabel = "FOLDER|URL",
             description =
-                    "Where donations are recorded: a folder of this machine, for one node alone, or the JDBC URL of"
-                            + " a PostgreSQL or H2 server. Default: ~/.pando/ledger.")
+                    "The ledger: a folder of this machine, or the JDBC URL of a PostgreSQL or H2 server. A cluster"
+                            + " needs a server. Default: ~/.pando/ledger.")
     @Nullable
     String ledger;
 
@@ -48,25 +48,33 @@ final class LedgerOptions {
     @Nullable
     Path passwordFile;
 
+    /// Opens the ledger of a service, and creates it if there is none.
+    ///
     /// @throws LedgerException if its database server is unavailable for now
     /// @throws UsageException if it cannot be used, or nodes of a cluster would each have their own
-    OpenLedger open(NodeFile file, boolean hasCluster) {
-        Given<String> place = Given.first(
-                        "--ledger", ledger, "ledger", file.service().ledger())
-                .orElseGet(() -> new Given<>(
-                        "--ledger",
-                        Path.of(System.getProperty("user.home"), ".pando", "ledger")
-                                .toString()));
+    public OpenLedger open(NodeFile file, boolean hasCluster) {
+        Given<String> place = place(file);
         try {
-            return place.value().startsWith(URL) || place.value().contains("://")
-                    ? ofServer(place, file)
-                    : ofFolder(place, hasCluster);
+            return isUrl(place) ? ofServer(place, file) : ofFolder(place, hasCluster);
         } catch (LedgerException e) {
             if (e.isTemporary() && place.value().startsWith(URL)) {
                 throw e;
             }
             throw place.refused(e);
         }
+    }
+
+    /// The folder or the URL.
+    Given<String> place(NodeFile file) {
+        return Given.first("--ledger", ledger, "ledger", file.service().ledger())
+                .orElseGet(() -> new Given<>(
+                        "--ledger",
+                        Path.of(System.getProperty("user.home"), ".pando", "ledger")
+                                .toString()));
+    }
+
+    static boolean isUrl(Given<String> place) {
+        return place.value().startsWith(URL) || place.value().contains("://");
     }
 
     private static OpenLedger ofFolder(Given<String> place, boolean hasCluster) {
@@ -79,6 +87,16 @@ final class LedgerOptions {
     }
 
     private OpenLedger ofServer(Given<String> place, NodeFile file) {
+        return new OpenLedger(migrated(settings(server(place, file))), Optional.empty(), shown(place));
+    }
+
+    /// The URL without its parameters, which may hold a password.
+    static String shown(Given<String> url) {
+        return url.value().replaceFirst("[?;].*", "");
+    }
+
+    /// How to reach a database server.
+    LedgerConfig server(Given<String> place, NodeFile file) {
         String url = place.value();
         if (!url.startsWith("jdbc:postgresql:") && !url.startsWith("jdbc:h2:tcp:") && !url.startsWith("jdbc:h2:ssl:")) {
             throw place.refused("the URL is none of a PostgreSQL or H2 server; it begins with jdbc:postgresql:,"
@@ -89,12 +107,11 @@ final class LedgerOptions {
                 .map(Given::value)
                 .orElse("");
         String password = password(file);
-        LedgerConfig config = settings(place.use(_ -> LedgerConfig.of(url, name, password)));
-        return new OpenLedger(migrated(config), Optional.empty(), url.replaceFirst("[?;].*", ""));
+        return place.use(_ -> LedgerConfig.of(url, name, password));
     }
 
     private static LedgerConfig settings(LedgerConfig config) {
-        return config.connections(CONNECTIONS).timeout(PATIENCE);
+        return config.connections(CONNECTIONS).timeout(TIMEOUT);
     }
 
     /// Always checks for migrations, since not each one adds something that opening the ledger would miss. Opens the
@@ -140,18 +157,6 @@ final class LedgerOptions {
             return Files.readString(file.value()).strip();
         } catch (IOException e) {
             throw file.refused(file.value() + " cannot be read: " + e);
-        }
-    }
-
-    /// A ledger, and its database if that runs in this JVM.
-    ///
-    /// @param place for people to read
-    record OpenLedger(Ledger ledger, Optional<LedgerServer> server, String place) implements AutoCloseable {
-
-        @Override
-        public void close() {
-            ledger.close();
-            server.ifPresent(LedgerServer::close);
         }
     }
 }

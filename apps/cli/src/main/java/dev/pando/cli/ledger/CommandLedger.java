@@ -1,0 +1,127 @@
+package dev.pando.cli.ledger;
+
+import dev.pando.cli.UsageException;
+import dev.pando.cli.node.Given;
+import dev.pando.cli.node.NodeFile;
+import dev.pando.donations.Ledger;
+import dev.pando.donations.LedgerConfig;
+import dev.pando.donations.LedgerException;
+import dev.pando.donations.LedgerServer;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// The ledger of a command that ends by itself: the options of `pando serve`, or the service's configuration file.
+///
+/// Each method throws a [UsageException] that names the option if the ledger cannot be used.
+public final class CommandLedger {
+
+    @Mixin
+    LedgerOptions options = new LedgerOptions();
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Reads the ledger's options from this configuration file of pando serve.")
+    @Nullable
+    Path configFile;
+
+    /// Whether the user has named a ledger. Otherwise it is the default of `pando serve`.
+    public boolean isGiven() {
+        return options.ledger != null || configFile != null;
+    }
+
+    /// Whether the folder or the database has a ledger.
+    public boolean exists() {
+        NodeFile file = file();
+        Given<String> place = options.place(file);
+        return LedgerOptions.isUrl(place) ? hasLedger(place, options.server(place, file)) : hasLedger(place);
+    }
+
+    /// Opens the ledger, and creates it if there is none.
+    public OpenLedger openOrCreate() {
+        NodeFile file = file();
+        Given<String> place = options.place(file);
+        try {
+            return LedgerOptions.isUrl(place)
+                    ? new OpenLedger(open(options.server(place, file)), Optional.empty(), LedgerOptions.shown(place))
+                    : openFolder(place);
+        } catch (LedgerException e) {
+            throw place.refused(e);
+        }
+    }
+
+    /// Opens a ledger that exists, so that a mistyped name is an error and not an empty ledger.
+    public OpenLedger open() {
+        if (!exists()) {
+            Given<String> place = options.place(file());
+            throw place.refused("there is no ledger in "
+                    + (LedgerOptions.isUrl(place) ? LedgerOptions.shown(place) : place.value()));
+        }
+        return openOrCreate();
+    }
+
+    private NodeFile file() {
+        return configFile == null ? NodeFile.none() : NodeFile.read(configFile);
+    }
+
+    /// Migrates only tables that cannot be used as they are, so a user who may only read is enough otherwise.
+    private static Ledger open(LedgerConfig config) {
+        try {
+            return Ledger.open(config);
+        } catch (LedgerException e) {
+            if (e.isTemporary()) {
+                throw e;
+            }
+            Ledger.migrate(config);
+            return Ledger.open(config);
+        }
+    }
+
+    private static OpenLedger openFolder(Given<String> place) {
+        LedgerServer server = place.use(folder -> LedgerServer.at(Path.of(folder)));
+        try {
+            return new OpenLedger(Ledger.open(server.config()), Optional.of(server), place.value());
+        } catch (LedgerException e) {
+            server.close();
+            throw e;
+        }
+    }
+
+    private static boolean hasLedger(Given<String> place) {
+        Path folder = place.use(Path::of);
+        if (!Files.isDirectory(folder)) {
+            return false;
+        }
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "ledger.{db,sqlite,mv.db}")) {
+            return files.iterator().hasNext();
+        } catch (IOException e) {
+            throw place.refused(folder + " cannot be read: " + e);
+        }
+    }
+
+    private static boolean hasLedger(Given<String> place, LedgerConfig config) {
+        try (Connection connection = DriverManager.getConnection(config.url(), config.user(), config.password());
+                Statement statement = connection.createStatement()) {
+            statement.execute("select id from donation where 1 = 0");
+            return true;
+        } catch (SQLException e) {
+            // A missing table in PostgreSQL, and in H2.
+            if ("42P01".equals(e.getSQLState())
+                    || String.valueOf(e.getSQLState()).startsWith("42S")) {
+                return false;
+            }
+            throw place.refused("ledger " + LedgerOptions.shown(place) + " cannot be opened: "
+                    + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+        }
+    }
+}
