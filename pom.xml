@@ -413,7 +413,7 @@
         <artifactId>lincheck</artifactId>
         <version>3.7</version>
       </dependency>
-      <!-- Tests: a Kubernetes API server that keeps objects and tells of changes. -->
+      <!-- Tests: a Kubernetes API server that keeps objects and reports changes. -->
       <dependency>
         <groupId>io.fabric8</groupId>
         <artifactId>kubernetes-server-mock</artifactId>

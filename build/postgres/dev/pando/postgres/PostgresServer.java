@@ -29,9 +29,9 @@ public final class PostgresServer implements AutoCloseable {
     public static final String MISSING =
             "initdb and postgres of PostgreSQL are missing (Debian: apt-get install postgresql)";
 
-    private static final Duration CREATES = Duration.ofMinutes(2);
-    private static final long STARTS_NANOS = Duration.ofMinutes(1).toNanos();
-    private static final Duration ENDS = Duration.ofMinutes(1);
+    private static final Duration CREATE_TIMEOUT = Duration.ofMinutes(2);
+    private static final long START_TIMEOUT_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final Duration STOP_TIMEOUT = Duration.ofMinutes(1);
     private static final int PAUSE_MILLIS = 20;
 
     private final Path programs;
@@ -102,7 +102,7 @@ public final class PostgresServer implements AutoCloseable {
 
     private void execute(String program, String... options) throws IOException, InterruptedException {
         Process process = run(program, options);
-        if (!process.waitFor(CREATES.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
+        if (!process.waitFor(CREATE_TIMEOUT.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
             process.destroyForcibly();
             throw new IllegalStateException(program + " has failed:\n" + Files.readString(log()));
         }
@@ -148,7 +148,7 @@ public final class PostgresServer implements AutoCloseable {
         // Sockets in the file system would be shared with the servers of other networks.
         Stream.concat(Stream.of("listen_addresses=127.0.0.1", "unix_socket_directories="), settings.stream())
                 .forEach(setting -> options.addAll(List.of("-c", setting)));
-        long deadline = System.nanoTime() + STARTS_NANOS;
+        long deadline = System.nanoTime() + START_TIMEOUT_NANOS;
         while (!answers()) {
             if (System.nanoTime() - deadline > 0) {
                 throw new IllegalStateException("PostgreSQL does not start:\n" + Files.readString(log()));
@@ -186,6 +186,6 @@ public final class PostgresServer implements AutoCloseable {
             return;
         }
         run("pg_ctl", "stop", "-D", data().toString(), "-m", "immediate");
-        running.onExit().orTimeout(ENDS.toSeconds(), TimeUnit.SECONDS).join();
+        running.onExit().orTimeout(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
 }

@@ -42,7 +42,7 @@ import java.util.function.Supplier;
 /// [dev.pando.cluster.discovery.Topologies].
 public final class Cluster implements Supervisable {
 
-    private static final Duration LEAVE = Duration.ofSeconds(10);
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(10);
 
     private final Node node;
     private final Sessions sessions;
@@ -63,7 +63,7 @@ public final class Cluster implements Supervisable {
         this.failureTimeout = failureTimeout;
         this.engines = engines;
         this.name = name;
-        node.speak(Member.PROTOCOLS);
+        node.addProtocols(Member.PROTOCOLS);
         node.attach(sessions);
     }
 
@@ -123,7 +123,7 @@ public final class Cluster implements Supervisable {
     /// Joins when it is started, leaves when it is stopped: the first child of an application's tree.
     @Override
     public ChildSpec childSpec() {
-        return ChildSpec.of("cluster", member()).shutdown(LEAVE).name(Member.NAME);
+        return ChildSpec.of("cluster", member()).shutdown(LEAVE_TIMEOUT).name(Member.NAME);
     }
 
     public Node node() {

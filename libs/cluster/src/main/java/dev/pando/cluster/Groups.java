@@ -70,7 +70,7 @@ public final class Groups implements Supervisable {
         this.node = cluster.node();
         this.server = new Name("pando.groups." + scope);
         this.table = new GroupTable(node, server);
-        node.speak(Protocols.of(GroupSync.class));
+        node.addProtocols(Protocols.of(GroupSync.class));
     }
 
     /// The groups of the default scope, which live while their [#childSpec] runs.
@@ -129,7 +129,7 @@ public final class Groups implements Supervisable {
     public int join(Object group, Collection<Pid> pids) {
         requireHere(pids);
         if (!table.has(group)) {
-            requireTravels(group);
+            requireSerializable(group);
         }
         return table.join(group, List.copyOf(pids));
     }
@@ -163,7 +163,7 @@ public final class Groups implements Supervisable {
 
     /// Fails here and now, not where the servers would have to tell each other: has it encoded, for a process that
     /// never was.
-    private void requireTravels(Object group) {
+    private void requireSerializable(Object group) {
         var change = new GroupSync.Change(new Payload(group), true, List.of(Long.MAX_VALUE));
         node.cast(NOBODY, new GroupSync.News(NOBODY, List.of(change)));
     }

@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
 public final class Succession {
 
     /// What a server does with one message takes no longer, unless code of a user hangs.
-    private static final Duration LIMIT = Duration.ofSeconds(5);
+    private static final Duration MESSAGE_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final Duration MOMENT = Duration.ofMillis(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
 
     private final Duration limit;
     private @Nullable Pid server;
     private boolean busy;
 
     public Succession() {
-        this(LIMIT);
+        this(MESSAGE_TIMEOUT);
     }
 
     /// @param limit how long a successor waits
@@ -40,7 +40,7 @@ public final class Succession {
                 throw new IllegalStateException("the server before " + Self.pid() + " is still busy after "
                         + limit.toMillis() + " ms: it may hang in code that was given to it");
             }
-            Self.sleep(MOMENT);
+            Self.sleep(POLL_INTERVAL);
         }
         try {
             return first.get();

@@ -19,7 +19,7 @@ class ClusterConfigTest {
     private final ClusterConfig config = ClusterConfig.of("test");
 
     @Test
-    void aClusterIsOfThisMachineUnlessToldOtherwise() {
+    void aClusterIsOfThisMachineByDefault() {
         assertThat(config.address()).isEqualTo(InetAddress.ofLiteral("127.0.0.1"));
         assertThat(config.port()).isEqualTo(7800);
         assertThat(config.hosts()).isEmpty();

@@ -49,7 +49,7 @@ class GroupBroadcastTest extends GroupsFixture {
     }
 
     @Test
-    void aMessageThatCannotTravelReachesNobodyNotEvenHere() {
+    void aMessageThatIsNotSerializableReachesNobodyNotEvenHere() {
         List<Party> two = parties(2);
         BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
         Pid here = two.get(0).node().spawn(() -> heard.add(Self.receive(Unlisted.class)));
@@ -69,7 +69,7 @@ class GroupBroadcastTest extends GroupsFixture {
     void theMembersOfAGroupCanBeAskedAllAtOnce() {
         List<Party> two = parties(2);
         Node node = two.get(0).node();
-        two.forEach(party -> party.node().speak(Protocols.of(Echo.class)));
+        two.forEach(party -> party.node().addProtocols(Protocols.of(Echo.class)));
         List<Pid> members =
                 two.stream().map(party -> party.node().start(new Echo())).toList();
         two.get(0).groups().join("g", members.get(0));

@@ -129,7 +129,7 @@ class GroupMembershipTest extends GroupsFixture {
     }
 
     @Test
-    void whoeverIsToldOfAMembersEndDoesNotFindItInAGroup() throws InterruptedException {
+    void whoeverIsNotifiedOfAMembersEndDoesNotFindItInAGroup() throws InterruptedException {
         Party a = party("a");
         BlockingQueue<Object> found = new LinkedBlockingQueue<>();
         for (int i = 0; i < 200; i++) {
@@ -188,7 +188,7 @@ class GroupMembershipTest extends GroupsFixture {
     }
 
     @Test
-    void aGroupWhoseNameCannotTravelIsRefusedWhereItIsJoined() {
+    void aGroupWhoseNameIsNotSerializableIsRefusedWhereItIsJoined() {
         Party a = party("a");
         Pid pid = a.process();
 

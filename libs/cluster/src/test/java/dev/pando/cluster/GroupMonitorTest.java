@@ -50,7 +50,7 @@ class GroupMonitorTest extends GroupsFixture {
     }
 
     @Test
-    void aMonitorOfTheScopeIsToldOfAllGroups() throws InterruptedException {
+    void aMonitorOfTheScopeIsNotifiedOfAllGroups() throws InterruptedException {
         Party a = party("a");
         Pid first = a.member("g");
         BlockingQueue<Object> heard = new LinkedBlockingQueue<>();

@@ -85,7 +85,7 @@ class GroupReplicationTest extends GroupsFixture {
     }
 
     @Test
-    void aScopeThatStopsInOrderTakesItsMembersWithItForTheOthersUntilItIsStartedAgain() {
+    void aScopeThatStopsGracefullyTakesItsMembersWithItForTheOthersUntilItIsStartedAgain() {
         List<Party> two = parties(2);
         Groups first = Groups.of(two.get(0).cluster(), "s");
         Supplier<Pid> start = () -> two.get(0).node().start(Supervisor.of(Strategy.ONE_FOR_ONE, first.childSpec()));
@@ -205,7 +205,7 @@ class GroupReplicationTest extends GroupsFixture {
 
     /// S-20.
     @Test
-    void newsOfAServerThatWasNotIntroducedIsDropped() {
+    void updatesOfAServerThatWasNotIntroducedAreDropped() {
         Stage stage = new Stage();
         Pid server = stage.strangers.get(0);
 
@@ -256,7 +256,7 @@ class GroupReplicationTest extends GroupsFixture {
     }
 
     @Test
-    void nonsenseOfANamesakeHurtsNobody() {
+    void nonsenseOfAPeerHurtsNobody() {
         Stage stage = new Stage();
         Pid server = stage.strangers.get(0);
         stage.says(
@@ -275,7 +275,7 @@ class GroupReplicationTest extends GroupsFixture {
     /// A process that has the name of the groups' server on a node without groups.
     private static Pid stranger(Node node, Cluster cluster) {
         assertThat(cluster.nodes()).isNotEmpty();
-        node.speak(Protocols.of(GroupSync.class));
+        node.addProtocols(Protocols.of(GroupSync.class));
         ProcessBody body = GroupsFixture::idle;
         return node.start(body);
     }

@@ -75,7 +75,7 @@ class GroupsIT {
     void aBroadcastToARegionReachesTheProcessorsOfBothNodes() throws Exception {
         List<DonationGroup> three = three().stream()
                 .map(member -> {
-                    member.node().speak(Protocols.of(Donation.class));
+                    member.node().addProtocols(Protocols.of(Donation.class));
                     return new DonationGroup(
                             member.node(), Groups.start(member.party().cluster(), "donation_processors"));
                 })

@@ -138,7 +138,7 @@ class TlsIT {
     }
 
     @Test
-    void onlyTls13WithACertificateOfTheCaIsSpoken() throws Exception {
+    void onlyTls13WithACertificateOfTheCaIsAccepted() throws Exception {
         List<Party> parties = two();
         SSLContext nobody = SSLContext.getInstance("TLS");
         nobody.init(null, new javax.net.ssl.TrustManager[] {TrustAll.INSTANCE}, null);

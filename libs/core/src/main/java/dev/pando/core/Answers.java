@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class Answers {
 
     /// How long callers may ask again for answers that came with a move: an [Exported] does not say.
-    private static final Duration AFTER_MOVE = Duration.ofMinutes(1);
+    private static final Duration RETENTION_AFTER_MOVE = Duration.ofMinutes(1);
 
     private final LocalProcess self;
     private final boolean durable;
@@ -156,7 +156,7 @@ final class Answers {
     }
 
     void restore(List<Exported.Answered> answered) {
-        long until = self.node.deadline(AFTER_MOVE);
+        long until = self.node.deadline(RETENTION_AFTER_MOVE);
         for (Exported.Answered one : answered) {
             if (cache.get(one.request()) == null) {
                 add(

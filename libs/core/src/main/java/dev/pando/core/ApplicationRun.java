@@ -15,7 +15,7 @@ import org.slf4j.event.Level;
 final class ApplicationRun {
 
     /// How often the shutdown looks for a second signal.
-    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration SIGNAL_POLL_INTERVAL = Duration.ofMillis(100);
 
     /// What the leader and the closing of the node may take once the deadline has passed.
     private static final Duration GRACE = Duration.ofSeconds(1);
@@ -94,7 +94,7 @@ final class ApplicationRun {
         node.send(leader, ApplicationLeader.Order.STOP);
         long deadline = node.deadline(application.deadline().plus(GRACE));
         while (!over && shutdown.signals() < 2 && node.host().clock().nanos() - deadline < 0) {
-            scheduler.parkUntil(node.deadline(LOOK));
+            scheduler.parkUntil(node.deadline(SIGNAL_POLL_INTERVAL));
         }
         ApplicationOutcome known = ending;
         ApplicationOutcome found = over && known != null ? known : cutShort(leader);

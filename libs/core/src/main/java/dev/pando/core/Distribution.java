@@ -63,8 +63,8 @@ final class Distribution implements Transport.Inbound {
             this.sent = new NamesSent(way.features());
         }
 
-        boolean send(RemoteSignal signal, boolean patient, int bytesMax) {
-            return send(signal, bytesMax, frame -> way.send(frame, patient), taken -> taken);
+        boolean send(RemoteSignal signal, boolean mayBlock, int bytesMax) {
+            return send(signal, bytesMax, frame -> way.send(frame, mayBlock), taken -> taken);
         }
 
         Sent sendBefore(long deadline, RemoteSignal signal, int bytesMax) {
@@ -139,7 +139,7 @@ final class Distribution implements Transport.Inbound {
         this.starts = new RemoteStarts(node, this);
     }
 
-    void speak(Protocols more) {
+    void addProtocols(Protocols more) {
         codec.updateAndGet(more::addTo);
     }
 
@@ -232,8 +232,8 @@ final class Distribution implements Transport.Inbound {
 
     /// Sends a signal; `false` when there is no session with the node. Patient signals wait while the queue is
     /// full.
-    boolean send(NodeName to, RemoteSignal signal, boolean patient) {
-        return send(to, signal, (session, bytesMax) -> session.send(signal, patient, bytesMax), false);
+    boolean send(NodeName to, RemoteSignal signal, boolean mayBlock) {
+        return send(to, signal, (session, bytesMax) -> session.send(signal, mayBlock, bytesMax), false);
     }
 
     /// Sends a signal, waiting until the deadline while the queue is full.

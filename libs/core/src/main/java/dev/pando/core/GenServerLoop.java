@@ -507,7 +507,7 @@ final class GenServerLoop<M, S> implements Loop {
         since.waiting.forEach(item -> passOn(successor, item));
         since.waiting.clear();
         self.cancelOwnTimers();
-        ProcessTimer.own(self, HandOver.LINGERS, new StopRequest(new ExitReason.Moved(successor)));
+        ProcessTimer.own(self, HandOver.REDIRECT_PERIOD, new StopRequest(new ExitReason.Moved(successor)));
     }
 
     private void passOn(Pid successor, Object item) {

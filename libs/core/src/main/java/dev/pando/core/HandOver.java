@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 public final class HandOver {
 
     /// How long a process that has moved says so to those who have not heard of it.
-    static final Duration LINGERS = Duration.ofSeconds(2);
+    static final Duration REDIRECT_PERIOD = Duration.ofSeconds(2);
 
     /// What the runtime tells the loop of a server.
     sealed interface Order {

@@ -36,7 +36,7 @@ final class LocalProcess extends ProcessExecution {
     private static final Logger log = LoggerFactory.getLogger(Node.class);
 
     /// How long the log says nothing about the length of a mailbox that grows and shrinks again and again.
-    private static final long SILENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /// The last warning about the length of the mailbox.
     private record Warning(int length, long nanos) {}
@@ -216,7 +216,7 @@ final class LocalProcess extends ProcessExecution {
         long now = node.host().clock().nanos();
         Warning last = warning;
         // The mailbox reports each doubling, plus or minus a thousand. Two senders may both log the same one.
-        if (last == null || length > last.length + last.length / 2 || now - last.nanos >= SILENCE_NANOS) {
+        if (last == null || length > last.length + last.length / 2 || now - last.nanos >= WARNING_INTERVAL_NANOS) {
             warning = new Warning(length, now);
             log.warn("{} has {} messages waiting; is it slower than its senders?", this, length);
         }

@@ -543,12 +543,16 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    /// Makes the node speak more than it was started with; used by the parts of Pando for their own
-    /// protocols.
+    /// Registers more protocols than the node was started with. A library calls this for its own messages.
     ///
-    /// @throws dev.pando.core.wire.WireException when a listed type cannot travel
+    /// @throws dev.pando.core.wire.WireException when a listed type is not serializable
+    public void addProtocols(Protocols more) {
+        distribution.addProtocols(more);
+    }
+
+    /// The former name of [#addProtocols].
     public void speak(Protocols more) {
-        distribution.speak(more);
+        addProtocols(more);
     }
 
     /// Whether a node can read what came with a feature; `false` when there is no session with it.

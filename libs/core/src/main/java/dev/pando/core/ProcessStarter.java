@@ -19,10 +19,10 @@ import org.slf4j.LoggerFactory;
 final class ProcessStarter {
 
     /// How long a start may take.
-    private static final Duration START = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     /// How long the close of the node may take.
-    private static final Duration CLOSE = Duration.ofSeconds(30);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Logger log = LoggerFactory.getLogger(Node.class);
 
@@ -73,7 +73,7 @@ final class ProcessStarter {
     ///
     /// @throws ExitException with the reason when its initialisation fails
     Pid start(Launch launch) {
-        return start(launch, START);
+        return start(launch, START_TIMEOUT);
     }
 
     Pid start(Launch launch, Duration timeout) {
@@ -245,7 +245,7 @@ final class ProcessStarter {
     /// A caller that is a process of this node, and is stopped by this, exits at once; the rest goes on without
     /// it.
     void close(Runnable then) {
-        long deadline = node.deadline(CLOSE);
+        long deadline = node.deadline(CLOSE_TIMEOUT);
         LocalProcess closer;
         synchronized (roots) {
             if (closed) {
@@ -280,7 +280,7 @@ final class ProcessStarter {
     }
 
     private void awaitEnd(@Nullable LocalProcess caller, ReplySlot end) {
-        node.calls().awaitEnd(caller, end, node.deadline(CLOSE.plusSeconds(1)));
+        node.calls().awaitEnd(caller, end, node.deadline(CLOSE_TIMEOUT.plusSeconds(1)));
     }
 
     private void stop(List<Pid> started, long deadline) {

@@ -168,8 +168,9 @@ final class SupervisorLoop implements Loop {
             return;
         }
         long now = self.node.host().clock().nanos();
-        boolean calm = now - startedNanos > Node.nanos(supervisor.backOff().max());
-        failures = calm ? 0 : failures + 1;
+        boolean ranLongEnough =
+                now - startedNanos > Node.nanos(supervisor.backOff().max());
+        failures = ranLongEnough ? 0 : failures + 1;
         Duration delay = supervisor.backOff().delay(failures);
         long jitter = self.node.host().entropy().random().nextLong(Node.nanos(delay) / 4 + 1);
         // What it waits is no time that it has run for.

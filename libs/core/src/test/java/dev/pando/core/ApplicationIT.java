@@ -14,15 +14,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Applications in JVMs of their own, which are sent real signals.
 final class ApplicationIT {
 
-    private static final Duration PATIENT = Duration.ofMinutes(10);
+    private static final Duration LONG_DEADLINE = Duration.ofMinutes(10);
 
     @TempDir
     private Path folder;
 
     @ParameterizedTest
     @ValueSource(strings = {"TERM", "INT", "HUP"})
-    void aSignalStopsTheTreeInOrderAndTheCodeIsZero(String signal) throws Exception {
-        try (Program program = start("sound", PATIENT)) {
+    void aSignalStopsTheTreeGracefullyAndTheCodeIsZero(String signal) throws Exception {
+        try (Program program = start("sound", LONG_DEADLINE)) {
             assertThat(program.until("+ready")).containsExactly("+a", "+b", "+c", "+ready");
 
             program.signal(signal);
@@ -53,7 +53,7 @@ final class ApplicationIT {
 
     @Test
     void aSecondSignalEndsTheProgramAtOnce() throws Exception {
-        try (Program program = start("stuck", PATIENT)) {
+        try (Program program = start("stuck", LONG_DEADLINE)) {
             program.until("+ready");
             program.signal("TERM");
             assertThat(program.until("-ready")).containsExactly("before", "-ready");
@@ -67,7 +67,7 @@ final class ApplicationIT {
 
     @Test
     void aTreeThatDoesNotStartIsOneLineWithTheChildAndTheReason() throws Exception {
-        try (Program program = start("broken", PATIENT)) {
+        try (Program program = start("broken", LONG_DEADLINE)) {
             assertThat(program.until(END)).containsExactly("+a", "-a", "after", END);
             assertThat(program.code()).isEqualTo(1);
             assertThat(program.log())
@@ -79,7 +79,7 @@ final class ApplicationIT {
 
     @Test
     void aTopSupervisorThatGivesUpEndsTheProgramWithACodeOfItsOwn() throws Exception {
-        try (Program program = start("crashing", PATIENT)) {
+        try (Program program = start("crashing", LONG_DEADLINE)) {
             assertThat(program.until(END)).containsExactly("+a", "-a", "after", END);
             assertThat(program.code()).isEqualTo(3);
             assertThat(program.log()).anyMatch(line -> line.contains("the top supervisor gave up"));
@@ -88,7 +88,7 @@ final class ApplicationIT {
 
     @Test
     void anExitFromWithinStopsTheTreeAndKeepsItsCode() throws Exception {
-        try (Program program = start("exiting", PATIENT)) {
+        try (Program program = start("exiting", LONG_DEADLINE)) {
             assertThat(program.until(END)).containsExactly("+a", "before", "-a", "after", END);
             assertThat(program.code()).isEqualTo(7);
         }

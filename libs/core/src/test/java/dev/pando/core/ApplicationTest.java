@@ -71,7 +71,7 @@ final class ApplicationTest {
     }
 
     @Test
-    void aRequestStopsTheTreeInOrderAndLeavesTheMachineAlone() {
+    void aRequestStopsTheTreeGracefullyAndLeavesTheMachineAlone() {
         CompletableFuture<ApplicationOutcome> ending = run(tree(worker("a"), worker("b")));
         entries(2);
 
@@ -113,7 +113,7 @@ final class ApplicationTest {
     }
 
     @Test
-    void closingTheNodeStopsTheTreeInOrder() {
+    void closingTheNodeStopsTheTreeGracefully() {
         CompletableFuture<ApplicationOutcome> ending = run(tree(worker("a"), worker("b")));
         entries(2);
         assertThat(node.isClosed()).isFalse();

@@ -1,7 +1,7 @@
 package dev.pando.core;
 
-import static dev.pando.core.Steps.A_MOMENT;
 import static dev.pando.core.Steps.LIMIT;
+import static dev.pando.core.Steps.SHORT_WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -282,7 +282,7 @@ final class DistributionTest {
     }
 
     @Test
-    void aCutEndsAnOpenCallWithNoConnection() {
+    void aPartitionEndsAnOpenCallWithNoConnection() {
         Pid desk = beta.start(new Desk());
         CompletableFuture<ExitReason> call = inBackground(() -> alpha.call(desk, new Desk.Hold(), LIMIT));
         CompletableFuture<ExitReason> other = inBackground(() -> gamma.call(desk, new Desk.Hold(), LIMIT));
@@ -298,7 +298,7 @@ final class DistributionTest {
     }
 
     @Test
-    void anAnswerAfterACutIsDropped() {
+    void anAnswerAfterAPartitionIsDropped() {
         CompletableFuture<From<?>> address = new CompletableFuture<>();
         Pid clerk = beta.spawn(() -> {
             address.complete(Self.receive(From.class));
@@ -319,7 +319,7 @@ final class DistributionTest {
     }
 
     @Test
-    void aProcessThatIsToldToExitLeavesItsCall() {
+    void aProcessThatGetsAnExitSignalLeavesItsCall() {
         Pid desk = beta.start(new Desk());
         Pid caller = alpha.spawn(() -> Self.call(desk, new Desk.Hold(), Node.FOREVER));
         untilCalled(1);
@@ -422,7 +422,7 @@ final class DistributionTest {
             BlockingQueue<Parcel> heard = new LinkedBlockingQueue<>();
             Parcel parcel = new Parcel(new Bell(), new Payload(new Cargo(7)));
             Bell.RINGS.set(() -> {
-                delta.speak(Protocols.of(Cargo.class));
+                delta.addProtocols(Protocols.of(Cargo.class));
                 delta.start((ProcessBody) () -> heard.add(Self.receive(Parcel.class)), late);
             });
 
@@ -434,7 +434,7 @@ final class DistributionTest {
     }
 
     @Test
-    void anAnswerThatCannotTravelFailsTheCallAndNobodyElse() {
+    void anAnswerThatIsNotSerializableFailsTheCallAndNobodyElse() {
         Pid desk = beta.start(new Desk());
 
         answerFails(desk, new Desk.AnswerUnlisted(), "Unlisted");
@@ -587,11 +587,11 @@ final class DistributionTest {
     }
 
     @Test
-    void aNodeSpeaksWhatItLearns() {
+    void aNodeRegistersProtocolsAfterItsStart() {
         Pid there = beta.spawn(() -> Self.receive(String.class));
         refused(() -> alpha.send(there, new Unlisted()));
 
-        alpha.speak(Protocols.of(Unlisted.class));
+        alpha.addProtocols(Protocols.of(Unlisted.class));
 
         alpha.send(there, new Unlisted());
         assertThat(alpha.call(beta.start(new Desk()), new Desk.Echo("still"))).isEqualTo("still");
@@ -618,7 +618,7 @@ final class DistributionTest {
 
             assertThat(List.of(Steps.next(Down.class), Steps.next(Down.class)))
                     .containsExactly(new Down(byPid, there, FAILED), new Down(byName, DESK.on(beta.name()), FAILED));
-            assertThat(Self.receive(Object.class, A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Object.class, SHORT_WAIT)).isEmpty();
         });
     }
 
@@ -661,12 +661,12 @@ final class DistributionTest {
             Self.send(there, FAILED);
 
             assertThat(Steps.end(kept)).isEqualTo(FAILED);
-            assertThat(Self.receive(Object.class, A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Object.class, SHORT_WAIT)).isEmpty();
         });
     }
 
     @Test
-    void aCutIsOneDownPerMonitorAndTheWatchedLiveOn() {
+    void aPartitionIsOneDownPerMonitorAndTheWatchedLiveOn() {
         Pid there = beta.start((ProcessBody) DistributionTest::obey, DESK);
 
         Steps.run(alpha, () -> {
@@ -685,7 +685,7 @@ final class DistributionTest {
             Ref again = Self.monitor(there);
             Self.send(there, FAILED);
             assertThat(Steps.next(Down.class).ref()).isEqualTo(again).isNotEqualTo(elsewhere);
-            assertThat(Self.receive(Object.class, A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Object.class, SHORT_WAIT)).isEmpty();
         });
     }
 
@@ -731,7 +731,7 @@ final class DistributionTest {
             Self.link(there);
             Self.send(there, ExitReason.normal());
             Steps.end(there);
-            assertThat(Self.receive(Object.class, A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Object.class, SHORT_WAIT)).isEmpty();
 
             Self.trapExits(true);
             Pid trapped = beta.spawn(DistributionTest::obey);
@@ -785,7 +785,7 @@ final class DistributionTest {
     }
 
     @Test
-    void aCutIsOneExitPerLinkOnBothSides() {
+    void aPartitionIsOneExitPerLinkOnBothSides() {
         Steps.run(alpha, () -> {
             Self.trapExits(true);
             Pid self = Self.pid();
@@ -811,13 +811,13 @@ final class DistributionTest {
             network.heal(alpha, beta);
             Self.exit(there, ExitReason.killed());
             assertThat(Steps.end(there)).isInstanceOfAny(ExitReason.Killed.class, ExitReason.NoProcess.class);
-            assertThat(Self.receive(Exit.class, A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Exit.class, SHORT_WAIT)).isEmpty();
             assertThat(exits).isEmpty();
         });
     }
 
     @Test
-    void aCutEndsALinkedProcessThatDoesNotTrap() {
+    void aPartitionEndsALinkedProcessThatDoesNotTrap() {
         Pid there = beta.spawn(DistributionTest::obey);
         CountDownLatch linked = new CountDownLatch(1);
         Pid here = alpha.spawn(() -> {

@@ -306,7 +306,7 @@ final class DuplicateRegistryTest {
 
             assertThat(Steps.next(String.class)).isEqualTo("hello");
             assertThat(Steps.next(String.class)).isEqualTo("ahoy");
-            assertThat(Self.receive(Object.class, Steps.A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Object.class, Steps.SHORT_WAIT)).isEmpty();
         });
     }
 

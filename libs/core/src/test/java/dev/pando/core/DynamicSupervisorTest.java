@@ -310,7 +310,7 @@ final class DynamicSupervisorTest {
             entered.countDown();
             Steps.awaitHeedless(release);
         };
-        Pid child = running(supervisor, ChildSpec.of("deaf", deaf).shutdown(Steps.A_MOMENT));
+        Pid child = running(supervisor, ChildSpec.of("deaf", deaf).shutdown(Steps.SHORT_WAIT));
         Pid patient = running(supervisor, worker());
         Steps.await(entered);
 

@@ -1,6 +1,6 @@
 package dev.pando.core;
 
-import static dev.pando.core.Steps.A_MOMENT;
+import static dev.pando.core.Steps.SHORT_WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -102,7 +102,7 @@ final class ExitTest {
             Ref monitor = Self.monitor(target);
 
             Self.exit(target, ExitReason.normal());
-            assertThat(Self.receive(Down.class, A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Down.class, SHORT_WAIT)).isEmpty();
             Self.send(target, "end");
 
             assertThat(Steps.end(monitor)).isEqualTo(ExitReason.normal());
@@ -237,7 +237,7 @@ final class ExitTest {
     }
 
     @Test
-    void aProcessThatIsToldToExitCanDoNothingMore() {
+    void aProcessThatGetsAnExitSignalCanDoNothingMore() {
         CompletableFuture<List<Class<?>>> failures = new CompletableFuture<>();
         CountDownLatch entered = new CountDownLatch(1);
         Pid target = node.spawn(() -> {
@@ -331,7 +331,7 @@ final class ExitTest {
             Self.exit(target, ExitReason.killed());
 
             assertThat(Steps.end(monitor)).isEqualTo(ExitReason.killed());
-            assertThat(Self.receive(String.class, A_MOMENT)).isEmpty();
+            assertThat(Self.receive(String.class, SHORT_WAIT)).isEmpty();
         });
     }
 
@@ -441,7 +441,7 @@ final class ExitTest {
                 }
                 assertThat(Steps.end(monitor)).isEqualTo(ExitReason.killed());
             }
-            assertThat(Self.receive(Object.class, A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Object.class, SHORT_WAIT)).isEmpty();
         });
     }
 
@@ -463,7 +463,7 @@ final class ExitTest {
             Self.trapExits(true);
             Ref monitor = Self.monitor(target);
             Self.link(target);
-            assertThat(Self.receive(Signal.class, A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Signal.class, SHORT_WAIT)).isEmpty();
             release.countDown();
 
             assertThat(Steps.next(Exit.class)).isEqualTo(new Exit(target, ExitReason.normal()));
@@ -473,7 +473,7 @@ final class ExitTest {
     }
 
     @Test
-    void aClaimThatFailsToBeFreedKeepsNobodyFromBeingTold() {
+    void aClaimThatFailsToBeFreedKeepsNobodyFromBeingNotified() {
         Pid target = node.start((ProcessBody) () -> Self.receive(String.class), ADA);
         for (int i = 0; i < 2; i++) {
             node.grant(target, i, node.nextToken(), () -> {

@@ -42,7 +42,7 @@ final class GenServerCallTest {
     }
 
     @Test
-    void aCallWaitsFiveSecondsUnlessItIsTold() {
+    void aCallWaitsFiveSecondsByDefault() {
         Hands hands = new Hands();
         try (Node timed = Node.start(NodeName.of("timed"), Protocols.none(), Resources.none(), hands.host())) {
             Pid server = timed.start(new Pliable());

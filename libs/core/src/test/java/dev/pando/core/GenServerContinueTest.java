@@ -153,7 +153,7 @@ final class GenServerContinueTest {
     }
 
     @Test
-    void anIdleServerIsToldOnce() {
+    void anIdleServerIsNotifiedOnce() {
         CountDownLatch idle = new CountDownLatch(1);
         Pid diary = node.start(new Diary(idle));
 

@@ -62,7 +62,7 @@ final class GenServerInitTest {
             Self.trapExits(true);
             failsWith(ExitReason.Crash.class, () -> Self.startLink(new Stillborn(Optional.empty())));
 
-            assertThat(Self.receive(Object.class, Steps.A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Object.class, Steps.SHORT_WAIT)).isEmpty();
         });
     }
 

@@ -221,7 +221,7 @@ final class HandoffTest {
     }
 
     @Test
-    void aStateThatTravelsAsItIsNeedsNoExportAndNoRestore() {
+    void aStateThatIsSerializableNeedsNoExportAndNoRestore() {
         Pid counter = alpha.start(new Counter());
         alpha.call(counter, new Counter.Next());
 
@@ -365,7 +365,7 @@ final class HandoffTest {
     }
 
     @Test
-    void aSuspendedServerStopsInOrder() {
+    void aSuspendedServerStopsGracefully() {
         Pid till = alpha.start(new Till());
         suspend(till);
         CompletableFuture<ExitReason> failure = new CompletableFuture<>();

@@ -133,7 +133,7 @@ final class IdleServerTest {
     }
 
     @Test
-    void anIdleServerStopsInOrder() {
+    void anIdleServerStopsGracefully() {
         Pliable stopping = new Pliable();
         Pid server = idle(stopping);
         node.cast(server, Tell.add(7));
@@ -185,7 +185,7 @@ final class IdleServerTest {
 
     /// What it is told when the time is up comes without a thread that waits for it.
     @Test
-    void anIdleServerIsToldOfItsIdleness() {
+    void anIdleServerIsNotifiedOfItsIdleness() {
         Pliable napping = new Pliable();
         Pid server = idle(napping);
         for (int i = 0; i < 20; i++) {

@@ -157,7 +157,7 @@ final class KeyLocksTest {
                             exit -> assertThat(exit.reason()).isEqualTo(new ExitReason.Timeout(Duration.ofMillis(1))));
             Self.send(holder, "end");
 
-            assertThat(Self.receive(Object.class, Steps.A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Object.class, Steps.SHORT_WAIT)).isEmpty();
             assertThat(registry.<String>lock("key", () -> "mine")).isEqualTo("mine");
         });
     }

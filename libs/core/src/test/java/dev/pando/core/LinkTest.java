@@ -1,6 +1,6 @@
 package dev.pando.core;
 
-import static dev.pando.core.Steps.A_MOMENT;
+import static dev.pando.core.Steps.SHORT_WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.tools.TestEffort;
@@ -58,7 +58,7 @@ final class LinkTest {
             Pid linked = Self.spawnLink(() -> {});
             Steps.end(linked);
 
-            assertThat(Self.receive(Object.class, A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Object.class, SHORT_WAIT)).isEmpty();
         });
     }
 
@@ -147,7 +147,7 @@ final class LinkTest {
             Self.send(linked, FAILED);
 
             assertThat(Steps.next(Exit.class)).isEqualTo(new Exit(linked, FAILED));
-            assertThat(Self.receive(Exit.class, A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Exit.class, SHORT_WAIT)).isEmpty();
         });
     }
 
@@ -163,7 +163,7 @@ final class LinkTest {
             Self.send(linked, FAILED);
 
             assertThat(Steps.end(monitor)).isEqualTo(FAILED);
-            assertThat(Self.receive(Exit.class, A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Exit.class, SHORT_WAIT)).isEmpty();
         });
     }
 
@@ -178,12 +178,12 @@ final class LinkTest {
             });
 
             assertThat(Steps.end(linked)).isInstanceOfAny(ExitReason.Other.class, ExitReason.NoProcess.class);
-            assertThat(Self.receive(Exit.class, A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Exit.class, SHORT_WAIT)).isEmpty();
         });
     }
 
     @Test
-    void unlinkingAStrangerDoesNothing() {
+    void unlinkingAnUnlinkedProcessDoesNothing() {
         Steps.run(node, () -> {
             Self.unlink(Self.spawn(() -> {}));
             Self.unlink(new Pid(NodeName.of("beta"), 1, 1));

@@ -130,7 +130,7 @@ final class MailboxBoundTest {
     }
 
     @Test
-    void aCallerThatFindsNoRoomUntilItsDeadlineIsTold() {
+    void aCallerThatFindsNoRoomUntilItsDeadlineIsNotified() {
         fill();
 
         assertThatThrownBy(() -> node.call(pid, new Bounded.Count(), SHORT))

@@ -1,6 +1,6 @@
 package dev.pando.core;
 
-import static dev.pando.core.Steps.A_MOMENT;
+import static dev.pando.core.Steps.SHORT_WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.tools.TestEffort;
@@ -50,7 +50,7 @@ final class MonitorTest {
             for (int i = 0; i < 3; i++) {
                 assertThat(monitors.remove(Steps.next(Down.class).ref())).isTrue();
             }
-            assertThat(Self.receive(Object.class, A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Object.class, SHORT_WAIT)).isEmpty();
         });
     }
 
@@ -130,7 +130,7 @@ final class MonitorTest {
             Self.send(target, FAILED);
 
             assertThat(Steps.end(kept)).isEqualTo(FAILED);
-            assertThat(Self.receive(Down.class, A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Down.class, SHORT_WAIT)).isEmpty();
         });
     }
 
@@ -148,7 +148,7 @@ final class MonitorTest {
             Self.send(ada, FAILED);
 
             assertThat(Steps.end(kept)).isEqualTo(FAILED);
-            assertThat(Self.receive(Down.class, A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Down.class, SHORT_WAIT)).isEmpty();
         });
     }
 
@@ -187,7 +187,7 @@ final class MonitorTest {
     }
 
     @Test
-    void manyWatchersAreAllTold() {
+    void manyWatchersAreAllNotified() {
         Steps.run(node, () -> {
             Pid self = Self.pid();
             Pid target = Self.spawn(MonitorTest::obey);

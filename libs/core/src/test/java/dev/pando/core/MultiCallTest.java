@@ -78,7 +78,7 @@ final class MultiCallTest {
     }
 
     @Test
-    void aCallerThatIsToldToExitGivesUpAllCalls() {
+    void aCallerThatGetsAnExitSignalGivesUpAllCalls() {
         Pid one = beta.start(new DistributionTest.Desk());
         Pid two = gamma.start(new DistributionTest.Desk());
         Pid caller =

@@ -116,7 +116,7 @@ final class Network implements AutoCloseable {
     private record Way(Port from, Line session, Set<Feature> features) implements Transport.Session {
 
         @Override
-        public boolean send(byte[] signal, boolean patient) {
+        public boolean send(byte[] signal, boolean mayBlock) {
             return from.send(session, signal);
         }
 

@@ -1,7 +1,7 @@
 package dev.pando.core;
 
-import static dev.pando.core.Steps.A_MOMENT;
 import static dev.pando.core.Steps.LIMIT;
+import static dev.pando.core.Steps.SHORT_WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -124,8 +124,8 @@ final class ProcessTest {
             Self.send(Self.pid(), "other");
             long start = System.nanoTime();
 
-            assertThat(Self.receive(Integer.class, A_MOMENT)).isEmpty();
-            assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(A_MOMENT.toNanos());
+            assertThat(Self.receive(Integer.class, SHORT_WAIT)).isEmpty();
+            assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(SHORT_WAIT.toNanos());
             assertThat(rest()).containsExactly("other");
         });
     }
@@ -192,9 +192,9 @@ final class ProcessTest {
             Self.send(Self.pid(), "a");
             long start = System.nanoTime();
 
-            Self.sleep(A_MOMENT);
+            Self.sleep(SHORT_WAIT);
 
-            assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(A_MOMENT.toNanos());
+            assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(SHORT_WAIT.toNanos());
             assertThat(rest()).containsExactly("a");
         });
     }
@@ -387,7 +387,7 @@ final class ProcessTest {
             Steps.end(Self.spawn(() -> {}));
             Steps.end(Self.spawnLink(() -> {}));
 
-            assertThat(Self.receive(Object.class, A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Object.class, SHORT_WAIT)).isEmpty();
         });
     }
 
@@ -410,7 +410,7 @@ final class ProcessTest {
             });
             Steps.end(failing);
 
-            assertThat(Self.receive(Object.class, A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Object.class, SHORT_WAIT)).isEmpty();
         });
     }
 

@@ -40,7 +40,7 @@ final class ProtocolsTest {
     }
 
     @Test
-    void aTreeOfRecordsTravelsAsAValue() {
+    void aTreeOfRecordsIsSerializableAsAValue() {
         Supervisor tree = Supervisor.of(
                         ONE_FOR_ONE,
                         ChildSpec.of("ada", new Account("ada"))
@@ -122,7 +122,7 @@ final class ProtocolsTest {
     record Asking() implements Call<Supplier<String>> {}
 
     @Test
-    void aReplyThatCannotTravelIsRefusedByName() {
+    void aReplyThatIsNotSerializableIsRefusedByName() {
         assertThatThrownBy(() -> Protocols.of(Asking.class).codec())
                 .isInstanceOf(WireException.class)
                 .hasMessageContaining("Asking")
@@ -130,7 +130,7 @@ final class ProtocolsTest {
     }
 
     @Test
-    void aNodeRefusesProtocolsThatCannotTravel() {
+    void aNodeRefusesProtocolsThatAreNotSerializable() {
         assertThatThrownBy(() -> Node.start("alpha", Protocols.of(Asking.class)))
                 .isInstanceOf(WireException.class);
     }
@@ -148,7 +148,7 @@ final class ProtocolsTest {
     }
 
     @Test
-    void withoutProtocolsANodeSpeaksJdkValues() {
+    void withoutProtocolsANodeSerializesJdkValues() {
         Codec none = Protocols.none().codec();
         List<Object> values = List.of("text", 1, Duration.ZERO, List.of(2L));
 
@@ -165,7 +165,7 @@ final class ProtocolsTest {
     }
 
     @Test
-    void everyReasonTravels() {
+    void everyReasonIsSerializable() {
         List<ExitReason> reasons = List.of(
                 ExitReason.normal(),
                 ExitReason.shutdown(),

@@ -35,7 +35,7 @@ final class RegistryListenerTest {
     }
 
     @Test
-    void aListenerIsToldOfEveryRegistration() {
+    void aListenerIsNotifiedOfEveryRegistration() {
         Steps.run(node, () -> {
             Pid holder = holder();
             unique.listen(Self.pid());
@@ -53,7 +53,7 @@ final class RegistryListenerTest {
     }
 
     @Test
-    void aListenerIsToldOfWhatIsGivenUpWithItsLastValue() {
+    void aListenerIsNotifiedOfWhatIsGivenUpWithItsLastValue() {
         Steps.run(node, () -> {
             Pid holder = holder();
             unique.register("k", holder, 1);
@@ -72,12 +72,12 @@ final class RegistryListenerTest {
             assertThat(Steps.next(Unregistered.class).entry().value()).isEqualTo(2);
             assertThat(Steps.next(RegistryNotice.class)).isEqualTo(new Unregistered("duplicate", second));
             assertThat(Steps.next(RegistryNotice.class)).isEqualTo(new Unregistered("duplicate", first));
-            assertThat(Self.receive(Object.class, Steps.A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Object.class, Steps.SHORT_WAIT)).isEmpty();
         });
     }
 
     @Test
-    void aListenerIsToldOfAnEndOnceForEachEntryAndBeforeTheEndItself() {
+    void aListenerIsNotifiedOfAnEndOnceForEachEntryAndBeforeTheEndItself() {
         Steps.run(node, () -> {
             for (int i = 0; i < 100; i++) {
                 Pid holder = holder();
@@ -100,12 +100,12 @@ final class RegistryListenerTest {
                 unique.unlisten(Self.pid());
                 duplicate.unlisten(Self.pid());
             }
-            assertThat(Self.receive(Object.class, Steps.A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Object.class, Steps.SHORT_WAIT)).isEmpty();
         });
     }
 
     @Test
-    void aListenerThatListensTwiceIsToldOnce() {
+    void aListenerThatListensTwiceIsNotifiedOnce() {
         Steps.run(node, () -> {
             unique.listen(Self.pid());
             unique.listen(Self.pid());
@@ -113,7 +113,7 @@ final class RegistryListenerTest {
             unique.register("k", holder(), "");
 
             Steps.next(Registered.class);
-            assertThat(Self.receive(Object.class, Steps.A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Object.class, Steps.SHORT_WAIT)).isEmpty();
         });
     }
 
@@ -125,7 +125,7 @@ final class RegistryListenerTest {
 
             unique.register("k", holder(), "");
 
-            assertThat(Self.receive(Object.class, Steps.A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Object.class, Steps.SHORT_WAIT)).isEmpty();
         });
     }
 
@@ -151,7 +151,7 @@ final class RegistryListenerTest {
     }
 
     @Test
-    void aListenerThatHasEndedKeepsNobodyFromBeingTold() {
+    void aListenerThatHasEndedKeepsNobodyFromBeingNotified() {
         Steps.run(node, () -> {
             Pid gone = holder();
             unique.listen(gone);

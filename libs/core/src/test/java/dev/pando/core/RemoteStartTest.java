@@ -266,7 +266,7 @@ final class RemoteStartTest {
     }
 
     @Test
-    void whatIsNotListedDoesNotTravel() {
+    void whatIsNotListedIsNotSerializable() {
         assertThatThrownBy(() -> alpha.spawn(beta.name(), new Unlisted()))
                 .isInstanceOf(WireException.class)
                 .hasMessageContaining("Unlisted");
@@ -308,7 +308,7 @@ final class RemoteStartTest {
     }
 
     @Test
-    void aStartThatIsAnsweredWhenItsCallerIsToldToExitLeavesNothingBehind() {
+    void aStartThatIsAnsweredWhenItsCallerGetsAnExitSignalLeavesNothingBehind() {
         Glass glass = new Glass();
         try (Node gamma = Node.start(NodeName.of("gamma"), PROTOCOLS, Resources.none(), glass.host())) {
             network.add(gamma);

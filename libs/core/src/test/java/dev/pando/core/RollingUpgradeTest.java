@@ -1,7 +1,7 @@
 package dev.pando.core;
 
-import static dev.pando.core.Steps.A_MOMENT;
 import static dev.pando.core.Steps.LIMIT;
+import static dev.pando.core.Steps.SHORT_WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -144,7 +144,7 @@ final class RollingUpgradeTest {
         older.start((Behaviour) OLD.make("Desk"), DESK);
 
         for (Object unknown : List.of(NEW.make("Cancel", "a-1"), newOrder("SHOP"))) {
-            assertThatThrownBy(() -> newer.call(DESK.on(older.name()), (Call<?>) unknown, A_MOMENT))
+            assertThatThrownBy(() -> newer.call(DESK.on(older.name()), (Call<?>) unknown, SHORT_WAIT))
                     .isInstanceOf(ExitException.class);
         }
 
@@ -156,7 +156,7 @@ final class RollingUpgradeTest {
     void anAnswerThatTheOldNodeDoesNotKnowIsRefusedThereAndTheNextOneIsNot() {
         newer.start((Behaviour) NEW.make("Desk"), DESK);
 
-        assertThatThrownBy(() -> older.call(DESK.on(newer.name()), (Call<?>) oldOrder(""), A_MOMENT))
+        assertThatThrownBy(() -> older.call(DESK.on(newer.name()), (Call<?>) oldOrder(""), SHORT_WAIT))
                 .isInstanceOf(ExitException.class);
 
         assertThat(call(older, newer, oldOrder("a-1")).toString()).contains("id=a-1");

@@ -73,7 +73,7 @@ final class SameBytesTest {
         }
 
         @Override
-        public boolean send(byte[] signal, boolean patient) {
+        public boolean send(byte[] signal, boolean mayBlock) {
             return frames.add(signal);
         }
 

@@ -19,7 +19,7 @@ final class Steps {
     static final Duration LIMIT = Duration.ofSeconds(10L * TestEffort.rounds(1));
 
     /// Long enough to see that something wrong would happen, when nothing is to happen.
-    static final Duration A_MOMENT = Duration.ofMillis(30);
+    static final Duration SHORT_WAIT = Duration.ofMillis(30);
 
     /// Runs steps as a process; what they throw is thrown here.
     static void run(Node node, ProcessBody steps) {

@@ -3,8 +3,8 @@ package dev.pando.core;
 import static dev.pando.core.Restart.PERMANENT;
 import static dev.pando.core.Restart.TEMPORARY;
 import static dev.pando.core.Restart.TRANSIENT;
-import static dev.pando.core.Steps.A_MOMENT;
 import static dev.pando.core.Steps.LIMIT;
+import static dev.pando.core.Steps.SHORT_WAIT;
 import static dev.pando.core.Strategy.ONE_FOR_ONE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -93,7 +93,7 @@ final class SupervisorTest {
         node.start(Supervisor.of(
                 ONE_FOR_ONE,
                 ChildSpec.of("slow", initialising(() -> {
-                    Self.sleep(A_MOMENT);
+                    Self.sleep(SHORT_WAIT);
                     ready.set(1);
                 })),
                 ChildSpec.of("next", initialising(() -> assertThat(ready).hasValue(1)))));
@@ -116,7 +116,7 @@ final class SupervisorTest {
 
             @Override
             public void terminate(ExitReason reason, Integer state) {
-                Self.sleep(A_MOMENT);
+                Self.sleep(SHORT_WAIT);
                 journal.add("told of the first: " + first.terminated.size());
             }
         };
@@ -169,7 +169,7 @@ final class SupervisorTest {
     void aChildThatDoesNotStopInTimeIsKilled() {
         CountDownLatch release = new CountDownLatch(1);
         Pid supervisor =
-                node.start(Supervisor.of(ONE_FOR_ONE, deaf("deaf", release).shutdown(A_MOMENT), worker("b")));
+                node.start(Supervisor.of(ONE_FOR_ONE, deaf("deaf", release).shutdown(SHORT_WAIT), worker("b")));
         List<Pid> started = List.of(Steps.poll(pids), Steps.poll(pids));
 
         assertThat(node.stop(supervisor, LIMIT)).isTrue();
@@ -266,7 +266,7 @@ final class SupervisorTest {
     }
 
     @Test
-    void theExitOfAStrangerIsIgnored() {
+    void theExitOfAnUnknownProcessIsIgnored() {
         Pid supervisor = node.start(Supervisor.of(ONE_FOR_ONE, worker("a")));
 
         node.exit(supervisor, FAILED);

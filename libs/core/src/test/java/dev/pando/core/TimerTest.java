@@ -31,7 +31,7 @@ final class TimerTest {
             Self.sendAfter(SOON, "late");
 
             assertThat(Steps.next(String.class)).isEqualTo("late");
-            assertThat(Self.receive(String.class, Steps.A_MOMENT)).isEmpty();
+            assertThat(Self.receive(String.class, Steps.SHORT_WAIT)).isEmpty();
         });
     }
 
@@ -42,7 +42,7 @@ final class TimerTest {
 
             assertThat(timer.cancel()).isTrue();
             assertThat(timer.cancel()).isFalse();
-            assertThat(Self.receive(String.class, Steps.A_MOMENT.multipliedBy(2)))
+            assertThat(Self.receive(String.class, Steps.SHORT_WAIT.multipliedBy(2)))
                     .isEmpty();
         });
     }
@@ -86,7 +86,7 @@ final class TimerTest {
     void aMessageForNobodyIsNoFailure() {
         try (Logged logged = new Logged()) {
             node.sendAfter(Duration.ZERO, new Name("nobody"), "lost");
-            Steps.run(node, () -> Self.sleep(Steps.A_MOMENT));
+            Steps.run(node, () -> Self.sleep(Steps.SHORT_WAIT));
 
             assertThat(logged.of("alpha")).noneMatch(line -> line.contains("crashed"));
         }
@@ -105,7 +105,7 @@ final class TimerTest {
             while (Self.receive(String.class, Duration.ZERO).isPresent()) {
                 // what was sent before
             }
-            assertThat(Self.receive(String.class, Steps.A_MOMENT)).isEmpty();
+            assertThat(Self.receive(String.class, Steps.SHORT_WAIT)).isEmpty();
         });
     }
 
@@ -114,7 +114,7 @@ final class TimerTest {
         Steps.run(node, () -> {
             Self.Timer timer = Self.sendEvery(LATE, "again");
 
-            assertThat(Self.receive(String.class, Steps.A_MOMENT)).isEmpty();
+            assertThat(Self.receive(String.class, Steps.SHORT_WAIT)).isEmpty();
             assertThat(timer.cancel()).isTrue();
         });
     }
@@ -204,10 +204,10 @@ final class TimerTest {
             }
             long before = System.nanoTime();
 
-            assertThat(Self.receive(Integer.class, Steps.A_MOMENT)).isEmpty();
+            assertThat(Self.receive(Integer.class, Steps.SHORT_WAIT)).isEmpty();
 
             assertThat(Duration.ofNanos(System.nanoTime() - before))
-                    .isGreaterThanOrEqualTo(Steps.A_MOMENT)
+                    .isGreaterThanOrEqualTo(Steps.SHORT_WAIT)
                     .isLessThan(Steps.LIMIT);
         });
     }
@@ -216,9 +216,9 @@ final class TimerTest {
     void theTimerOfAnEarlierWaitIsSetAgainForTheCurrentOne() {
         Steps.run(node, () -> {
             Self.send(Self.pid(), "first");
-            assertThat(Self.receive(String.class, Steps.A_MOMENT)).contains("first");
+            assertThat(Self.receive(String.class, Steps.SHORT_WAIT)).contains("first");
 
-            assertThat(Self.receive(String.class, Steps.A_MOMENT.multipliedBy(2)))
+            assertThat(Self.receive(String.class, Steps.SHORT_WAIT.multipliedBy(2)))
                     .isEmpty();
             assertThat(Self.receive(String.class, SOON)).isEmpty();
         });

@@ -48,7 +48,7 @@ public final class GlobalOperator {
         this.cluster = cluster;
         this.node = cluster.node();
         this.registry = registry;
-        node.speak(Protocols.of(RegistryMessage.class, VoterMessage.class));
+        node.addProtocols(Protocols.of(RegistryMessage.class, VoterMessage.class));
     }
 
     /// An operator of the registry with this name.
@@ -61,16 +61,16 @@ public final class GlobalOperator {
 
     /// How the registry is doing, as far as the node with the latest news knows.
     ///
-    /// @param patience how long to wait for the nodes. The call takes as long if one of them does not answer
+    /// @param timeout how long to wait for the nodes. The call takes as long if one of them does not answer
     /// @return empty when no node in reach runs the registry
-    public Optional<GlobalStatus> status(Duration patience) {
-        return latest(patience).map(Map.Entry::getValue);
+    public Optional<GlobalStatus> status(Duration timeout) {
+        return latest(timeout).map(Map.Entry::getValue);
     }
 
-    private Optional<Map.Entry<Dest, GlobalStatus>> latest(Duration patience) {
+    private Optional<Map.Entry<Dest, GlobalStatus>> latest(Duration timeout) {
         Name server = RegistryServer.name(registry);
         return node
-                .multiCall(everybody().<Dest>map(server::on).toList(), new RegistryMessage.GetStatus(), patience)
+                .multiCall(everybody().<Dest>map(server::on).toList(), new RegistryMessage.GetStatus(), timeout)
                 .replies()
                 .entrySet()
                 .stream()
@@ -79,14 +79,14 @@ public final class GlobalOperator {
 
     /// Adds a voter as [GlobalRegistry#addVoter] does. Fails with `NoProcess` when no node in reach runs the
     /// registry.
-    public List<NodeName> addVoter(NodeName voter, Duration patience) {
-        return regroup(voter, true, patience);
+    public List<NodeName> addVoter(NodeName voter, Duration timeout) {
+        return regroup(voter, true, timeout);
     }
 
     /// Removes a voter as [GlobalRegistry#removeVoter] does. Fails with `NoProcess` when no node in reach runs the
     /// registry.
-    public List<NodeName> removeVoter(NodeName voter, Duration patience) {
-        return regroup(voter, false, patience);
+    public List<NodeName> removeVoter(NodeName voter, Duration timeout) {
+        return regroup(voter, false, timeout);
     }
 
     /// Removes voters that are lost for good when the others are no majority, so that names are granted again.
@@ -97,13 +97,13 @@ public final class GlobalOperator {
     /// they start again. A majority of them could otherwise grant the same names to others.
     ///
     /// @param lost all voters that are out of reach
-    /// @param patience how long to wait for the others
+    /// @param timeout how long to wait for the others
     /// @return the remaining voters
     /// @throws ExitException with `NoProcess` when no voter is in reach. With `Other` and a text when a lost voter
     ///     answers, when another one does not, and when processes may still hold names: that is for the longest
     ///     lease after the majority was lost
-    public List<NodeName> forceRemoveVoters(Collection<NodeName> lost, Duration patience) {
-        Map<NodeName, VoterState> there = standings(patience);
+    public List<NodeName> forceRemoveVoters(Collection<NodeName> lost, Duration timeout) {
+        Map<NodeName, VoterState> there = standings(timeout);
         Map.Entry<NodeName, VoterState> best = there.entrySet().stream()
                 .max(Map.Entry.comparingByValue(LONGEST_LOG))
                 .orElseThrow(() -> new ExitException(new ExitReason.NoProcess(registry)));
@@ -123,7 +123,7 @@ public final class GlobalOperator {
         }
         int term = there.values().stream().mapToInt(VoterState::term).max().orElseThrow();
         VoterMessage.Forced forced =
-                node.call(VoterServer.name(registry).on(best.getKey()), new VoterMessage.Force(left, term), patience);
+                node.call(VoterServer.name(registry).on(best.getKey()), new VoterMessage.Force(left, term), timeout);
         forced.refused().ifPresent(why -> require(false, why));
         return left;
     }
@@ -135,14 +135,14 @@ public final class GlobalOperator {
     }
 
     /// What those say who vote.
-    private Map<NodeName, VoterState> standings(Duration patience) {
+    private Map<NodeName, VoterState> standings(Duration timeout) {
         Name voter = VoterServer.name(registry);
         Map<NodeName, VoterState> there = new TreeMap<>();
         List<NodeName> asked = everybody()
                 .filter(name -> node.understands(name, Feature.FORCED_REMOVAL_OF_VOTERS))
                 .toList();
         Map<Dest, VoterState> replies = node.multiCall(
-                        asked.stream().<Dest>map(voter::on).toList(), new VoterMessage.Inspect(), patience)
+                        asked.stream().<Dest>map(voter::on).toList(), new VoterMessage.Inspect(), timeout)
                 .replies();
         asked.forEach(name -> {
             VoterState standing = replies.get(voter.on(name));
@@ -157,11 +157,11 @@ public final class GlobalOperator {
         return Stream.concat(Stream.of(node.name()), cluster.nodes().stream());
     }
 
-    private List<NodeName> regroup(NodeName voter, boolean add, Duration patience) {
-        Dest server = latest(patience)
+    private List<NodeName> regroup(NodeName voter, boolean add, Duration timeout) {
+        Dest server = latest(timeout)
                 .map(Map.Entry::getKey)
                 .orElseThrow(() -> new ExitException(new ExitReason.NoProcess(registry)));
-        return regroup(node, server, new RegistryMessage.ChangeVoters(voter, add, patience));
+        return regroup(node, server, new RegistryMessage.ChangeVoters(voter, add, timeout));
     }
 
     static List<NodeName> regroup(Node node, Dest server, RegistryMessage.ChangeVoters regroup) {

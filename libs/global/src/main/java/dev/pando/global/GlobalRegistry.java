@@ -68,7 +68,10 @@ import org.jspecify.annotations.Nullable;
 public final class GlobalRegistry implements Registry, Supervisable {
 
     /// How long a change waits for a majority by default: 5 seconds.
-    public static final Duration PATIENCE = Duration.ofSeconds(5);
+    public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
+
+    /// The former name of [#DEFAULT_TIMEOUT].
+    public static final Duration PATIENCE = DEFAULT_TIMEOUT;
 
     /// The most bytes that a key and its value can have together when they are encoded: 64 KiB.
     public static final int BYTES_MAX = 64 << 10;
@@ -95,7 +98,7 @@ public final class GlobalRegistry implements Registry, Supervisable {
         this.name = name;
         this.server = RegistryServer.name(name);
         this.view = new RegistryView(cluster, name, config);
-        node.speak(Protocols.of(RegistryMessage.class, VoterMessage.class));
+        node.addProtocols(Protocols.of(RegistryMessage.class, VoterMessage.class));
     }
 
     /// Makes a registry, which runs once its [#childSpec] is started.
@@ -153,12 +156,12 @@ public final class GlobalRegistry implements Registry, Supervisable {
     ///     when both have more than [#BYTES_MAX]
     @Override
     public Registration register(Object key, Pid pid, Object value) {
-        return register(key, pid, value, PATIENCE);
+        return register(key, pid, value, DEFAULT_TIMEOUT);
     }
 
     /// Does the same as [#register(Object, Pid, Object)], with another limit than 5 seconds.
-    public Registration register(Object key, Pid pid, Object value, Duration patience) {
-        return HandOver.register(via(key), pid, () -> claim(key, pid, value, false, patience));
+    public Registration register(Object key, Pid pid, Object value, Duration timeout) {
+        return HandOver.register(via(key), pid, () -> claim(key, pid, value, false, timeout));
     }
 
     /// Registers a process under a key, and takes the key from its holder if there is one.
@@ -168,17 +171,17 @@ public final class GlobalRegistry implements Registry, Supervisable {
     ///
     /// @throws ExitException as [#register(Object, Pid, Object)]
     public Token reregister(Object key, Pid pid, Object value) {
-        Registration granted = claim(key, pid, value, true, PATIENCE);
+        Registration granted = claim(key, pid, value, true, DEFAULT_TIMEOUT);
         if (granted instanceof Registration.Registered(Token token)) {
             return token;
         }
         throw new IllegalStateException("a majority has refused to take " + key + " from its holder");
     }
 
-    private Registration claim(Object key, Pid pid, Object value, boolean anyway, Duration patience) {
+    private Registration claim(Object key, Pid pid, Object value, boolean anyway, Duration timeout) {
         Encoded content = Encoded.value(node, value);
         Claimed claimed = call(
-                pid.node(), new RegistryMessage.Claim(encoded(key, content.size()), pid, content, anyway, patience));
+                pid.node(), new RegistryMessage.Claim(encoded(key, content.size()), pid, content, anyway, timeout));
         return switch (claimed) {
             case Claimed.Taken(Pid holder) -> new Registration.Taken(holder);
             case Claimed.Refused(var reason) -> throw new ExitException(reason);
@@ -221,7 +224,7 @@ public final class GlobalRegistry implements Registry, Supervisable {
     ///     or not. With `NoConnection` or `Timeout` when the node of the process is out of reach
     @Override
     public void unregister(Object key, Pid pid) {
-        released(pid.node(), call(pid.node(), new RegistryMessage.Release(encoded(key), pid, PATIENCE)));
+        released(pid.node(), call(pid.node(), new RegistryMessage.Release(encoded(key), pid, DEFAULT_TIMEOUT)));
     }
 
     /// Frees a key, whichever process holds it. For operators: the holder is not told, and continues.
@@ -229,7 +232,7 @@ public final class GlobalRegistry implements Registry, Supervisable {
     /// @return whether a process held it
     /// @throws ExitException as [#unregister(Object, Pid)]
     public boolean unregister(Object key) {
-        return released(node.name(), call(node.name(), new RegistryMessage.Free(encoded(key), PATIENCE)));
+        return released(node.name(), call(node.name(), new RegistryMessage.Free(encoded(key), DEFAULT_TIMEOUT)));
     }
 
     private boolean released(NodeName by, Released released) {
@@ -255,29 +258,29 @@ public final class GlobalRegistry implements Registry, Supervisable {
     ///
     /// The lock is reentrant: a process that holds the key already runs the work itself, under its token.
     ///
-    /// @param patience how long to wait for the key; zero tries once. The voters get 1 second at least
+    /// @param timeout how long to wait for the key; zero tries once. The voters get 1 second at least
     /// @return the result of the work. The key is free again by then. If no majority answers within 5 seconds, the
     ///     key becomes free when the majority is back
     /// @throws ExitException with `Timeout` when the key was not free in time, with `NoQuorum` when no majority
     ///     granted the key or renewed the lease, or with the reason for which the work has failed
-    public <R extends @Nullable Object> R trans(Object key, Duration patience, Function<Token, R> work) {
+    public <R extends @Nullable Object> R trans(Object key, Duration timeout, Function<Token, R> work) {
         Objects.requireNonNull(work, "work");
-        Duration timeout = patience.isNegative() ? Duration.ZERO : RegistryMessage.limit(patience);
+        Duration limited = timeout.isNegative() ? Duration.ZERO : RegistryMessage.limit(timeout);
         Via lock = via(key);
         if (Self.inProcess() && node.held(Self.pid()).contains(lock)) {
             return work.apply(Self.token(lock));
         }
-        return new LockedTask<>(this, key, timeout, work).runOn(node);
+        return new LockedTask<>(this, key, limited, work).runOn(node);
     }
 
     // ---- queries
 
     /// Asks a majority who holds a key. The answer includes every change that was finished before this call.
     ///
-    /// @param patience how long to wait for a majority
+    /// @param timeout how long to wait for a majority
     /// @throws ExitException with `NoQuorum` when no majority has answered in time
-    public Optional<RegistryEntry> read(Object key, Duration patience) {
-        Found found = call(node.name(), new RegistryMessage.Read(encoded(key), patience));
+    public Optional<RegistryEntry> read(Object key, Duration timeout) {
+        Found found = call(node.name(), new RegistryMessage.Read(encoded(key), timeout));
         return switch (found) {
             case Found.Refused(var reason) -> throw new ExitException(reason);
             case Found.Entry(Optional<Change.Held> held) ->
@@ -326,8 +329,8 @@ public final class GlobalRegistry implements Registry, Supervisable {
     /// @throws ExitException with `NoQuorum` when no majority has agreed in time. With `Other` and a text when the
     ///     node is out of reach, is lost before it votes or does not run this registry, and when no majority of
     ///     the voters after the change answers
-    public List<NodeName> addVoter(NodeName voter, Duration patience) {
-        return GlobalOperator.regroup(node, server, new RegistryMessage.ChangeVoters(voter, true, patience));
+    public List<NodeName> addVoter(NodeName voter, Duration timeout) {
+        return GlobalOperator.regroup(node, server, new RegistryMessage.ChangeVoters(voter, true, timeout));
     }
 
     /// Removes a voter, which can be lost already. It does not count for the majority any more.
@@ -338,8 +341,8 @@ public final class GlobalRegistry implements Registry, Supervisable {
     /// @return the remaining voters
     /// @throws ExitException with `NoQuorum` when no majority has agreed in time. With `Other` and a text when
     ///     this is the only voter, and when no majority of the others answers; the text names the silent ones
-    public List<NodeName> removeVoter(NodeName voter, Duration patience) {
-        return GlobalOperator.regroup(node, server, new RegistryMessage.ChangeVoters(voter, false, patience));
+    public List<NodeName> removeVoter(NodeName voter, Duration timeout) {
+        return GlobalOperator.regroup(node, server, new RegistryMessage.ChangeVoters(voter, false, timeout));
     }
 
     @Override

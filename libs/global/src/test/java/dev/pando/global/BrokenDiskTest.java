@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class BrokenDiskTest {
 
     private static final Duration LIMIT = Council.LIMIT;
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private static boolean register(Council council, int on, Object key, Pid pid) {
         return council.on(on, () -> council.registry(on).register(key, pid, "value")) instanceof Registered;
@@ -71,7 +71,7 @@ class BrokenDiskTest {
             for (int i = 1; i <= 3; i++) {
                 council.disks.damage(NodeName.of("n" + i));
             }
-            assertThat(council.refused(4, () -> council.registry(4).register("new", holder, 1, PATIENCE)))
+            assertThat(council.refused(4, () -> council.registry(4).register("new", holder, 1, TIMEOUT)))
                     .isInstanceOf(ExitReason.NoQuorum.class);
             for (int i = 1; i <= 3; i++) {
                 council.disks.repair(NodeName.of("n" + i));

@@ -75,7 +75,7 @@ final class Council implements AutoCloseable {
 
     Council(long seed, int count, int voters) {
         simulation = Simulation.of(seed);
-        disks = new MemoryDisks(simulation.chance("disks"));
+        disks = new MemoryDisks(simulation.random("disks"));
         Notes noted = new Notes();
         notes = noted.texts;
         GlobalConfig config = GlobalConfig.voters(names(voters)).lease(LEASE).disks(disks::open);

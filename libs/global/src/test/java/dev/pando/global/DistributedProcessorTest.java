@@ -18,7 +18,7 @@ class DistributedProcessorTest {
             new DistributedProcessor.Donation(new BigDecimal("1000"));
 
     private static DistributedProcessor on(Council council, int i) {
-        council.node(i).speak(Protocols.of(DistributedProcessor.Donation.class));
+        council.node(i).addProtocols(Protocols.of(DistributedProcessor.Donation.class));
         return new DistributedProcessor(council.node(i), council.registry(i));
     }
 

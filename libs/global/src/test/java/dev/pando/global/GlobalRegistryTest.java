@@ -92,7 +92,7 @@ class GlobalRegistryTest {
     }
 
     @Test
-    void aHolderWhoseKeyIsGivenToAnotherIsTold() {
+    void aHolderWhoseKeyIsGivenToAnotherIsNotified() {
         try (Council council = Council.of(3)) {
             Pid first = council.holder(1);
             Pid second = council.holder(2);
@@ -187,13 +187,13 @@ class GlobalRegistryTest {
     }
 
     @Test
-    void aKeyThatTheHoldersNodeDoesNotSpeakIsRefusedAndNothingElseStops() {
+    void aKeyThatTheHoldersNodeHasNotRegisteredIsRefusedAndNothingElseStops() {
         record Foreign(String text) {}
         try (Council council = Council.of(3)) {
             Pid first = council.holder(1);
             Pid second = council.holder(2);
             council.on(2, () -> council.registry(2).register("a", second, 1));
-            council.node(1).speak(Protocols.of(Foreign.class));
+            council.node(1).addProtocols(Protocols.of(Foreign.class));
 
             assertThat(council.refused(1, () -> council.registry(1).register(new Foreign("x"), second, 1)))
                     .asString()

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PartitionedRegistryTest {
 
     private static final Duration LIMIT = Council.LIMIT;
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private static Registration register(Council council, int on, Object key, Pid pid) {
         return council.on(on, () -> council.registry(on).register(key, pid, "value"));
@@ -59,12 +59,12 @@ class PartitionedRegistryTest {
             council.nodes.partition(List.of("n" + alone));
             long from = council.simulation.nanos();
             ExitReason refused =
-                    council.refused(alone, () -> council.registry(alone).register("new", here, 1, PATIENCE));
+                    council.refused(alone, () -> council.registry(alone).register("new", here, 1, TIMEOUT));
             Duration took = Duration.ofNanos(council.simulation.nanos() - from);
 
             assertThat(refused).isEqualTo(new ExitReason.NoQuorum(NodeName.of("n" + alone)));
-            assertThat(took).isBetween(PATIENCE, PATIENCE.plusSeconds(1));
-            assertThat(council.refused(alone, () -> council.registry(alone).read("before", PATIENCE)))
+            assertThat(took).isBetween(TIMEOUT, TIMEOUT.plusSeconds(1));
+            assertThat(council.refused(alone, () -> council.registry(alone).read("before", TIMEOUT)))
                     .isInstanceOf(ExitReason.NoQuorum.class);
             assertThat(council.refused(alone, () -> {
                         council.registry(alone).unregister("before", here);
@@ -128,7 +128,7 @@ class PartitionedRegistryTest {
             register(council, client, "warm", council.holder(client));
             council.nodes.partition(List.of("n" + client));
 
-            assertThat(council.refused(client, () -> council.registry(client).register("key", late, 1, PATIENCE)))
+            assertThat(council.refused(client, () -> council.registry(client).register("key", late, 1, TIMEOUT)))
                     .isInstanceOf(ExitReason.NoQuorum.class);
             council.nodes.heal();
 
@@ -149,13 +149,13 @@ class PartitionedRegistryTest {
             for (Pid pid : pids) {
                 council.node(client).spawn(() -> {
                     try {
-                        council.registry(client).register(pid, pid, 1, PATIENCE);
+                        council.registry(client).register(pid, pid, 1, TIMEOUT);
                     } catch (ExitException e) {
                         again.add(council.registry(client).register(pid, pid, 2, LIMIT));
                     }
                 });
             }
-            council.nodes.runFor(PATIENCE.plusSeconds(1));
+            council.nodes.runFor(TIMEOUT.plusSeconds(1));
             council.nodes.heal();
 
             council.until(() -> again.size() == pids.size(), LIMIT);
@@ -363,7 +363,7 @@ class PartitionedRegistryTest {
 
             Optional<RegistryEntry> left = council.on(1, () -> {
                 council.registry(1).unregister("key", holder);
-                return council.registry(1).read("key", PATIENCE);
+                return council.registry(1).read("key", TIMEOUT);
             });
 
             assertThat(left).isEmpty();
@@ -472,7 +472,7 @@ class PartitionedRegistryTest {
     /// What becomes of a voter while it is taken out.
     enum Meanwhile {
         IT_IS_THERE,
-        IT_IS_AWAY,
+        UNAVAILABLE,
         ITS_FOLDER_IS_EMPTIED
     }
 
@@ -654,7 +654,7 @@ class PartitionedRegistryTest {
         record Foreign(String text) {}
         try (Council council = new Council(1, 4, 3)) {
             Pid holder = council.holder(4);
-            council.node(1).speak(Protocols.of(Foreign.class));
+            council.node(1).addProtocols(Protocols.of(Foreign.class));
             council.on(1, () -> council.registry(1).register("key", holder, new Foreign("x")));
 
             // Long enough for it to be told all names anew, and not for the end of its lease.
@@ -678,9 +678,9 @@ class PartitionedRegistryTest {
             council.nodes.crash("n1");
             council.nodes.crash("n2");
 
-            assertThat(council.refused(5, () -> council.registry(5).register("new", holder, 1, PATIENCE)))
+            assertThat(council.refused(5, () -> council.registry(5).register("new", holder, 1, TIMEOUT)))
                     .isInstanceOf(ExitReason.NoQuorum.class);
-            assertThat(council.refused(5, () -> council.registry(5).removeVoter(NodeName.of("n1"), PATIENCE)))
+            assertThat(council.refused(5, () -> council.registry(5).removeVoter(NodeName.of("n1"), TIMEOUT)))
                     .isInstanceOf(ExitReason.NoQuorum.class);
         }
     }

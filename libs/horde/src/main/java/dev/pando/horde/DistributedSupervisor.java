@@ -92,7 +92,7 @@ public final class DistributedSupervisor implements Supervisable {
     private static final Logger log = LoggerFactory.getLogger(DistributedSupervisor.class);
     private static final int PAGE = 1000;
     /// The pause before asking again for a child that has moved. This node learns of the move meanwhile.
-    private static final Duration MOMENT = Duration.ofMillis(1);
+    private static final Duration MOVED_RETRY_DELAY = Duration.ofMillis(1);
     private static final Pid NOBODY = new Pid(new NodeName("nobody", "nowhere.invalid"), 0, 0);
 
     private final Node node;
@@ -113,7 +113,7 @@ public final class DistributedSupervisor implements Supervisable {
         this.options = options;
         this.listeners = new Listeners(node);
         this.directory = new ChildDirectory(name, listeners);
-        node.speak(Protocols.of(SupervisorProtocol.class));
+        node.addProtocols(Protocols.of(SupervisorProtocol.class));
     }
 
     /// With a shorter margin the majority would take over children that still run.
@@ -206,7 +206,7 @@ public final class DistributedSupervisor implements Supervisable {
         if (known.isPresent()) {
             return new Start.AlreadyStarted(known.get());
         }
-        requireTravels(spec);
+        requireSerializable(spec);
         return switch (node.call(server, new SupervisorProtocol.Ensure(spec, timeout.toNanos()), timeout)) {
             case Ensured.Runs(Pid pid, boolean started) ->
                 started ? new Start.Started(pid) : new Start.AlreadyStarted(pid);
@@ -216,7 +216,7 @@ public final class DistributedSupervisor implements Supervisable {
 
     /// Encodes the spec, addressed to a dummy pid, so that a spec that cannot be sent fails at the caller. The
     /// servers have to replicate it.
-    private void requireTravels(ChildSpec spec) {
+    private void requireSerializable(ChildSpec spec) {
         spec.behaviour().resources();
         node.cast(NOBODY, new SupervisorProtocol.Place(spec, NOBODY, 0));
     }
@@ -243,7 +243,7 @@ public final class DistributedSupervisor implements Supervisable {
                 node.call(server, new SupervisorProtocol.CatchUp(), left);
                 return outcome == Terminated.DONE;
             }
-            Retry.pause(node, MOMENT);
+            Retry.pause(node, MOVED_RETRY_DELAY);
         }
     }
 
@@ -269,7 +269,7 @@ public final class DistributedSupervisor implements Supervisable {
             if (outcome != SupervisorProtocol.Moved.ELSEWHERE) {
                 return outcome == SupervisorProtocol.Moved.DONE;
             }
-            Retry.pause(node, MOMENT);
+            Retry.pause(node, MOVED_RETRY_DELAY);
         }
     }
 

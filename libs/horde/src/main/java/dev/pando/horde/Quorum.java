@@ -31,7 +31,7 @@ import java.util.TreeSet;
 /// @param grace how long a child may take to stop before it is killed
 public record Quorum(List<NodeName> voters, Duration margin, Duration grace) {
 
-    private static final Duration NOTICED = Duration.ofSeconds(7);
+    private static final Duration DETECTION_TIME = Duration.ofSeconds(7);
     private static final Duration MARGIN = Duration.ofSeconds(10);
     private static final Duration GRACE = Duration.ofSeconds(3);
 
@@ -46,10 +46,10 @@ public record Quorum(List<NodeName> voters, Duration margin, Duration grace) {
         if (grace.isNegative()) {
             throw new IllegalArgumentException("a grace of " + grace + ": it cannot be less than nothing");
         }
-        if (margin.compareTo(grace.plus(NOTICED)) < 0) {
+        if (margin.compareTo(grace.plus(DETECTION_TIME)) < 0) {
             throw new IllegalArgumentException("a margin of " + margin + " with a grace of " + grace
-                    + ": a node may notice a cut after " + NOTICED + " only, so the margin must be at least "
-                    + grace.plus(NOTICED));
+                    + ": a node may notice a cut after " + DETECTION_TIME + " only, so the margin must be at least "
+                    + grace.plus(DETECTION_TIME));
         }
         voters = List.copyOf(sorted);
     }
@@ -73,7 +73,8 @@ public record Quorum(List<NodeName> voters, Duration margin, Duration grace) {
     /// The margin of each node has to fit the longest timeout in the cluster. So raise the margin on all nodes
     /// first, and the timeout afterwards.
     public Quorum forFailureTimeout(Duration timeout) {
-        Duration noticed = NOTICED.multipliedBy(timeout.toMillis()).dividedBy(ClusterConfig.FAILURE_TIMEOUT.toMillis());
+        Duration noticed =
+                DETECTION_TIME.multipliedBy(timeout.toMillis()).dividedBy(ClusterConfig.FAILURE_TIMEOUT.toMillis());
         Duration needed = noticed.plus(grace);
         return needed.compareTo(margin) > 0 ? margin(needed) : this;
     }

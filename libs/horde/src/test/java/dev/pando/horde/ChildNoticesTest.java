@@ -88,7 +88,7 @@ class ChildNoticesTest {
     }
 
     @Test
-    void allAreToldOfOnceMoreWhenTheServerIsStartedAnewAndNoneHasGone() {
+    void allAreNotifiedOfOnceMoreWhenTheServerIsStartedAnewAndNoneHasGone() {
         try (Herd herd = Herd.waiting(2, Worker.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.inTrees(herd);
             String id = Supervisors.placedOn(herd, 1, 1).getFirst();

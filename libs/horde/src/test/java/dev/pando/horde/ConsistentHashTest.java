@@ -48,7 +48,7 @@ class ConsistentHashTest {
 
     /// For three nodes the mean of chi-square is 2 when each id falls on a node by pure chance.
     @Test
-    void sharesVaryNoMoreThanChanceAllows() {
+    void sharesVaryNoMoreThanRandomnessExplains() {
         double sum = 0;
         for (int series = 0; series < 100; series++) {
             for (int share : spread("series-" + series + "/", 900, THREE).values()) {

@@ -40,9 +40,9 @@ final class Herd implements AutoCloseable {
     private final Set<Integer> lost = new HashSet<>();
 
     /// Nodes `n0`, `n1`, … that know each other.
-    Herd(int count, Class<?>... spoken) {
+    Herd(int count, Class<?>... protocols) {
         for (int i = 0; i < count; i++) {
-            join(resources(), spoken);
+            join(resources(), protocols);
         }
         awaitAll();
     }
@@ -50,18 +50,18 @@ final class Herd implements AutoCloseable {
     private Herd() {}
 
     /// Nodes whose wall clocks are ahead by so much each.
-    static Herd skewed(List<Duration> ahead, Class<?>... spoken) {
+    static Herd skewed(List<Duration> ahead, Class<?>... protocols) {
         Herd herd = new Herd();
-        ahead.forEach(skew -> herd.join(herd.resources(), ahead(skew), spoken));
+        ahead.forEach(skew -> herd.join(herd.resources(), ahead(skew), protocols));
         herd.awaitAll();
         return herd;
     }
 
     /// Nodes that have these features each, as those of earlier releases.
-    static Herd withFeatures(List<Set<Feature>> features, Class<?>... spoken) {
+    static Herd withFeatures(List<Set<Feature>> features, Class<?>... protocols) {
         Herd herd = new Herd();
         for (Set<Feature> of : features) {
-            Node node = Node.start("n" + herd.nodes.size(), Protocols.of(spoken), herd.resources());
+            Node node = Node.start("n" + herd.nodes.size(), Protocols.of(protocols), herd.resources());
             Cluster cluster = Cluster.of(node, () -> herd.net.engine(node.name()), Collections.emptySortedMap(), of);
             herd.nodes.add(node);
             herd.clusters.add(cluster);
@@ -72,17 +72,17 @@ final class Herd implements AutoCloseable {
     }
 
     /// Nodes that have these regions as a label.
-    static Herd inRegions(List<String> regions, Class<?>... spoken) {
+    static Herd inRegions(List<String> regions, Class<?>... protocols) {
         Herd herd = new Herd();
-        regions.forEach(region -> herd.joinRegion(region, spoken));
+        regions.forEach(region -> herd.joinRegion(region, protocols));
         herd.awaitAll();
         return herd;
     }
 
-    int joinRegion(String region, Class<?>... spoken) {
+    int joinRegion(String region, Class<?>... protocols) {
         NodeName name = NodeName.of("n" + nodes.size());
         SortedMap<String, String> labels = new TreeMap<>(Map.of("region", region));
-        Cluster cluster = add(name, resources(), Host.jvm(), labels, spoken);
+        Cluster cluster = add(name, resources(), Host.jvm(), labels, protocols);
         cluster.node().start(cluster.childSpec().behaviour());
         return nodes.size() - 1;
     }
@@ -108,10 +108,10 @@ final class Herd implements AutoCloseable {
     }
 
     /// Nodes that are to join by a supervision tree of theirs.
-    static Herd waiting(int count, Class<?>... spoken) {
+    static Herd waiting(int count, Class<?>... protocols) {
         Herd herd = new Herd();
         for (int i = 0; i < count; i++) {
-            herd.add(herd.resources(), Host.jvm(), spoken);
+            herd.add(herd.resources(), Host.jvm(), protocols);
         }
         return herd;
     }
@@ -123,34 +123,34 @@ final class Herd implements AutoCloseable {
     }
 
     /// One more node.
-    int join(Resources resources, Class<?>... spoken) {
-        return join(resources, Host.jvm(), spoken);
+    int join(Resources resources, Class<?>... protocols) {
+        return join(resources, Host.jvm(), protocols);
     }
 
-    private int join(Resources resources, Host host, Class<?>... spoken) {
-        Cluster cluster = add(resources, host, spoken);
+    private int join(Resources resources, Host host, Class<?>... protocols) {
+        Cluster cluster = add(resources, host, protocols);
         cluster.node().start(cluster.childSpec().behaviour());
         return nodes.size() - 1;
     }
 
     /// A node of the name of one that has crashed.
-    int rejoin(int former, Class<?>... spoken) {
-        Cluster cluster = add(name(former), resources(), Host.jvm(), spoken);
+    int rejoin(int former, Class<?>... protocols) {
+        Cluster cluster = add(name(former), resources(), Host.jvm(), protocols);
         cluster.node().start(cluster.childSpec().behaviour());
         return nodes.size() - 1;
     }
 
-    private Cluster add(Resources resources, Host host, Class<?>... spoken) {
-        return add(NodeName.of("n" + nodes.size()), resources, host, spoken);
+    private Cluster add(Resources resources, Host host, Class<?>... protocols) {
+        return add(NodeName.of("n" + nodes.size()), resources, host, protocols);
     }
 
-    private Cluster add(NodeName name, Resources resources, Host host, Class<?>... spoken) {
-        return add(name, resources, host, Collections.emptySortedMap(), spoken);
+    private Cluster add(NodeName name, Resources resources, Host host, Class<?>... protocols) {
+        return add(name, resources, host, Collections.emptySortedMap(), protocols);
     }
 
     private Cluster add(
-            NodeName name, Resources resources, Host host, SortedMap<String, String> labels, Class<?>... spoken) {
-        Node node = Node.start(name, Protocols.of(spoken), resources, host);
+            NodeName name, Resources resources, Host host, SortedMap<String, String> labels, Class<?>... protocols) {
+        Node node = Node.start(name, Protocols.of(protocols), resources, host);
         Cluster cluster = Cluster.of(node, () -> net.engine(node.name()), labels);
         nodes.add(node);
         clusters.add(cluster);

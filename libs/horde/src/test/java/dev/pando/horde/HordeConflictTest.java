@@ -212,7 +212,7 @@ class HordeConflictTest {
     }
 
     @Test
-    void aPolicyThatFailsOrChoosesAStrangerCountsAsTheDefault() {
+    void aPolicyThatFailsOrChoosesAnUnknownNodeCountsAsTheDefault() {
         ConflictPolicy failing = (_, _) -> {
             throw new IllegalStateException("cannot decide");
         };
@@ -272,7 +272,7 @@ class HordeConflictTest {
     }
 
     @Test
-    void ofClaimsOnThreeNodesAtOnceOneStaysAndEveryLoserIsToldOnce() {
+    void ofClaimsOnThreeNodesAtOnceOneStaysAndEveryLoserIsNotifiedOnce() {
         try (Herd herd = new Herd(3)) {
             List<HordeRegistry> registries = Names.on(herd);
             List<List<Holder>> rounds = new ArrayList<>();

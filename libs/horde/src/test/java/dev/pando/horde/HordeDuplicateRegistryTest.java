@@ -134,7 +134,7 @@ class HordeDuplicateRegistryTest {
     }
 
     @Test
-    void eachSideOfACutSeesItsOwnAndAfterwardsBothSeeAll() {
+    void eachSideOfAPartitionSeesItsOwnAndAfterwardsBothSeeAll() {
         try (Herd herd = new Herd(3)) {
             List<HordeDuplicateRegistry> registries = on(herd);
             List<Holder> holders = herd.nodes.stream().map(Holder::new).toList();

@@ -54,13 +54,13 @@ class HordeFiguresTest implements Setup<HordeFiguresTest.Horde> {
 
     /// Of 40 named children 0 to 22 outlived that. A cut as short as this is hardly ever noticed by both sides.
     @SimulatedCluster(nodes = 4, seeds = 10)
-    void fortyNamedChildrenOutliveACutOfFourSeconds(SimulatedNodes<Horde> nodes) {
+    void fortyNamedChildrenOutliveAPartitionOfFourSeconds(SimulatedNodes<Horde> nodes) {
         fortyOutlive(nodes, Duration.ofSeconds(4));
     }
 
     /// The same cut, long enough that each side starts what the other has.
     @SimulatedCluster(nodes = 4, seeds = 10)
-    void fortyNamedChildrenOutliveACutThatBothSidesNotice(SimulatedNodes<Horde> nodes) {
+    void fortyNamedChildrenOutliveAPartitionThatBothSidesNotice(SimulatedNodes<Horde> nodes) {
         fortyOutlive(nodes, Duration.ofSeconds(15));
         assertThat(census.births()).hasSize(2 * CHILDREN);
     }
@@ -140,7 +140,7 @@ class HordeFiguresTest implements Setup<HordeFiguresTest.Horde> {
     /// Not a figure of Horde's, which tells every 300 ms. To tell the others costs all nodes as much as several starts,
     /// however little there is to say.
     @SimulatedCluster(nodes = 3, seeds = 10)
-    void newsOfChildrenGoOutFiftyTimesASecondAtMost(SimulatedNodes<Horde> nodes) {
+    void updatesOfChildrenGoOutFiftyTimesASecondAtMost(SimulatedNodes<Horde> nodes) {
         TestCluster.Member<Horde> caller = nodes.alive().getFirst();
         int count = 10 * CHILDREN;
         start(nodes, CHILDREN);

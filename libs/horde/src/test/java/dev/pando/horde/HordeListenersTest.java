@@ -42,7 +42,7 @@ class HordeListenersTest {
     }
 
     @Test
-    void listenersAreToldOfNamesOfAllNodes() {
+    void listenersAreNotifiedOfNamesOfAllNodes() {
         try (Herd herd = new Herd(2)) {
             List<HordeRegistry> registries = Names.on(herd);
             List<Ear> ears = registries.stream().map(Ear::on).toList();
@@ -191,7 +191,7 @@ class HordeListenersTest {
     }
 
     @Test
-    void aListenerIsToldOfWhoEndsWhileTheServerIsDown() {
+    void aListenerIsNotifiedOfWhoEndsWhileTheServerIsDown() {
         try (Herd herd = new Herd(2)) {
             List<HordeRegistry> registries = Names.on(herd);
             HordeRegistry registry = registries.get(0);

@@ -102,7 +102,7 @@ class HordeRegistryTest {
     }
 
     @Test
-    void aNameIsFreeOnItsNodeForWhoeverIsToldOfItsHoldersEnd() {
+    void aNameIsFreeOnItsNodeForWhoeverIsNotifiedOfItsHoldersEnd() {
         try (Herd herd = new Herd(2)) {
             HordeRegistry registry = Names.on(herd).getFirst();
             for (int i = 0; i < 50; i++) {
@@ -232,7 +232,7 @@ class HordeRegistryTest {
     }
 
     @Test
-    void afterAPartitionOneOfTwoHoldersStaysAndTheOtherIsToldOnce() {
+    void afterAPartitionOneOfTwoHoldersStaysAndTheOtherIsNotifiedOnce() {
         try (Herd herd = new Herd(4)) {
             List<HordeRegistry> registries = Names.on(herd);
             herd.cut(List.of(0, 1), List.of(2, 3));

@@ -407,7 +407,7 @@ class HordeRowsTest {
 
     /// H-53, 54.
     @Test
-    void whatTwoNodesRanAloneIsOneWhenTheyMeetAndAfterACutAndALoss() {
+    void whatTwoNodesRanAloneIsOneWhenTheyMeetAndAfterAPartitionAndALoss() {
         try (Herd herd = new Herd(2, Worker.class)) {
             herd.cut(List.of(0), List.of(1));
             Names.awaitApart(herd);

@@ -274,7 +274,7 @@ class HordeSyncTest {
     // ---- what cannot travel
 
     @Test
-    void whatCannotTravelIsRefusedWhereItIsGiven() {
+    void whatIsNotSerializableIsRefusedWhereItIsGiven() {
         try (Herd herd = new Herd(1)) {
             HordeRegistry names = Names.on(herd).getFirst();
             HordeDuplicateRegistry topics = HordeDuplicateRegistry.start(herd.clusters.getFirst(), "topics");
@@ -305,7 +305,7 @@ class HordeSyncTest {
     }
 
     @Test
-    void aValueThatCannotTravelHoldsUpNobody() {
+    void aValueThatIsNotSerializableHoldsUpNobody() {
         try (Herd herd = new Herd(3);
                 Logged logged = new Logged()) {
             List<HordeRegistry> registries = Names.on(herd);
@@ -329,7 +329,7 @@ class HordeSyncTest {
     }
 
     @Test
-    void aValueTooLargeToTravelHoldsUpNobody() {
+    void aValueTooLargeToSendHoldsUpNobody() {
         try (Herd herd = new Herd(2);
                 Logged logged = new Logged()) {
             List<HordeRegistry> registries = Names.on(herd);
@@ -351,7 +351,7 @@ class HordeSyncTest {
     }
 
     @Test
-    void namesThatAreMoreThanOneMessageHoldsTravelInSeveral() {
+    void namesThatAreMoreThanOneMessageHoldsAreSentInSeveral() {
         try (Herd herd = new Herd(2)) {
             List<HordeRegistry> registries = Names.on(herd);
             herd.cut(List.of(0), List.of(1));
@@ -370,7 +370,7 @@ class HordeSyncTest {
     }
 
     @Test
-    void whatCannotTravelIsNotTriedAgainAndAgain() {
+    void whatIsNotSerializableIsNotTriedAgainAndAgain() {
         try (Herd herd = new Herd(2);
                 Logged logged = new Logged()) {
             List<HordeRegistry> registries = Names.on(herd);
@@ -393,7 +393,7 @@ class HordeSyncTest {
     }
 
     @Test
-    void anUpdateFromElsewhereOfWhatCannotTravelDoesNoHarm() {
+    void aRemoteUpdateOfAValueThatIsNotSerializableDoesNoHarm() {
         try (Herd herd = new Herd(2)) {
             List<HordeRegistry> registries = Names.on(herd);
             List<Pid> servers = Names.servers(herd);

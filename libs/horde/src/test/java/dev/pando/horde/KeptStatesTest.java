@@ -110,25 +110,25 @@ class KeptStatesTest {
             long end = simulation.nanos() + window.toNanos();
             nodes.alive()
                     .forEach(member -> member.node().spawn(() -> {
-                        RandomGenerator chance = member.node().host().entropy().random();
+                        RandomGenerator random = member.node().host().entropy().random();
                         while (simulation.nanos() < end) {
-                            String id = "p" + chance.nextInt(CHILDREN);
-                            if (chance.nextInt(8) == 0) {
-                                move(member, id, chance);
+                            String id = "p" + random.nextInt(CHILDREN);
+                            if (random.nextInt(8) == 0) {
+                                move(member, id, random);
                             } else {
                                 put(member, id);
                             }
-                            Self.sleep(Duration.ofMillis(chance.nextInt(400)));
+                            Self.sleep(Duration.ofMillis(random.nextInt(400)));
                         }
                     }));
             nodes.runFor(window);
         }
 
-        private static void move(TestCluster.Member<DistributedSupervisor> member, String id, RandomGenerator chance) {
+        private static void move(TestCluster.Member<DistributedSupervisor> member, String id, RandomGenerator random) {
             List<NodeName> others = member.cluster().nodes();
             if (!others.isEmpty()) {
                 try {
-                    member.app().move(id, others.get(chance.nextInt(others.size())), LIMIT);
+                    member.app().move(id, others.get(random.nextInt(others.size())), LIMIT);
                 } catch (ExitException e) {
                     // It stays where it is, or has gone and the answer is lost.
                     return;
@@ -137,11 +137,11 @@ class KeptStatesTest {
         }
 
         /// So that states are on their way for long.
-        void slowDown(RandomGenerator chance) {
+        void slowDown(RandomGenerator random) {
             for (String from : nodes.names()) {
                 for (String to : nodes.names()) {
                     if (!from.equals(to)) {
-                        simulation.slow(from, to, Duration.ofMillis(chance.nextInt(1_000)));
+                        simulation.slow(from, to, Duration.ofMillis(random.nextInt(1_000)));
                     }
                 }
             }
@@ -166,13 +166,13 @@ class KeptStatesTest {
         Simulation.seeds(SEEDS).forEach(seed -> {
             try (Bank bank = new Bank(seed, 3)) {
                 bank.putAll();
-                RandomGenerator chance = bank.nodes.chance("cuts");
+                RandomGenerator random = bank.nodes.random("cuts");
                 for (int cuts = 0; cuts < 3; cuts++) {
                     bank.nodes.names().forEach(name -> bank.nodes.partition(List.of(name)));
                     bank.work(Duration.ofSeconds(10));
                     bank.nodes.heal();
-                    bank.slowDown(chance);
-                    bank.work(Duration.ofMillis(2_000 + chance.nextInt(3_000)));
+                    bank.slowDown(random);
+                    bank.work(Duration.ofMillis(2_000 + random.nextInt(3_000)));
                 }
                 bank.nodes.heal();
                 bank.nodes.converge(CONVERGES, Verdict::sound);
@@ -188,11 +188,11 @@ class KeptStatesTest {
         Simulation.seeds(SEEDS).forEach(seed -> {
             try (Bank bank = new Bank(seed, 5)) {
                 bank.putAll();
-                RandomGenerator chance = bank.nodes.chance("leaves");
-                int leaving = 2 + chance.nextInt(3);
+                RandomGenerator random = bank.nodes.random("leaves");
+                int leaving = 2 + random.nextInt(3);
                 for (int i = 0; i < leaving; i++) {
                     String name = "n" + (5 - i);
-                    bank.simulation.after(Duration.ofMillis(chance.nextInt(30)), () -> bank.close(name));
+                    bank.simulation.after(Duration.ofMillis(random.nextInt(30)), () -> bank.close(name));
                 }
                 bank.awaitClosed(leaving);
                 bank.nodes.require(bank.kept("n1"));

@@ -10,7 +10,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.Restart;
 import dev.pando.core.Token;
 import dev.pando.core.wire.Feature;
-import dev.pando.horde.internal.supervisor.OldNews;
+import dev.pando.horde.internal.supervisor.StaleUpdate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +74,7 @@ class MovesTest {
 
     /// A node repeats what it has said of a child until another one confirms it.
     @Test
-    void aChildGoesOnWhereItWasMovedThoughItsFormerNodeRepeatsOldNews() throws Exception {
+    void aChildGoesOnWhereItWasMovedThoughItsFormerNodeRepeatsStaleUpdates() throws Exception {
         try (Herd herd = new Herd(2, Purse.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             String id = Supervisors.placedOn(herd, 1, 1).getFirst();
@@ -88,7 +88,9 @@ class MovesTest {
 
             Pid former = herd.node(1).whereis(Supervisors.SERVER).orElseThrow();
             herd.node(0)
-                    .cast(Supervisors.SERVER, OldNews.ofStart(former, Purse.spec(id), before.token(), before.pid()));
+                    .cast(
+                            Supervisors.SERVER,
+                            StaleUpdate.ofStart(former, Purse.spec(id), before.token(), before.pid()));
             supervisors.getFirst().statusOf(herd.name(0), LIMIT);
             herd.net.release();
 

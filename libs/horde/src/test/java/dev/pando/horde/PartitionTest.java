@@ -48,7 +48,7 @@ class PartitionTest {
     }
 
     @Test
-    void twoCutsInARowLeaveOneCopyOfEachToo() {
+    void twoPartitionsInARowLeaveOneCopyOfEachToo() {
         try (Herd herd = new Herd(4, Worker.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             List<Pid> before = Supervisors.start(supervisors, CHILDREN);
@@ -101,7 +101,7 @@ class PartitionTest {
     }
 
     @Test
-    void cutsThatComeFasterThanTheyAreNoticedLoseNothing() {
+    void partitionsThatComeFasterThanTheyAreNoticedLoseNothing() {
         try (Herd herd = new Herd(4, Worker.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             List<Pid> before = Supervisors.start(supervisors, CHILDREN);
@@ -123,7 +123,7 @@ class PartitionTest {
     }
 
     @Test
-    void oneLinkThatIsCutLeavesOneCopyOfEachOnceItIsMended() {
+    void oneLinkThatIsCutLeavesOneCopyOfEachOnceItIsHealed() {
         try (Herd herd = new Herd(4, Worker.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             List<Pid> before = Supervisors.start(supervisors, CHILDREN);

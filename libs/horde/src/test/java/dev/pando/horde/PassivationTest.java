@@ -192,14 +192,14 @@ class PassivationTest implements Setup<DistributedSupervisor> {
     void aRequestIsHandledOnceAndSoonWhenItsChildIsEnding(SimulatedNodes<DistributedSupervisor> nodes) {
         int requests = 40;
         List<Duration> took = new ArrayList<>();
-        RandomGenerator chance = nodes.chance("requests");
+        RandomGenerator random = nodes.random("requests");
         for (int i = 0; i < requests; i++) {
             int request = i;
             TestCluster.Member<DistributedSupervisor> member =
                     nodes.alive().get(i % nodes.alive().size());
             nodes.simulation()
                     .after(
-                            Duration.ofMillis(chance.nextInt(60_000)),
+                            Duration.ofMillis(random.nextInt(60_000)),
                             () -> member.node().spawn(() -> {
                                 long begun = nodes.simulation().nanos();
                                 router(member).call("ada", new Counter.Next(request), TIMEOUT);
@@ -264,9 +264,9 @@ class PassivationTest implements Setup<DistributedSupervisor> {
 
     /// The copies of a child meet while one of them may be ending.
     @SimulatedCluster(seeds = 4)
-    void whatACopyHasDoneDuringACutIsNotLostWhenTheOtherOneEnds(SimulatedNodes<DistributedSupervisor> nodes) {
+    void whatACopyHasDoneDuringAPartitionIsNotLostWhenTheOtherOneEnds(SimulatedNodes<DistributedSupervisor> nodes) {
         List<Integer> answered = new ArrayList<>();
-        RandomGenerator chance = nodes.chance("puts");
+        RandomGenerator random = nodes.random("puts");
         nodes.partition(List.of("n1"));
         nodes.runFor(Duration.ofSeconds(10));
         for (int i = 0; i < 40; i++) {
@@ -275,7 +275,7 @@ class PassivationTest implements Setup<DistributedSupervisor> {
             Router<String> router = Router.byKey(member.app(), id -> ChildSpec.of(id, new Tally(id)));
             nodes.simulation()
                     .after(
-                            Duration.ofMillis(chance.nextInt(20_000)),
+                            Duration.ofMillis(random.nextInt(20_000)),
                             () -> member.node()
                                     .spawn(() -> answered.add(router.call("sum", new Tally.Put(number), TIMEOUT))));
         }

@@ -157,7 +157,7 @@ class QuorumSupervisorTest {
 
     /// Not one restart of these counts as a failure, of which a child may have three in five seconds.
     @Test
-    void manyCutsEndNoChild() {
+    void manyPartitionsEndNoChild() {
         try (Herd herd = new Herd(3, Worker.class)) {
             List<DistributedSupervisor> supervisors = on(herd);
             Supervisors.start(supervisors, CHILDREN);
@@ -221,7 +221,7 @@ class QuorumSupervisorTest {
     }
 
     @Test
-    void theChildrenOfANodeThatLeavesInOrderAreTakenOverAtOnce() {
+    void theChildrenOfANodeThatLeavesGracefullyAreTakenOverAtOnce() {
         try (Herd herd = new Herd(3, Worker.class)) {
             List<DistributedSupervisor> supervisors = on(herd);
             Supervisors.start(supervisors, CHILDREN);

@@ -288,7 +288,7 @@ class RestartTest {
     }
 
     @Test
-    void aReasonThatCannotTravelReachesTheCallerAsText() {
+    void aReasonThatIsNotSerializableReachesTheCallerAsText() {
         try (Herd herd = new Herd(3, Worker.class, Unspeakable.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             List<Pid> healthy = Supervisors.start(supervisors, 12);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class SpecTest {
 
     @Test
-    void aSpecThatCannotTravelIsRefused() {
+    void aSpecThatIsNotSerializableIsRefused() {
         try (Herd herd = new Herd(2, Worker.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             List<Pid> healthy = Supervisors.start(supervisors, 12);

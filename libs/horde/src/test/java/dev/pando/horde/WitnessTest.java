@@ -25,7 +25,7 @@ class WitnessTest {
     private static final Duration SHORT = Duration.ofMillis(200);
 
     @Test
-    void aCallerIsNotToldOfAChildThatOnlyItsOwnNodeKnows() {
+    void aCallerIsNotNotifiedOfAChildThatOnlyItsOwnNodeKnows() {
         try (Herd herd = new Herd(3, Worker.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             String id = Supervisors.placedOn(herd, 1, 1).getFirst();
@@ -45,7 +45,7 @@ class WitnessTest {
     }
 
     @Test
-    void aCallerIsNotToldOfAnEndThatOnlyItsOwnNodeKnows() {
+    void aCallerIsNotNotifiedOfAnEndThatOnlyItsOwnNodeKnows() {
         try (Herd herd = new Herd(3, Worker.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             String id = Supervisors.placedOn(herd, 1, 1).getFirst();

@@ -15,9 +15,9 @@ import java.util.Map;
 /// Which API server is asked, as whom, and for which namespace.
 record Api(URI master, ServiceAccount account, String namespace, KubernetesClient client) implements AutoCloseable {
 
-    private static final Duration CONNECT = Duration.ofSeconds(5);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     /// When the client gives a request up that nobody waits for any more.
-    private static final Duration REQUEST = Duration.ofSeconds(15);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
 
     /// @throws IOException when a file of the service account is needed and cannot be read
     static Api of(Kubernetes options, Map<String, String> environment) throws IOException {
@@ -50,8 +50,8 @@ record Api(URI master, ServiceAccount account, String namespace, KubernetesClien
                 .withUserAgent("pando")
                 .withHttp2Disable(true)
                 .withRequestRetryBackoffLimit(0)
-                .withConnectionTimeout((int) CONNECT.toMillis())
-                .withRequestTimeout((int) REQUEST.toMillis());
+                .withConnectionTimeout((int) CONNECT_TIMEOUT.toMillis())
+                .withRequestTimeout((int) REQUEST_TIMEOUT.toMillis());
         if ("https".equals(master.getScheme())) {
             config = config.withOauthTokenProvider(account::token);
             if (Files.isReadable(account.caFile())) {

@@ -58,7 +58,7 @@ public final class ClusterMonitor implements Supervisable {
     public static final Name NAME = new Name("pando.observer");
 
     /// What the caller of [Distribution] waits longer than the monitor.
-    private static final Duration ON_THE_WAY = Duration.ofSeconds(1);
+    private static final Duration REPLY_MARGIN = Duration.ofSeconds(1);
 
     private final Cluster cluster;
     private final MonitorConfig config;
@@ -68,7 +68,7 @@ public final class ClusterMonitor implements Supervisable {
         this.cluster = cluster;
         this.config = config;
         this.meters = new MonitorMeters(cluster, registry, config.expected());
-        cluster.node().speak(Protocols.of(Distribution.class, Look.class, Count.class));
+        cluster.node().addProtocols(Protocols.of(Distribution.class, Look.class, Count.class));
     }
 
     /// The monitor of a node, which runs while its [#childSpec] does.
@@ -103,7 +103,7 @@ public final class ClusterMonitor implements Supervisable {
     /// @throws ExitException as [dev.pando.core.Node#call(dev.pando.core.Dest, Call)]; not because
     ///     another node does not answer
     public ProcessCounts distribution(Duration within) {
-        return cluster.node().call(NAME, new Distribution(within), within.plus(ON_THE_WAY));
+        return cluster.node().call(NAME, new Distribution(within), within.plus(REPLY_MARGIN));
     }
 
     // ---- the protocol

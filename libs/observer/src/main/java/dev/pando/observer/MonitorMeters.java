@@ -32,7 +32,7 @@ import java.util.function.ToDoubleFunction;
 final class MonitorMeters {
 
     /// One collection asks for many numbers of each peer; these are read at once.
-    private static final Duration FRESH = Duration.ofMillis(100);
+    private static final Duration CACHE_TTL = Duration.ofMillis(100);
 
     /// A cluster of a thousand nodes would otherwise have millions of time series.
     static final int PEERS_MAX = 100;
@@ -234,7 +234,7 @@ final class MonitorMeters {
     private Reading reading() {
         long now = clock.nanos();
         Reading last = reading.get()
-                .filter(one -> now - one.atNanos() < FRESH.toNanos())
+                .filter(one -> now - one.atNanos() < CACHE_TTL.toNanos())
                 .orElseGet(() -> readAt(now));
         reading.set(Optional.of(last));
         return last;

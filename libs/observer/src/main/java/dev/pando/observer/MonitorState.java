@@ -24,7 +24,7 @@ import java.util.TreeMap;
 final class MonitorState {
 
     /// Within it come the sessions with all nodes that a merge of the engine brings back.
-    private static final Duration HEAL = Duration.ofSeconds(2);
+    private static final Duration HEAL_WINDOW = Duration.ofSeconds(2);
 
     private final Cluster cluster;
     private final Node node;
@@ -78,7 +78,7 @@ final class MonitorState {
         membership.up(up, clock.nanos()).forEach(this::tell);
         see();
         if (membership.isHealing() && !healing) {
-            Self.sendAfter(HEAL, new ClusterMonitor.AllAreBack());
+            Self.sendAfter(HEAL_WINDOW, new ClusterMonitor.AllAreBack());
         }
     }
 

@@ -56,7 +56,7 @@ final class AlertLogTest {
     }
 
     @Test
-    void aNewNodeHasNotBeenAway() {
+    void aNewNodeHasNotBeenUnavailable() {
         ILoggingEvent line = written(new NodeJoined(PEER, How.NEW, Optional.empty()));
 
         assertThat(line.getFormattedMessage())
@@ -76,7 +76,7 @@ final class AlertLogTest {
     }
 
     @Test
-    void aNodeThatReturnsHasBeenAwayForMilliseconds() {
+    void aNodeThatReturnsWasUnavailableForMilliseconds() {
         ILoggingEvent line = written(new NodeJoined(PEER, How.RETURNED, Optional.of(Duration.ofSeconds(2))));
 
         assertThat(parts(line)).containsEntry("how", "RETURNED").containsEntry("away", 2_000L);

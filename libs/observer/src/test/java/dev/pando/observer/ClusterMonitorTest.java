@@ -163,7 +163,7 @@ final class ClusterMonitorTest {
     }
 
     @Test
-    void aNodeThatLeavesInOrderHasLeft() {
+    void aNodeThatLeavesGracefullyHasLeft() {
         try (var nodes = three(1)) {
             Node leaving = nodes.member("n2").node();
             nodes.run(

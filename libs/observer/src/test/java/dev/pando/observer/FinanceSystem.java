@@ -33,7 +33,7 @@ record FinanceSystem(
 
     static FinanceSystem of(
             Node node, ClusterConfig config, Topology topology, Placement placement, MeterRegistry metrics) {
-        node.speak(Protocols.of(DonationWorker.class));
+        node.addProtocols(Protocols.of(DonationWorker.class));
         // 1. Cluster formation
         Cluster cluster = Cluster.of(node, config);
         Topologies topologies = Topologies.of(cluster, topology);

@@ -53,7 +53,7 @@ final class MembershipTest {
     }
 
     @Test
-    void theEndOfASessionBeforeTheStartIsNoNews() {
+    void theEndOfASessionBeforeTheStartIsNoUpdate() {
         Membership membership = with(1, Map.of(A, 2L));
 
         assertThat(membership.down(down(A, 1, Reason.RESTARTED), 5)).isEmpty();
@@ -90,7 +90,7 @@ final class MembershipTest {
     // ---- healing
 
     @Test
-    void nodesThatComeBackTogetherAreOneHealAsLongAsTheLongestWasAway() {
+    void nodesThatComeBackTogetherAreOneHealAsLongAsTheLongestWasUnavailable() {
         Membership membership = with(1, Map.of(A, 1L, B, 1L));
         membership.down(down(B, 1, Reason.UNREACHABLE), 10);
         membership.down(down(A, 1, Reason.UNREACHABLE), 20);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// other. Half as fast again as the baton; but the JDK's way to make such threads is not public.
 final class ExecutorDriver implements Driver, Executor {
 
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long CHECK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /// What can go on. As a rule put there on the kernel's thread, where also those run that wake others.
     private final Queue<Runnable> steps = new ConcurrentLinkedQueue<>();
@@ -51,16 +51,16 @@ final class ExecutorDriver implements Driver, Executor {
     /// loading. Nobody else runs meanwhile, so the order stays.
     @Override
     public void runs() {
-        Patience patience = new Patience(LOOK_NANOS, System.nanoTime());
+        Watchdog watchdog = new Watchdog(CHECK_INTERVAL_NANOS, System.nanoTime());
         while (true) {
             for (Runnable step = steps.poll(); step != null; step = steps.poll()) {
                 step.run();
-                patience.restart();
+                watchdog.restart();
             }
-            if (kernel == null || !kernel.isBeingRun() || kernel.isLost(patience)) {
+            if (kernel == null || !kernel.isBeingRun() || kernel.isLost(watchdog)) {
                 return;
             }
-            LockSupport.parkNanos(this, LOOK_NANOS);
+            LockSupport.parkNanos(this, CHECK_INTERVAL_NANOS);
         }
     }
 

@@ -41,32 +41,32 @@ record FaultPlan(List<Fault> faults) {
     }
 
     /// @param kinds those that may be drawn, cuts among them
-    static FaultPlan draw(RandomGenerator chance, List<Kind> kinds, List<String> machines, int count, Duration window) {
+    static FaultPlan draw(RandomGenerator random, List<Kind> kinds, List<String> machines, int count, Duration window) {
         List<Fault> faults = new ArrayList<>();
         boolean crashed = false;
         for (int i = 0; i < count; i++) {
-            Kind kind = kinds.get(chance.nextInt(kinds.size()));
+            Kind kind = kinds.get(random.nextInt(kinds.size()));
             boolean crash = kind == Kind.CRASH || kind == Kind.MID_VIEW;
-            faults.add(draw(chance, machines, crash && crashed ? Kind.SPLIT : kind, window));
+            faults.add(draw(random, machines, crash && crashed ? Kind.SPLIT : kind, window));
             crashed |= crash;
         }
         faults.sort((one, other) -> one.at().compareTo(other.at()));
         return new FaultPlan(faults);
     }
 
-    private static Fault draw(RandomGenerator chance, List<String> machines, Kind kind, Duration window) {
-        Duration at = Duration.ofNanos(chance.nextLong(window.toNanos()));
-        Duration lasts = Duration.ofNanos(chance.nextLong(window.minus(at).toNanos() + 1));
+    private static Fault draw(RandomGenerator random, List<String> machines, Kind kind, Duration window) {
+        Duration at = Duration.ofNanos(random.nextLong(window.toNanos()));
+        Duration lasts = Duration.ofNanos(random.nextLong(window.minus(at).toNanos() + 1));
         List<String> order = new ArrayList<>(machines);
         for (int i = order.size() - 1; i > 0; i--) {
-            order.add(order.remove(chance.nextInt(i + 1)));
+            order.add(order.remove(random.nextInt(i + 1)));
         }
-        int split = kind == Kind.SPLIT || kind == Kind.FLAP ? 1 + chance.nextInt(order.size() - 1) : 1;
+        int split = kind == Kind.SPLIT || kind == Kind.FLAP ? 1 + random.nextInt(order.size() - 1) : 1;
         int amount = switch (kind) {
-            case SLOW -> 1 + chance.nextInt(SLOW_MAX_MILLIS);
-            case FLAP -> 2 + chance.nextInt(4);
-            case SKEW -> chance.nextInt(-DRIFT_MAX_PPM, DRIFT_MAX_PPM + 1);
-            default -> chance.nextInt(AHEAD_MAX_MILLIS);
+            case SLOW -> 1 + random.nextInt(SLOW_MAX_MILLIS);
+            case FLAP -> 2 + random.nextInt(4);
+            case SKEW -> random.nextInt(-DRIFT_MAX_PPM, DRIFT_MAX_PPM + 1);
+            default -> random.nextInt(AHEAD_MAX_MILLIS);
         };
         return new Fault(kind, at, lasts, order.subList(0, split), order.subList(split, order.size()), amount);
     }

@@ -27,7 +27,7 @@ final class Kernel {
     private static final String REENTRANT_LOCKS = "java.util.concurrent.locks.Reentrant";
 
     /// Real time after which the driver looks whether the run still moves.
-    private static final long WATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long CHECK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final int STEPS_PER_INSTANT = 1_000_000;
     private static final Comparator<Action> BY_TIME =
@@ -142,12 +142,12 @@ final class Kernel {
 
     private void awaitDriverBaton() {
         long seen = -1;
-        Patience patience = new Patience(WATCH_NANOS, System.nanoTime());
+        Watchdog watchdog = new Watchdog(CHECK_INTERVAL_NANOS, System.nanoTime());
         while (!driverBaton) {
-            LockSupport.parkNanos(this, WATCH_NANOS);
+            LockSupport.parkNanos(this, CHECK_INTERVAL_NANOS);
             long now = steps + acts;
             if (now != seen) {
-                patience.restart();
+                watchdog.restart();
             }
             seen = now;
             Fiber fiber = running;
@@ -157,7 +157,7 @@ final class Kernel {
             // to wake it.
             boolean given = kernelBaton || (fiber != null && fiber.baton);
             Thread.State state = given ? Thread.State.RUNNABLE : stateOf(thread);
-            if (patience.isOver(state, System.nanoTime()) && !driverBaton) {
+            if (watchdog.isOver(state, System.nanoTime()) && !driverBaton) {
                 // The run is lost: the thread keeps the baton.
                 throw fail(
                         stuck(fiber == null ? "an action or condition of the simulation" : fiber.toString(), thread));
@@ -174,9 +174,9 @@ final class Kernel {
 
     /// For the driver, which has found that the running thread waits for something that is not of the simulation: ends
     /// the run when it has done so for too long, and returns whether it has.
-    boolean isLost(Patience patience) {
+    boolean isLost(Watchdog watchdog) {
         Fiber fiber = running;
-        if (fiber == null || !patience.isOver(stateOf(fiber.thread), System.nanoTime())) {
+        if (fiber == null || !watchdog.isOver(stateOf(fiber.thread), System.nanoTime())) {
             return false;
         }
         fail(stuck(fiber.toString(), fiber.thread));

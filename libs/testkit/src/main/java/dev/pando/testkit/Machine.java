@@ -24,17 +24,17 @@ final class Machine implements Scheduler {
     private final String name;
     private final Kernel kernel;
     private final SimulatedClock clock;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
     private final Set<Kernel.Fiber> held = new LinkedHashSet<>();
     private final List<Pending> late = new ArrayList<>();
     private final Set<Pending> pending = new LinkedHashSet<>();
     private State state = State.RUNNING;
 
-    Machine(String name, Kernel kernel, RandomGenerator chance) {
+    Machine(String name, Kernel kernel, RandomGenerator random) {
         this.name = name;
         this.kernel = kernel;
         this.clock = new SimulatedClock(kernel);
-        this.chance = chance;
+        this.random = random;
     }
 
     String name() {
@@ -42,7 +42,7 @@ final class Machine implements Scheduler {
     }
 
     Host host() {
-        return new Host(this, clock, () -> chance);
+        return new Host(this, clock, () -> random);
     }
 
     SimulatedClock clock() {

@@ -39,10 +39,10 @@ import org.jspecify.annotations.Nullable;
 /// @param <A> what a test wants to have at hand of each node
 final class RealNodes<A> extends TestCluster<A> {
 
-    private static final Duration LOOK = Duration.ofMillis(10);
-    private static final Duration STEPS = Duration.ofMinutes(1);
-    private static final Duration END = Duration.ofMinutes(1);
-    private static final Duration START = Duration.ofSeconds(30);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+    private static final Duration STEP_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration END_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
     private record Cut(String from, String to) {}
 
@@ -87,8 +87,8 @@ final class RealNodes<A> extends TestCluster<A> {
         /// @throws SimulationFailure when it is not within a minute
         void awaitEnd() {
             try {
-                if (ending != null && !ending.join(END)) {
-                    throw new SimulationFailure(node.name() + " has not closed its sockets " + END
+                if (ending != null && !ending.join(END_TIMEOUT)) {
+                    throw new SimulationFailure(node.name() + " has not closed its sockets " + END_TIMEOUT
                             + " after its end; it is in:\n"
                             + Stream.of(ending.getStackTrace())
                                     .map(String::valueOf)
@@ -101,7 +101,7 @@ final class RealNodes<A> extends TestCluster<A> {
     }
 
     private final long seed;
-    private final RandomStreams chance;
+    private final RandomStreams random;
     private final Cookie cookie = Cookie.random();
     private final List<Integer> ports;
     private final Map<String, Run> runs = new ConcurrentHashMap<>();
@@ -117,7 +117,7 @@ final class RealNodes<A> extends TestCluster<A> {
     private RealNodes(long seed, int count, Setup<A> setup) {
         super(setup);
         this.seed = seed;
-        this.chance = new RandomStreams(seed);
+        this.random = new RandomStreams(seed);
         this.ports = new CopyOnWriteArrayList<>(FreePorts.take(count));
     }
 
@@ -127,7 +127,7 @@ final class RealNodes<A> extends TestCluster<A> {
     static <A> RealNodes<A> start(long seed, int count, Setup<A> setup) {
         RealNodes<A> nodes = new RealNodes<>(seed, count, setup);
         // One by one: nodes that start at once form a cluster each, which have to merge then.
-        nodes.bringUp(count, member -> nodes.until(member::isSettled, START));
+        nodes.bringUp(count, member -> nodes.until(member::isSettled, START_TIMEOUT));
         return nodes;
     }
 
@@ -135,7 +135,7 @@ final class RealNodes<A> extends TestCluster<A> {
     SimulatedStateStore makeStore() {
         return new SimulatedStateStore(
                 () -> System.nanoTime() - begunNanos,
-                chance("states"),
+                random("states"),
                 (event, detail) -> note("states", event, detail),
                 false);
     }
@@ -205,7 +205,7 @@ final class RealNodes<A> extends TestCluster<A> {
 
     @Override
     public RandomGenerator chance(String name) {
-        return chance.stream("test " + name);
+        return random.stream("test " + name);
     }
 
     @Override
@@ -234,7 +234,7 @@ final class RealNodes<A> extends TestCluster<A> {
     }
 
     @Override
-    void mend(Collection<String> side, Collection<String> other) {
+    void heal(Collection<String> side, Collection<String> other) {
         note("network", "mends", side + " and " + other);
         side.forEach(one -> other.forEach(two -> {
             cuts.remove(new Cut(one, two));
@@ -243,7 +243,7 @@ final class RealNodes<A> extends TestCluster<A> {
     }
 
     @Override
-    void mendAll() {
+    void healAll() {
         note("network", "heals", "");
         cuts.clear();
     }
@@ -303,7 +303,7 @@ final class RealNodes<A> extends TestCluster<A> {
                 return false;
             }
             try {
-                Thread.sleep(LOOK);
+                Thread.sleep(POLL_INTERVAL);
             } catch (InterruptedException e) {
                 throw interrupted();
             }
@@ -337,8 +337,8 @@ final class RealNodes<A> extends TestCluster<A> {
     public <T> T call(Node node, Callable<T> steps) {
         Simulation.Outcome<T> outcome = new Simulation.Outcome<>();
         node.spawn(() -> outcome.run(steps));
-        if (!until(outcome::isThere, STEPS)) {
-            throw new SimulationFailure("no end of the steps on " + node + " after " + STEPS);
+        if (!until(outcome::isThere, STEP_TIMEOUT)) {
+            throw new SimulationFailure("no end of the steps on " + node + " after " + STEP_TIMEOUT);
         }
         return outcome.get();
     }

@@ -66,7 +66,7 @@ final class SimulatedNetwork {
     }
 
     private final Kernel kernel;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
     /// Oldest first.
     private final List<Port> joined = new ArrayList<>();
     private final Map<Way, Link> links = new LinkedHashMap<>();
@@ -75,7 +75,7 @@ final class SimulatedNetwork {
     private final List<String> addresses = new ArrayList<>();
     /// Who knows whom, both ways, where they are strangers.
     private final Set<Way> acquaintances = new LinkedHashSet<>();
-    private boolean strangers;
+    private boolean discoveryRequired;
     private int numbers;
 
     private record Way(String from, String to) {}
@@ -117,9 +117,9 @@ final class SimulatedNetwork {
         }
     }
 
-    SimulatedNetwork(Kernel kernel, RandomGenerator chance) {
+    SimulatedNetwork(Kernel kernel, RandomGenerator random) {
         this.kernel = kernel;
-        this.chance = chance;
+        this.random = random;
     }
 
     /// A new engine for a machine.
@@ -143,12 +143,12 @@ final class SimulatedNetwork {
     }
 
     /// From now on members find only whom they seek.
-    void makeStrangers() {
-        strangers = true;
+    void requireDiscovery() {
+        discoveryRequired = true;
     }
 
     private void seek(Port from, InetSocketAddress address) {
-        if (!strangers) {
+        if (!discoveryRequired) {
             return;
         }
         for (Port found : List.copyOf(joined)) {
@@ -203,17 +203,17 @@ final class SimulatedNetwork {
         changed(Change.SILENT);
     }
 
-    void mend(Collection<String> side, Collection<String> other) {
+    void heal(Collection<String> side, Collection<String> other) {
         for (String a : side) {
             for (String b : other) {
-                mend(link(a, b));
-                mend(link(b, a));
+                heal(link(a, b));
+                heal(link(b, a));
             }
         }
         changed(Change.HEARD);
     }
 
-    private void mend(Link link) {
+    private void heal(Link link) {
         link.cut = false;
         move(link);
     }
@@ -330,7 +330,7 @@ final class SimulatedNetwork {
     }
 
     private boolean isKnown(Port other, Port to) {
-        return !strangers || acquaintances.contains(new Way(other.id.machine(), to.id.machine()));
+        return !discoveryRequired || acquaintances.contains(new Way(other.id.machine(), to.id.machine()));
     }
 
     // ---- frames
@@ -372,7 +372,7 @@ final class SimulatedNetwork {
     }
 
     private long between(Duration min, Duration max) {
-        return chance.nextLong(min.toNanos(), max.toNanos());
+        return random.nextLong(min.toNanos(), max.toNanos());
     }
 
     /// One member.
@@ -455,7 +455,7 @@ final class SimulatedNetwork {
             List<Member> left =
                     view.stream().filter(member -> !now.contains(member)).toList();
             left.forEach(member -> forgetAll(id.machine(), ((Id) member).machine()::equals));
-            if (strangers && !left.isEmpty()) {
+            if (discoveryRequired && !left.isEmpty()) {
                 changed(Change.SILENT);
             }
             left.forEach(member -> kernel.at(

@@ -69,7 +69,7 @@ public final class SimulatedNodes<A> extends TestCluster<A> {
 
     @Override
     public RandomGenerator chance(String name) {
-        return simulation.chance(name);
+        return simulation.random(name);
     }
 
     @Override
@@ -95,12 +95,12 @@ public final class SimulatedNodes<A> extends TestCluster<A> {
     }
 
     @Override
-    void mend(Collection<String> side, Collection<String> other) {
-        simulation.mend(side, other);
+    void heal(Collection<String> side, Collection<String> other) {
+        simulation.heal(side, other);
     }
 
     @Override
-    void mendAll() {
+    void healAll() {
         simulation.heal();
     }
 

@@ -92,7 +92,7 @@ public final class SimulatedStateStore implements StateStore {
     private static SimulatedStateStore of(Simulation simulation, boolean confirmsEarly) {
         return new SimulatedStateStore(
                 simulation::nanos,
-                simulation.chance("states"),
+                simulation.random("states"),
                 (event, detail) -> simulation.note("states", event, detail),
                 confirmsEarly);
     }

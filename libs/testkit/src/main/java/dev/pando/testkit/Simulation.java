@@ -57,7 +57,7 @@ public final class Simulation implements AutoCloseable {
     private static final Duration CLOSE = Duration.ofMinutes(2);
 
     private final long seed;
-    private final RandomStreams chance;
+    private final RandomStreams random;
     private final Trace trace;
     private final Kernel kernel;
     private final SimulatedNetwork network;
@@ -68,10 +68,10 @@ public final class Simulation implements AutoCloseable {
 
     Simulation(long seed, boolean keepLines, Driver driver) {
         this.seed = seed;
-        this.chance = new RandomStreams(seed);
+        this.random = new RandomStreams(seed);
         this.trace = new Trace(keepLines);
-        this.kernel = new Kernel(driver, chance.stream("scheduling"), trace);
-        this.network = new SimulatedNetwork(kernel, chance.stream("network"));
+        this.kernel = new Kernel(driver, random.stream("scheduling"), trace);
+        this.network = new SimulatedNetwork(kernel, random.stream("network"));
     }
 
     /// A simulation whose trace keeps its hash only; its lines too when one seed is run again.
@@ -167,11 +167,16 @@ public final class Simulation implements AutoCloseable {
         return Cluster.of(node, () -> network.engine(machine), Collections.emptySortedMap(), features);
     }
 
-    /// From now on nodes find only whom they seek, by [Cluster#connect] or a topology, and who is in a cluster with
-    /// that
-    /// one; whom they have lost they do not find again by themselves. To be called before any node joins.
+    /// Stops nodes from finding each other by themselves. A node then finds only the nodes that it seeks through
+    /// [Cluster#connect] or a topology, and the members of their clusters. It does not reconnect to a lost node by
+    /// itself. Call this before any node joins.
+    public void requireDiscovery() {
+        network.requireDiscovery();
+    }
+
+    /// The former name of [#requireDiscovery].
     public void makeStrangers() {
-        network.makeStrangers();
+        requireDiscovery();
     }
 
     /// Where the node of a machine listens. Nobody but the nodes of this simulation can connect there.
@@ -179,14 +184,19 @@ public final class Simulation implements AutoCloseable {
         return network.address(machine);
     }
 
-    /// Chance for the test, of its own for each name.
+    /// A seeded random generator for the test. Each name has an independent stream.
+    public RandomGenerator random(String name) {
+        return random.stream("test " + name);
+    }
+
+    /// The former name of [#random].
     public RandomGenerator chance(String name) {
-        return chance.stream("test " + name);
+        return random(name);
     }
 
     private Machine machine(String name) {
         return machines.computeIfAbsent(
-                name, made -> new Machine(made, kernel, chance.stream("machine " + made + " " + abandoned.size())));
+                name, made -> new Machine(made, kernel, random.stream("machine " + made + " " + abandoned.size())));
     }
 
     private Machine known(String name) {
@@ -255,12 +265,17 @@ public final class Simulation implements AutoCloseable {
         network.cut(from, to);
     }
 
-    /// Mends the cuts between two sides, in both directions, and no others.
+    /// The former name of [#heal(Collection, Collection)].
     public void mend(Collection<String> side, Collection<String> other) {
+        heal(side, other);
+    }
+
+    /// Heals the partition between two sides, in both directions. Other partitions stay.
+    public void heal(Collection<String> side, Collection<String> other) {
         side.forEach(this::known);
         other.forEach(this::known);
-        note("network", "mends", side + " and " + other);
-        network.mend(side, other);
+        note("network", "heals", side + " and " + other);
+        network.heal(side, other);
     }
 
     /// Delays what goes from one machine to another by so much more.

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// @param <A> what a test wants to have at hand of each node
 public abstract sealed class TestCluster<A> implements AutoCloseable permits SimulatedNodes, RealNodes {
 
-    private static final Duration BOOT = Duration.ofSeconds(60);
+    private static final Duration BOOT_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofMinutes(5);
     private static final int LAST_EVENTS = 60;
 
@@ -140,9 +140,9 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
     /// Cuts both directions.
     abstract void cut(Collection<String> side, Collection<String> other);
 
-    abstract void mend(Collection<String> side, Collection<String> other);
+    abstract void heal(Collection<String> side, Collection<String> other);
 
-    abstract void mendAll();
+    abstract void healAll();
 
     abstract void kill(String name);
 
@@ -170,7 +170,12 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
     /// The seed that chance comes from.
     public abstract long seed();
 
-    /// Chance for the test, of its own for each name.
+    /// A seeded random generator for the test. Each name has an independent stream.
+    public final RandomGenerator random(String name) {
+        return chance(name);
+    }
+
+    /// The former name of [#random].
     public abstract RandomGenerator chance(String name);
 
     /// Lets time pass.
@@ -258,12 +263,12 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
     }
 
     private void awaitBoot() {
-        boolean whole = until(() -> isWhole() || failedBoot().isPresent(), BOOT);
+        boolean whole = until(() -> isWhole() || failedBoot().isPresent(), BOOT_TIMEOUT);
         failedBoot().ifPresent(failed -> {
             throw failure(failed + " has not booted: " + failed.failure, failed.failure);
         });
         if (!whole) {
-            throw failure("the nodes have not found each other within " + BOOT, null);
+            throw failure("the nodes have not found each other within " + BOOT_TIMEOUT, null);
         }
     }
 
@@ -275,8 +280,8 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
         String name = "n" + (members.size() + 1);
         begin(name);
         Member<A> added = member(name);
-        if (!until(() -> added.isSettled() || crashed.contains(name), BOOT)) {
-            throw failure(name + " has not booted within " + BOOT, null);
+        if (!until(() -> added.isSettled() || crashed.contains(name), BOOT_TIMEOUT)) {
+            throw failure(name + " has not booted within " + BOOT_TIMEOUT, null);
         }
         if (added.hasFailed() && !crashed.contains(name)) {
             throw failure(name + " has not booted: " + added.failure, added.failure);
@@ -387,7 +392,7 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
         if (count > 0 && targets.size() < 2) {
             throw new IllegalStateException("drawn faults need two nodes that are not shut down; there are " + targets);
         }
-        FaultPlan plan = FaultPlan.draw(chance("faults"), kinds(), targets, count, window);
+        FaultPlan plan = FaultPlan.draw(random("faults"), kinds(), targets, count, window);
         Set<String> down = new LinkedHashSet<>();
         for (FaultPlan.Fault fault : plan.faults()) {
             after(fault.at(), () -> inject(fault, down));
@@ -440,13 +445,13 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
         Duration half = fault.lasts().dividedBy(2L * fault.amount());
         for (int i = 0; i < fault.amount(); i++) {
             after(half.multipliedBy(2L * i), () -> cut(fault.first(), fault.others()));
-            after(half.multipliedBy(2L * i + 1), () -> mend(fault.first(), fault.others()));
+            after(half.multipliedBy(2L * i + 1), () -> heal(fault.first(), fault.others()));
         }
     }
 
     /// Ends all faults: heals the network and the [#store], and restarts the nodes that have crashed.
     public final void heal() {
-        mendAll();
+        healAll();
         if (store != null) {
             store.heal();
         }

@@ -148,19 +148,19 @@ final class LinearizabilityTest {
     @Test
     void whatOneCopyAnsweredIsSoundAndALieIsNot() {
         for (long seed = 0; seed < 300; seed++) {
-            var chance = new SplittableRandom(seed);
+            var random = new SplittableRandom(seed);
             history.clear();
             record Planned(int client, Input<Integer> input, long from, long at, long to) {}
             List<Planned> planned = new ArrayList<>();
             for (int client = 0; client < 4; client++) {
-                long now = chance.nextInt(10);
+                long now = random.nextInt(10);
                 for (int i = 0; i < 6; i++) {
-                    long at = now + chance.nextInt(10);
-                    long to = at + chance.nextInt(10);
-                    int number = chance.nextInt(4);
-                    Input<Integer> input = chance.nextBoolean() ? read() : write(number);
+                    long at = now + random.nextInt(10);
+                    long to = at + random.nextInt(10);
+                    int number = random.nextInt(4);
+                    Input<Integer> input = random.nextBoolean() ? read() : write(number);
                     planned.add(new Planned(client, input, now, at, to));
-                    now = to + 1 + chance.nextInt(3);
+                    now = to + 1 + random.nextInt(3);
                 }
             }
             planned.sort((one, other) -> Long.compare(one.at(), other.at()));

@@ -134,7 +134,7 @@ final class RealNodesIT {
     }
 
     @Test
-    void aCutInOneDirectionEndsTheSessionAndHeals() {
+    void aPartitionInOneDirectionEndsTheSessionAndHeals() {
         try (RealNodes<String> nodes = echoes(2)) {
             nodes.cutOneWay(List.of("n1"), List.of("n2"));
 

@@ -105,7 +105,7 @@ final class SimulatedClusterTest {
 
     /// A cut that is mended before anybody notices delays, and loses nothing.
     @Test
-    void aShortCutOnlyDelays() {
+    void aShortPartitionOnlyDelays() {
         for (long seed = 0; seed < 20; seed++) {
             try (Trio trio = Trio.of(seed)) {
                 Simulation simulation = trio.simulation();
@@ -290,7 +290,7 @@ final class SimulatedClusterTest {
     }
 
     @Test
-    void whoMonitorsAcrossACutIsToldOnce() {
+    void whoMonitorsAcrossAPartitionIsNotifiedOnce() {
         try (Trio trio = Trio.of(3)) {
             Simulation simulation = trio.simulation();
             Node a = trio.nodes().get(0);

@@ -19,11 +19,11 @@ final class SimulatedConnectTest {
     void concurrentConnectsAlongAnyTreeMakeOneCluster() {
         Simulation.seeds(20).forEach(seed -> {
             try (Simulation simulation = Simulation.of(seed)) {
-                simulation.makeStrangers();
+                simulation.requireDiscovery();
                 List<Cluster> all = IntStream.range(0, NODES)
                         .mapToObj(i -> simulation.join(simulation.start("n" + i, Protocols.none(), Resources.none())))
                         .toList();
-                var random = simulation.chance("tree");
+                var random = simulation.random("tree");
                 for (int i = 1; i < NODES; i++) {
                     Cluster from = all.get(random.nextInt(i));
                     var address = simulation.address("n" + i);

@@ -191,7 +191,7 @@ final class SimulatedNodesTest {
     }
 
     @Test
-    void aViewThatRepeatsItselfIsNoNews() {
+    void aViewThatRepeatsItselfIsNoUpdate() {
         try (var nodes = observers(1, 3)) {
             nodes.simulation().runFor(Duration.ofSeconds(1));
             int before = nodes.member("n1").app().size();

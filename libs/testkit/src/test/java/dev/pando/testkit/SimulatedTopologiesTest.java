@@ -40,7 +40,7 @@ final class SimulatedTopologiesTest {
     /// What one lookup answers; runs in a process of the node that asks.
     @FunctionalInterface
     private interface Source {
-        List<Endpoint> lookup(Random chance) throws Exception;
+        List<Endpoint> lookup(Random random) throws Exception;
     }
 
     private record Told(Source source) implements DiscoveryStrategy {
@@ -56,8 +56,8 @@ final class SimulatedTopologiesTest {
 
         @Override
         public Discovery open(Seat seat) {
-            Random chance = new Random(seat.host().entropy().random().nextLong());
-            return _ -> source.lookup(chance);
+            Random random = new Random(seat.host().entropy().random().nextLong());
+            return _ -> source.lookup(random);
         }
     }
 
@@ -92,7 +92,7 @@ final class SimulatedTopologiesTest {
 
     private static SimulatedNodes<App> nodes(long seed, int count, Source source, TopologyListener listener) {
         Simulation simulation = Simulation.traced(seed);
-        simulation.makeStrangers();
+        simulation.requireDiscovery();
         return SimulatedNodes.start(
                 simulation,
                 count,
@@ -128,9 +128,9 @@ final class SimulatedTopologiesTest {
     }
 
     @Test
-    void strangersThatAreToldOfNobodyStayAlone() {
+    void nonMembersThatAreToldOfNobodyStayAlone() {
         Simulation simulation = Simulation.traced(1);
-        simulation.makeStrangers();
+        simulation.requireDiscovery();
         Node one = simulation.start("n1", Protocols.none(), Resources.none());
         Node two = simulation.start("n2", Protocols.none(), Resources.none());
         try (simulation) {
@@ -145,9 +145,9 @@ final class SimulatedTopologiesTest {
     @Test
     void fiveWhoseDiscoveryAnswersTwoAtRandomAreAndStayOneCluster() {
         for (long seed = 0; seed < TestEffort.of(5, 30); seed++) {
-            try (var nodes = nodes(seed, 5, chance -> {
+            try (var nodes = nodes(seed, 5, random -> {
                 List<Endpoint> shuffled = new ArrayList<>(all(5));
-                Collections.shuffle(shuffled, chance);
+                Collections.shuffle(shuffled, random);
                 return shuffled.subList(0, 2);
             })) {
                 nodes.simulation().runFor(Duration.ofMinutes(5));
@@ -163,11 +163,11 @@ final class SimulatedTopologiesTest {
     void nobodyIsDisconnectedWhileDiscoveryFailsOrAnswersNothingOrWrong() {
         for (long seed = 0; seed < TestEffort.of(5, 30); seed++) {
             Simulation[] at = new Simulation[1];
-            try (var nodes = nodes(seed, 4, chance -> {
+            try (var nodes = nodes(seed, 4, random -> {
                 if (at[0] == null) {
                     return all(4);
                 }
-                return switch (chance.nextInt(4)) {
+                return switch (random.nextInt(4)) {
                     case 0 -> throw new IOException("the server of names is out of reach");
                     case 1 -> List.of();
                     case 2 -> List.of(new Endpoint("10.0.9.9", 1), new Endpoint("10.0.0.1", 9999));
@@ -296,7 +296,7 @@ final class SimulatedTopologiesTest {
     }
 
     @Test
-    void aListenerIsToldWhoIsReachedAndLostAndGivenUpAndNotOfTheNodeItself() {
+    void aListenerIsNotifiedWhoIsReachedAndLostAndGivenUpAndNotOfTheNodeItself() {
         Log log = new Log();
         List<Endpoint> known = new ArrayList<>(all(2));
         try (var nodes = nodes(1, 2, _ -> List.copyOf(known), log)) {

@@ -157,7 +157,7 @@ final class SimulationTest {
     }
 
     @Test
-    void oneMachinesChanceDoesNotShiftAnothers() {
+    void oneMachinesRandomStreamDoesNotShiftAnothers() {
         List<List<Integer>> drawn = new ArrayList<>();
         for (int busy : List.of(0, 10)) {
             try (Simulation simulation = Simulation.of(1)) {

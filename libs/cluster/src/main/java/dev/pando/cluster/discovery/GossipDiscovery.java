@@ -27,7 +27,7 @@ final class GossipDiscovery implements Discovery {
     private long count;
 
     private volatile boolean closed;
-    private volatile @Nullable Thread speaker;
+    private volatile @Nullable Thread sender;
 
     /// Why nothing is heard any more.
     private volatile @Nullable Exception deaf;
@@ -58,7 +58,7 @@ final class GossipDiscovery implements Discovery {
 
     private void start() {
         seat.host().scheduler().start("pando-gossip-ears-" + seat.node(), this::listen);
-        speaker = seat.host().scheduler().start("pando-gossip-voice-" + seat.node(), this::speak);
+        sender = seat.host().scheduler().start("pando-gossip-voice-" + seat.node(), this::sendHeartbeats);
     }
 
     private void listen() {
@@ -77,7 +77,7 @@ final class GossipDiscovery implements Discovery {
         }
     }
 
-    private void speak() {
+    private void sendHeartbeats() {
         while (!closed) {
             try {
                 socket.send(this::packet);
@@ -129,7 +129,7 @@ final class GossipDiscovery implements Discovery {
         } catch (IOException e) {
             // It is closed all the same.
         }
-        Thread resting = speaker;
+        Thread resting = sender;
         if (resting != null) {
             seat.host().scheduler().unpark(resting);
         }

@@ -14,13 +14,13 @@ import java.util.TreeMap;
 final class GossipPeers {
 
     /// How long a node counts after it was heard.
-    static final Duration COUNTS = Duration.ofSeconds(30);
+    static final Duration PEER_TTL = Duration.ofSeconds(30);
 
     static final int STARTS_MAX = 1_000;
 
-    private static final long COUNTS_NANOS = COUNTS.toNanos();
-    private static final long KEPT_NANOS =
-            COUNTS.plus(GossipCodec.WINDOW.multipliedBy(2)).toNanos();
+    private static final long PEER_TTL_NANOS = PEER_TTL.toNanos();
+    private static final long RETENTION_NANOS =
+            PEER_TTL.plus(GossipCodec.WINDOW.multipliedBy(2)).toNanos();
 
     private final Clock clock;
     private final SortedMap<Long, Start> starts = new TreeMap<>();
@@ -42,7 +42,7 @@ final class GossipPeers {
 
     synchronized Outcome hear(long id, long count, Endpoint endpoint) {
         long now = clock.nanos();
-        starts.values().removeIf(start -> now - start.nanos >= KEPT_NANOS);
+        starts.values().removeIf(start -> now - start.nanos >= RETENTION_NANOS);
         Start known = starts.get(id);
         if (known == null && starts.size() == STARTS_MAX) {
             return Outcome.FULL;
@@ -70,6 +70,6 @@ final class GossipPeers {
     }
 
     private static boolean counts(Start start, long now) {
-        return now - start.endpointNanos < COUNTS_NANOS;
+        return now - start.endpointNanos < PEER_TTL_NANOS;
     }
 }

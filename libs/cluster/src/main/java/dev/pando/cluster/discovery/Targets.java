@@ -111,7 +111,7 @@ record Targets(SortedMap<Endpoint, Target> known) {
         return new Targets(new TreeMap<>());
     }
 
-    Move on(Event event, long nowNanos, RandomGenerator chance) {
+    Move on(Event event, long nowNanos, RandomGenerator random) {
         SortedMap<Endpoint, Target> next = new TreeMap<>(known);
         List<Effect> effects = new ArrayList<>();
         switch (event) {
@@ -119,8 +119,8 @@ record Targets(SortedMap<Endpoint, Target> known) {
                 answered(next, endpoints, nowNanos);
                 giveUp(next, missesMax, effects);
             }
-            case Event.Looked(Set<NodeName> connected) -> looked(next, connected, nowNanos, chance, effects);
-            case Event.Tried tried -> tried(next, tried, nowNanos, chance, effects);
+            case Event.Looked(Set<NodeName> connected) -> looked(next, connected, nowNanos, random, effects);
+            case Event.Tried tried -> tried(next, tried, nowNanos, random, effects);
         }
         connect(next, nowNanos, effects);
         return new Move(new Targets(next), List.copyOf(effects));
@@ -148,7 +148,7 @@ record Targets(SortedMap<Endpoint, Target> known) {
             SortedMap<Endpoint, Target> next,
             Set<NodeName> connected,
             long nowNanos,
-            RandomGenerator chance,
+            RandomGenerator random,
             List<Effect> effects) {
         next.replaceAll((endpoint, target) -> {
             if (!target.connected() || target.met().filter(connected::contains).isPresent()) {
@@ -156,7 +156,7 @@ record Targets(SortedMap<Endpoint, Target> known) {
             }
             target.met().ifPresent(node -> effects.add(new Effect.Disconnected(endpoint, node)));
             // Not at once: the engine finds most of them again by itself, and all nodes notice at the same time.
-            return target.lost(nowNanos + jittered(PAUSE_MIN, chance));
+            return target.lost(nowNanos + jittered(PAUSE_MIN, random));
         });
     }
 
@@ -164,7 +164,7 @@ record Targets(SortedMap<Endpoint, Target> known) {
             SortedMap<Endpoint, Target> next,
             Event.Tried tried,
             long nowNanos,
-            RandomGenerator chance,
+            RandomGenerator random,
             List<Effect> effects) {
         Endpoint endpoint = tried.endpoint();
         Target before = next.get(endpoint);
@@ -181,7 +181,7 @@ record Targets(SortedMap<Endpoint, Target> known) {
             Duration took = Duration.ofNanos(nowNanos - before.trying().get());
             effects.add(new Effect.Connected(endpoint, node, took));
         } else {
-            Target failed = before.failed(now, nowNanos + jittered(pause(before.failures()), chance));
+            Target failed = before.failed(now, nowNanos + jittered(pause(before.failures()), random));
             next.put(endpoint, failed);
             effects.add(new Effect.Unreachable(endpoint, failed.failures()));
         }
@@ -203,8 +203,8 @@ record Targets(SortedMap<Endpoint, Target> known) {
     }
 
     /// Half of it to one and a half times it.
-    static long jittered(Duration pause, RandomGenerator chance) {
+    static long jittered(Duration pause, RandomGenerator random) {
         long nanos = pause.toNanos();
-        return nanos / 2 + chance.nextLong(nanos);
+        return nanos / 2 + random.nextLong(nanos);
     }
 }

@@ -28,7 +28,7 @@ import java.util.Set;
 /// [Cluster].
 public final class Topologies implements Supervisable {
 
-    private static final Duration ASK = Duration.ofSeconds(5);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
     private final Cluster cluster;
     private final List<Topology> all;
@@ -93,7 +93,7 @@ public final class Topologies implements Supervisable {
         Node node = cluster.node();
         List<TopologyStatus> found = new ArrayList<>();
         for (Topology topology : all) {
-            found.add(node.call(server(topology), new TopologyServer.Status(), ASK));
+            found.add(node.call(server(topology), new TopologyServer.Status(), CALL_TIMEOUT));
         }
         return found;
     }

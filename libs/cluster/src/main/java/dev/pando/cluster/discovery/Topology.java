@@ -11,7 +11,7 @@ import java.time.Duration;
 ///     only when there is no session with it either
 public record Topology(String name, DiscoveryStrategy strategy, Duration lookup, Duration connect, int misses) {
 
-    private static final Duration SECONDS_5 = Duration.ofSeconds(5);
+    private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(5);
 
     public Topology {
         if (name.isBlank()) {
@@ -33,7 +33,7 @@ public record Topology(String name, DiscoveryStrategy strategy, Duration lookup,
 
     /// One that gives a lookup and an attempt to connect 5 seconds each, and a node up after 3 answers without it.
     public static Topology of(String name, DiscoveryStrategy strategy) {
-        return new Topology(name, strategy, SECONDS_5, SECONDS_5, 3);
+        return new Topology(name, strategy, DEFAULT_INTERVAL, DEFAULT_INTERVAL, 3);
     }
 
     public Topology lookup(Duration lookup) {

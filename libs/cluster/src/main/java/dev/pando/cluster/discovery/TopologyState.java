@@ -121,9 +121,9 @@ final class TopologyState {
         if (!isAwaited(lookup)) {
             return;
         }
-        boolean isNews = error.isPresent() || answered.isEmpty();
-        if (isNews || !endpoints.equals(answer)) {
-            log.atLevel(isNews && !topology.strategy().isScan() ? Level.INFO : Level.DEBUG)
+        boolean isUpdate = error.isPresent() || answered.isEmpty();
+        if (isUpdate || !endpoints.equals(answer)) {
+            log.atLevel(isUpdate && !topology.strategy().isScan() ? Level.INFO : Level.DEBUG)
                     .log("{} looks for nodes at {}, as {} tells", subject(), endpoints, strategy());
         }
         answer = endpoints;

@@ -75,7 +75,7 @@ final class DiscoveryIT {
 
         void fail() throws Exception;
 
-        void mend() throws Exception;
+        void heal() throws Exception;
     }
 
     /// A strategy that is told to fail, where nothing behind it can.
@@ -128,7 +128,7 @@ final class DiscoveryIT {
             }
 
             @Override
-            public void mend() {
+            public void heal() {
                 broken.set(false);
             }
         };
@@ -192,7 +192,7 @@ final class DiscoveryIT {
 
             world.fail();
             assertThat(lost.poll(FAILURE.toMillis(), TimeUnit.MILLISECONDS)).isNull();
-            world.mend();
+            world.heal();
 
             world.announce(NODES);
             clusters.add(start(world, places.getLast()));
@@ -253,7 +253,7 @@ final class DiscoveryIT {
             @Override
             public void announce(int count) throws IOException {
                 announced = count;
-                mend();
+                heal();
             }
 
             @Override
@@ -262,7 +262,7 @@ final class DiscoveryIT {
             }
 
             @Override
-            public void mend() throws IOException {
+            public void heal() throws IOException {
                 Files.writeString(file, String.join("\n", texts(places.subList(0, announced))));
             }
         };
@@ -293,7 +293,7 @@ final class DiscoveryIT {
             @Override
             public void announce(int count) throws Exception {
                 announced = count;
-                mend();
+                heal();
             }
 
             @Override
@@ -302,7 +302,7 @@ final class DiscoveryIT {
             }
 
             @Override
-            public void mend() throws Exception {
+            public void heal() throws Exception {
                 server.restart(lines.apply(announced));
             }
         };

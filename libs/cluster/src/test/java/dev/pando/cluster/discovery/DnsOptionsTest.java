@@ -21,7 +21,7 @@ class DnsOptionsTest {
     private final KubernetesDnsSrv services = KubernetesDnsSrv.of("donations", "prod");
 
     @Test
-    void theSystemsServersAreAskedEveryFiveSecondsUnlessToldOtherwise() {
+    void theSystemsServersAreAskedEveryFiveSecondsByDefault() {
         assertThat(poll.interval()).isEqualTo(Duration.ofSeconds(5));
         assertThat(poll.port()).isEqualTo(7800);
         assertThat(poll.nodeBasename()).isEmpty();

@@ -169,7 +169,7 @@ class GossipIT {
     }
 
     @Test
-    void aNodeThatListensOnAllAddressesIsFoundWhereItSpeaks() throws Exception {
+    void aNodeThatListensOnAllAddressesIsFoundAtItsSourceAddress() throws Exception {
         Party a = open(gossip, 7801);
         open(gossip, "0.0.0.0", 7802);
         open(gossip, "::", 7803);
@@ -203,7 +203,7 @@ class GossipIT {
     }
 
     @Test
-    void whatStrangersSendIsCountedAndEndsNothing() throws Exception {
+    void whatNonMembersSendIsCountedAndEndsNothing() throws Exception {
         Party a = open(gossip.secret(SECRET), 7801);
         try (DatagramSocket stranger = new DatagramSocket(new InetSocketAddress(LOOPBACK, 0))) {
             for (int length : new int[] {0, 1, 100, 511, 512, 513, 8_000}) {
@@ -306,7 +306,7 @@ class GossipIT {
     }
 
     @Test
-    void aNodeUnderAnUnsuitableNameCannotSpeak() {
+    void aNodeUnderAnUnsuitableNameCannotSend() {
         assertThatExceptionOfType(IllegalArgumentException.class)
                 .isThrownBy(() -> open(gossip, "ü", 7801))
                 .withMessageStartingWith("host: ");

@@ -10,7 +10,7 @@ class GossipPeersTest {
 
     private static final Endpoint A = new Endpoint("10.0.0.1", 7800);
     private static final Endpoint B = new Endpoint("10.0.0.2", 7800);
-    private static final Duration MOMENT = Duration.ofNanos(1);
+    private static final Duration ONE_NANO = Duration.ofNanos(1);
 
     private final HandClock clock = new HandClock();
     private final GossipPeers roster = new GossipPeers(clock);
@@ -27,13 +27,13 @@ class GossipPeersTest {
     @Test
     void whoIsNotHeardForThirtySecondsCountsNoLonger() {
         roster.hear(1, 1, A);
-        clock.turn(GossipPeers.COUNTS.dividedBy(2));
+        clock.turn(GossipPeers.PEER_TTL.dividedBy(2));
         roster.hear(2, 1, B);
 
-        clock.turn(GossipPeers.COUNTS.dividedBy(2).minus(MOMENT));
+        clock.turn(GossipPeers.PEER_TTL.dividedBy(2).minus(ONE_NANO));
         assertThat(roster.endpoints()).containsExactly(A, B);
 
-        clock.turn(MOMENT);
+        clock.turn(ONE_NANO);
         assertThat(roster.endpoints()).containsExactly(B);
         assertThat(roster.hear(1, 2, A)).isEqualTo(Outcome.NEW);
         assertThat(roster.endpoints()).containsExactly(A, B);
@@ -50,12 +50,12 @@ class GossipPeersTest {
     @Test
     void whatWasHeardBeforeKeepsNobodyAlive() {
         roster.hear(1, 5, A);
-        clock.turn(GossipPeers.COUNTS.minus(MOMENT));
+        clock.turn(GossipPeers.PEER_TTL.minus(ONE_NANO));
 
         assertThat(roster.hear(1, 5, A)).isEqualTo(Outcome.REPEATED);
         assertThat(roster.hear(1, 4, B)).isEqualTo(Outcome.REPEATED);
 
-        clock.turn(MOMENT);
+        clock.turn(ONE_NANO);
         assertThat(roster.endpoints()).isEmpty();
     }
 
@@ -82,9 +82,9 @@ class GossipPeersTest {
     @Test
     void aNodeWhoseAddressChangesGetsTheNewOneWhenTheOldOneIsSilent() {
         roster.hear(1, 1, A);
-        clock.turn(GossipPeers.COUNTS.minus(MOMENT));
+        clock.turn(GossipPeers.PEER_TTL.minus(ONE_NANO));
         assertThat(roster.hear(1, 2, B)).isEqualTo(Outcome.KNOWN);
-        clock.turn(MOMENT);
+        clock.turn(ONE_NANO);
 
         assertThat(roster.hear(1, 3, B)).isEqualTo(Outcome.NEW);
 
@@ -101,7 +101,7 @@ class GossipPeersTest {
         assertThat(roster.hear(0, 2, A)).isEqualTo(Outcome.KNOWN);
         assertThat(roster.endpoints()).hasSize(GossipPeers.STARTS_MAX).doesNotContain(B);
 
-        clock.turn(GossipPeers.COUNTS.plus(GossipCodec.WINDOW.multipliedBy(2)));
+        clock.turn(GossipPeers.PEER_TTL.plus(GossipCodec.WINDOW.multipliedBy(2)));
         assertThat(roster.hear(-1, 2, B)).isEqualTo(Outcome.NEW);
     }
 }

@@ -153,7 +153,7 @@ class HostsFileTest {
     }
 
     @Test
-    void itIsReadEveryFiveSecondsUnlessToldOtherwise() {
+    void itIsReadEveryFiveSecondsByDefault() {
         assertThat(HostsFile.of(file).interval()).isEqualTo(Duration.ofSeconds(5));
         assertThat(HostsFile.of(file).interval(TIMEOUT).interval()).isEqualTo(TIMEOUT);
     }

@@ -50,7 +50,7 @@ class LocalPortsTest {
     }
 
     @Test
-    void theyAreAskedForEveryTwoSecondsUnlessToldOtherwise() {
+    void theyAreAskedForEveryTwoSecondsByDefault() {
         assertThat(LocalPorts.of().interval()).isEqualTo(Duration.ofSeconds(2));
         assertThat(LocalPorts.of().interval(TIMEOUT).interval()).isEqualTo(TIMEOUT);
     }

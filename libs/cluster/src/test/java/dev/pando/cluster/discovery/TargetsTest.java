@@ -26,12 +26,12 @@ final class TargetsTest {
 
     /// Targets and what they have decided so far.
     private static final class Run {
-        private final SplittableRandom chance = new SplittableRandom(1);
+        private final SplittableRandom random = new SplittableRandom(1);
         private Targets targets = Targets.none();
         private long nanos = Long.MAX_VALUE - HOUR;
 
         List<Targets.Effect> on(Targets.Event event) {
-            Targets.Move move = targets.on(event, nanos, chance);
+            Targets.Move move = targets.on(event, nanos, random);
             targets = move.next();
             return move.effects();
         }
@@ -181,22 +181,22 @@ final class TargetsTest {
     @Test
     void noOrderOfEventsBreaksIt() {
         for (long seed = 0; seed < 500; seed++) {
-            Random chance = new Random(seed);
+            Random random = new Random(seed);
             Run run = new Run();
             List<Endpoint> trying = new ArrayList<>();
             for (int step = 0; step < 200; step++) {
-                run.pass(Duration.ofMillis(chance.nextInt(2_000)));
-                List<Targets.Effect> effects = switch (chance.nextInt(5)) {
+                run.pass(Duration.ofMillis(random.nextInt(2_000)));
+                List<Targets.Effect> effects = switch (random.nextInt(5)) {
                     case 0 -> run.answer(A, B);
-                    case 1 -> run.answer(chance.nextBoolean() ? A : B);
+                    case 1 -> run.answer(random.nextBoolean() ? A : B);
                     case 2 -> run.answer();
-                    case 3 -> chance.nextBoolean() ? run.looked(NODE_A, NODE_B) : run.looked(NODE_B);
+                    case 3 -> random.nextBoolean() ? run.looked(NODE_A, NODE_B) : run.looked(NODE_B);
                     default -> {
                         if (trying.isEmpty()) {
                             yield List.of();
                         }
-                        Endpoint tried = trying.remove(chance.nextInt(trying.size()));
-                        yield chance.nextBoolean()
+                        Endpoint tried = trying.remove(random.nextInt(trying.size()));
+                        yield random.nextBoolean()
                                 ? run.reached(tried, tried.equals(A) ? NODE_A : NODE_B)
                                 : run.failed(tried);
                     }

@@ -28,10 +28,10 @@ final class JvmHost implements Scheduler {
     }
 
     /// About half a microsecond, which is what a short answer from another carrier takes.
-    private static final int LOOKS_MAX = 50;
+    private static final int SPINS_MAX = 50;
 
     /// None where it would be in vain: whoever answers waits for the carrier of who looks.
-    private static final int LOOKS = carriers() > 1 && Carriers.OF_JVM == null ? LOOKS_MAX : 0;
+    private static final int SPINS = carriers() > 1 && Carriers.OF_JVM == null ? SPINS_MAX : 0;
 
     /// Of whoever made the host. Whoever happens to start a process, or to wake a server, leaves it nothing.
     private final @Nullable ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
@@ -100,7 +100,7 @@ final class JvmHost implements Scheduler {
 
     @Override
     public int looks() {
-        return LOOKS;
+        return SPINS;
     }
 
     @Override

@@ -32,9 +32,9 @@ public final class SocketPoller {
             Carriers.OF_JVM == null || !Carriers.OF_JVM.mayWait() ? null : new SocketPoller(Carriers.OF_JVM);
 
     /// How often it looks at the sockets while others wait for its carrier.
-    private static final long PAUSE = TimeUnit.MICROSECONDS.toNanos(50);
+    private static final long POLL_INTERVAL = TimeUnit.MICROSECONDS.toNanos(50);
 
-    private static final long RETRY = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long RETRY_INTERVAL = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final Carriers carriers;
     private final Selector selector;
@@ -98,7 +98,7 @@ public final class SocketPoller {
             over = watches == 0 && isOver();
         } catch (IOException | RuntimeException | Error e) {
             log.error("cannot wait for the sockets of this JVM, and tries again in a moment", e);
-            LockSupport.parkNanos(RETRY);
+            LockSupport.parkNanos(RETRY_INTERVAL);
         }
         if (!over) {
             lineUp();
@@ -112,7 +112,7 @@ public final class SocketPoller {
                 carriers.stay(step);
                 inLine = true;
             } catch (OutOfMemoryError e) {
-                LockSupport.parkNanos(RETRY);
+                LockSupport.parkNanos(RETRY_INTERVAL);
             }
         }
     }
@@ -121,7 +121,7 @@ public final class SocketPoller {
         if (carriers.isFree()) {
             selector.select(SocketPoller::tellWhenFree);
             lastLook = System.nanoTime();
-        } else if (System.nanoTime() - lastLook >= PAUSE) {
+        } else if (System.nanoTime() - lastLook >= POLL_INTERVAL) {
             selector.selectNow(SocketPoller::tellWhenBusy);
             lastLook = System.nanoTime();
         }

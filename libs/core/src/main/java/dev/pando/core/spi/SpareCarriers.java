@@ -45,12 +45,12 @@ final class SpareCarriers {
 
     /// After so many looks the virtual thread should have run. These are looks and no time, since a machine that was
     /// stopped has kept nobody waiting.
-    static final int PATIENCE = 2;
+    static final int MISSED_PROBES_MAX = 2;
 
     /// After so many answers in time, idle carriers are taken back.
-    static final int CALM = 10;
+    static final int TIMELY_PROBES_TO_SHRINK = 10;
 
-    private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long PROBE_INTERVAL = TimeUnit.MILLISECONDS.toNanos(50);
 
     private static final Logger log = LoggerFactory.getLogger(SpareCarriers.class);
 
@@ -59,8 +59,8 @@ final class SpareCarriers {
     private final int processors;
 
     private volatile boolean ran = true;
-    private int looks;
-    private int calm;
+    private int missedProbes;
+    private int timelyProbes;
     private int spare;
 
     SpareCarriers(Pool pool, int processors) {
@@ -80,7 +80,7 @@ final class SpareCarriers {
             } catch (OutOfMemoryError | RejectedExecutionException e) {
                 // No thread could be started. There is a next look.
             }
-            OF_JVM.pause(PAUSE);
+            OF_JVM.pause(PROBE_INTERVAL);
         }
         if (carriers != null) {
             carriers.takeBack(carriers.spare);
@@ -97,21 +97,21 @@ final class SpareCarriers {
 
     /// To be called every 50 ms.
     void look() {
-        looks++;
-        if (looks < PATIENCE) {
+        missedProbes++;
+        if (missedProbes < MISSED_PROBES_MAX) {
             return;
         }
-        looks = 0;
+        missedProbes = 0;
         if (ran) {
-            calm++;
-            if (calm >= CALM) {
-                calm = 0;
+            timelyProbes++;
+            if (timelyProbes >= TIMELY_PROBES_TO_SHRINK) {
+                timelyProbes = 0;
                 takeBack(pool.parallelism() - pool.active() - 1);
             }
             ran = false;
             pool.start(() -> ran = true);
         } else {
-            calm = 0;
+            timelyProbes = 0;
             add();
             pool.wake();
         }

@@ -31,19 +31,19 @@ final class StarvationGuard {
 
     private static final @Nullable Carriers CARRIERS = Carriers.OF_JVM;
 
-    private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long CHECK_INTERVAL = TimeUnit.MILLISECONDS.toNanos(10);
     /// While processes are busy on [Carriers].
-    private static final long BUSY_PAUSE = TimeUnit.MILLISECONDS.toNanos(4);
+    private static final long BUSY_CHECK_INTERVAL = TimeUnit.MILLISECONDS.toNanos(4);
     /// After somebody was found waiting, and after a recess, since it will most likely happen again.
-    private static final long SHORT_PAUSE = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long SHORT_CHECK_INTERVAL = TimeUnit.MILLISECONDS.toNanos(1);
     /// So many looks are short then.
     private static final int SHORT_PAUSES = 100;
     /// The thread sleeps after so many looks that found nothing. It takes two to see that somebody waits.
-    private static final int IDLE_LOOKS = 3;
+    private static final int IDLE_CHECKS_MAX = 3;
 
-    private static final long PATIENCE = TimeUnit.MICROSECONDS.toNanos(500);
+    private static final long PROBE_TIMEOUT = TimeUnit.MICROSECONDS.toNanos(500);
     private static final long RECESS_MAX = TimeUnit.MILLISECONDS.toNanos(2);
-    private static final long LOOK = TimeUnit.MICROSECONDS.toNanos(20);
+    private static final long POLL_INTERVAL = TimeUnit.MICROSECONDS.toNanos(20);
 
     /// Whether a process has made another one ready since the last look. Read by each, and written by few.
     private volatile boolean busy;
@@ -113,11 +113,11 @@ final class StarvationGuard {
 
     private void watch() {
         Thread probe = Thread.ofVirtual().name("pando-probe").start(this::answer);
-        long pause = PAUSE;
+        long pause = CHECK_INTERVAL;
         long nextProbe = System.nanoTime();
-        int idleLooks = 0;
+        int idleChecks = 0;
         while (thread.isNeeded()) {
-            if (idleLooks >= IDLE_LOOKS) {
+            if (idleChecks >= IDLE_CHECKS_MAX) {
                 sleepWhileIdle();
             }
             thread.pause(pause);
@@ -126,7 +126,7 @@ final class StarvationGuard {
             boolean wasBusy = busy;
             busy = false;
             pause = help(probe, wasBusy);
-            idleLooks = wasBusy || alert > 0 ? 0 : idleLooks + 1;
+            idleChecks = wasBusy || alert > 0 ? 0 : idleChecks + 1;
             if (wasBusy && System.nanoTime() - nextProbe >= 0) {
                 boolean starved = isStarved(probe);
                 if (starved && isAwaited()) {
@@ -137,9 +137,9 @@ final class StarvationGuard {
                         break;
                     }
                     callRecess();
-                    pause = SHORT_PAUSE;
+                    pause = SHORT_CHECK_INTERVAL;
                 }
-                nextProbe = System.nanoTime() + (starved ? SHORT_PAUSE : PAUSE);
+                nextProbe = System.nanoTime() + (starved ? SHORT_CHECK_INTERVAL : CHECK_INTERVAL);
             }
         }
         if (CARRIERS != null) {
@@ -153,7 +153,7 @@ final class StarvationGuard {
     /// again.
     private long help(Thread probe, boolean busy) {
         if (CARRIERS == null) {
-            return PAUSE;
+            return CHECK_INTERVAL;
         }
         boolean waits = CARRIERS.waits();
         if (waits) {
@@ -162,9 +162,9 @@ final class StarvationGuard {
         CARRIERS.watch(busy || waits);
         alert = waits ? SHORT_PAUSES : Math.max(0, alert - 1);
         if (alert > 0) {
-            return SHORT_PAUSE;
+            return SHORT_CHECK_INTERVAL;
         }
-        return busy ? BUSY_PAUSE : PAUSE;
+        return busy ? BUSY_CHECK_INTERVAL : CHECK_INTERVAL;
     }
 
     /// What the probe does.
@@ -179,7 +179,7 @@ final class StarvationGuard {
     private boolean isStarved(Thread probe) {
         answered = false;
         LockSupport.unpark(probe);
-        awaitAnswer(PATIENCE);
+        awaitAnswer(PROBE_TIMEOUT);
         return !answered;
     }
 
@@ -204,7 +204,7 @@ final class StarvationGuard {
         try {
             awaitAnswer(RECESS_MAX);
             while (carriers.getQueuedVirtualThreadCount() > 0 && System.nanoTime() - start < RECESS_MAX) {
-                LockSupport.parkNanos(LOOK);
+                LockSupport.parkNanos(POLL_INTERVAL);
             }
         } finally {
             recess = false;

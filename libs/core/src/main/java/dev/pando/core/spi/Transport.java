@@ -33,12 +33,12 @@ public interface Transport {
 
         /// Hands over a signal of at most [#signalBytesMax] bytes, behind all that were taken before it.
         ///
-        /// With `patient` the calling process waits while the peer's queue is full, and may be ended meanwhile;
-        /// without it the signal passes the bound (exits, downs and replies must never wait).
+        /// With `mayBlock`, the calling process waits while the queue to the peer is full, and may be ended
+        /// meanwhile. Without it, the signal bypasses the bound: exits, downs and replies must never wait.
         ///
         /// @return `true` when the session took the signal: it arrives, or [Receiver#down] is told; `false`
         ///     when the session is over, and nothing was sent
-        boolean send(byte[] signal, boolean patient);
+        boolean send(byte[] signal, boolean mayBlock);
 
         /// As a patient [#send], which waits for room until `Clock.nanos` reaches a deadline and no longer.
         Sent sendBefore(long roomUntilNanos, byte[] signal);

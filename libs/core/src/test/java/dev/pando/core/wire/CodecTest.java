@@ -207,14 +207,14 @@ final class CodecTest {
     }
 
     @Test
-    void everyTypeTravelsAsAComponent() {
+    void everyTypeIsSerializableAsAComponent() {
         for (Object value : samples()) {
             assertThat(roundTrip(value)).isEqualTo(value);
         }
     }
 
     @Test
-    void bytesTravel() {
+    void bytesAreSerializable() {
         byte[] bytes = new byte[300];
         new Random(1).nextBytes(bytes);
 
@@ -258,7 +258,7 @@ final class CodecTest {
     }
 
     @Test
-    void everyImplementationOfACollectionTravelsAndArrivesEqualAndInOrder() {
+    void everyImplementationOfACollectionIsSerializableAndArrivesEqualAndInOrder() {
         List<Integer> list = new CopyOnWriteArrayList<>(List.of(3, 1, 2));
         Set<String> set = new TreeSet<>(List.of("c", "a", "b"));
         Map<String, Integer> map = new TreeMap<>(Map.of("b", 2, "a", 1));
@@ -289,7 +289,7 @@ final class CodecTest {
     }
 
     @Test
-    void randomValuesTravel() {
+    void randomValuesAreSerializable() {
         Random random = new Random(20_260_101);
         for (int i = 0; i < 3000; i++) {
             Object value = randomValue(random, 4);
@@ -671,7 +671,7 @@ final class CodecTest {
     }
 
     @Test
-    void moreDefinitionsThanFewTravel() {
+    void moreDefinitionsThanFewAreSerializable() {
         List<Object> all = new ArrayList<>(samples());
         all.addAll(samples());
 

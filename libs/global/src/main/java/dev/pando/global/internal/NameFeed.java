@@ -77,7 +77,7 @@ final class NameFeed {
     }
 
     /// Whether names, the leader or the voters have changed since the last [#publish].
-    boolean hasNews() {
+    boolean hasUpdates() {
         return !changes.isEmpty() || !toldLeader.equals(raft.leader()) || toldMembersIndex != raft.membersIndex();
     }
 
@@ -88,11 +88,11 @@ final class NameFeed {
         toldMembersIndex = raft.membersIndex();
         List<Change> fresh = List.copyOf(changes);
         changes.clear();
-        List<RegistryMessage.News> news =
-                Batches.of(fresh, Change::size).stream().map(this::news).toList();
+        List<RegistryMessage.News> update =
+                Batches.of(fresh, Change::size).stream().map(this::update).toList();
         subscribers.forEach((client, subscriber) -> {
             if (subscriber.told) {
-                news.forEach(part -> outbox.send(client, part));
+                update.forEach(part -> outbox.send(client, part));
             } else if (toldLeader.isPresent() && book.stamp() >= subscriber.stamp) {
                 subscriber.told = true;
                 sendAll(client, subscriber.subscription, book);
@@ -105,10 +105,10 @@ final class NameFeed {
         Batches.of(book.all(), Change::size)
                 .forEach(part -> outbox.send(client, new RegistryMessage.Names(subscription, stamp, part, false)));
         outbox.send(client, new RegistryMessage.Names(subscription, stamp, List.of(), true));
-        outbox.send(client, news(List.of()));
+        outbox.send(client, update(List.of()));
     }
 
-    private RegistryMessage.News news(List<Change> fresh) {
+    private RegistryMessage.News update(List<Change> fresh) {
         GroupState group = new GroupState(raft.voters(), raft.leader(), raft.term(), raft.commitIndex());
         return new RegistryMessage.News(Self.pid(), fresh, group);
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class NameFollower {
 
     /// Another voter is followed after so long a silence.
-    private static final long SILENCE = Duration.ofSeconds(3).toNanos();
+    private static final long SILENCE_TIMEOUT = Duration.ofSeconds(3).toNanos();
 
     /// Compares the names with those that processes of this node hold.
     interface Listener {
@@ -45,7 +45,7 @@ final class NameFollower {
     private long subscription;
     private long heardNanos;
     /// When a voter has told who leads.
-    private long newsNanos;
+    private long updateNanos;
 
     /// Of all names, the keys of those that have come so far.
     private final Set<Encoded> keys = new HashSet<>();
@@ -58,10 +58,10 @@ final class NameFollower {
 
     void tick() {
         // Voters that know no leader tell nothing.
-        if (voters.now() - newsNanos >= SILENCE) {
+        if (voters.now() - updateNanos >= SILENCE_TIMEOUT) {
             view.forgetLeader();
         }
-        if (voters.now() - heardNanos >= SILENCE || followed.isEmpty()) {
+        if (voters.now() - heardNanos >= SILENCE_TIMEOUT || followed.isEmpty()) {
             follow();
         }
     }
@@ -121,17 +121,17 @@ final class NameFollower {
         }
     }
 
-    void news(RegistryMessage.News news) {
-        if (!isFollowed(news.voter())) {
+    void update(RegistryMessage.News update) {
+        if (!isFollowed(update.voter())) {
             return;
         }
         heardNanos = voters.now();
-        newsNanos = heardNanos;
-        GroupState group = news.group();
+        updateNanos = heardNanos;
+        GroupState group = update.group();
         view.setGroup(group);
         voters.update(group.voters());
         group.leader().ifPresent(voters::setLeader);
-        for (Change change : news.changes()) {
+        for (Change change : update.changes()) {
             view.table().hear(change);
             switch (change) {
                 case Change.Held held -> listener.held(held);

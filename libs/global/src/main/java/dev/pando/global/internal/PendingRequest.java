@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class PendingRequest<T> {
 
     /// Another voter is asked after so long a silence.
-    private static final long SILENCE = Duration.ofSeconds(1).toNanos();
+    private static final long SILENCE_TIMEOUT = Duration.ofSeconds(1).toNanos();
 
     private final VoterDirectory voters;
     private @Nullable T subject;
@@ -105,7 +105,7 @@ final class PendingRequest<T> {
 
     /// Sends the request again if there was no answer.
     void tick() {
-        if (subject != null && (asked.isEmpty() || voters.now() - lastNanos >= SILENCE)) {
+        if (subject != null && (asked.isEmpty() || voters.now() - lastNanos >= SILENCE_TIMEOUT)) {
             asked.ifPresent(voters::forgetLeader);
             sendAgain();
         }

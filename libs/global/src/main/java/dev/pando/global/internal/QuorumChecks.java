@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 final class QuorumChecks {
 
     /// As long as a leader may be silent until the others give it up.
-    private static final long LIMIT = Duration.ofMillis(1_500).toNanos();
+    private static final long LEADER_TIMEOUT = Duration.ofMillis(1_500).toNanos();
 
     private final Consumer<RaftVoter> ask;
     private final Map<RaftVoter, Check> checks = new LinkedHashMap<>();
@@ -63,7 +63,7 @@ final class QuorumChecks {
         }
         Set<RaftVoter> silent = new LinkedHashSet<>(voters);
         silent.remove(self);
-        Check check = new Check(List.copyOf(voters), silent, nowNanos + LIMIT, then);
+        Check check = new Check(List.copyOf(voters), silent, nowNanos + LEADER_TIMEOUT, then);
         if (check.holds()) {
             then.accept(Optional.empty());
         } else {

@@ -54,7 +54,7 @@ final class RegistryClient {
     private static final Duration TICK = Duration.ofMillis(100);
 
     /// Between two log lines about refusals.
-    private static final long EXPLAIN = Duration.ofMinutes(1).toNanos();
+    private static final long LOG_INTERVAL = Duration.ofMinutes(1).toNanos();
 
     /// As many questions are asked at once, so that their answers fit into one message.
     private static final int ROUND = 200;
@@ -66,7 +66,7 @@ final class RegistryClient {
     private static final int WARNING = 10;
 
     /// For how long a server that stops waits until its names are free.
-    private static final Duration LEAVE = Duration.ofSeconds(1);
+    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(1);
 
     private final GlobalRegistry registry;
     private final RegistryView view;
@@ -105,7 +105,7 @@ final class RegistryClient {
         this.batches = new PendingRequest<>(voters);
         this.questions = new PendingRequest<>(voters);
         this.changeRequest = new PendingRequest<>(voters);
-        this.explainedNanos = now() - EXPLAIN;
+        this.explainedNanos = now() - LOG_INTERVAL;
     }
 
     /// Starts without a lease. Processes that hold names of an earlier start of the registry have to exit.
@@ -128,7 +128,7 @@ final class RegistryClient {
 
     /// The reason names this node only, so the log says who was missing.
     private ExitReason noQuorum() {
-        if (now() - explainedNanos >= EXPLAIN) {
+        if (now() - explainedNanos >= LOG_INTERVAL) {
             explainedNanos = now();
             log.warn(
                     "{} can neither take nor free names of registry '{}', since it reaches no majority of the voters"
@@ -551,9 +551,9 @@ final class RegistryClient {
         follower.names(names);
     }
 
-    void news(RegistryMessage.News news) {
+    void update(RegistryMessage.News update) {
         checkLease();
-        follower.news(news);
+        follower.update(update);
     }
 
     /// Compares all names with those that processes of this node hold.
@@ -605,7 +605,7 @@ final class RegistryClient {
         batches.drop();
         PendingRequest<Boolean> last = new PendingRequest<>(voters);
         last.begin(true, propose(new Command.End(over.session())));
-        long until = now() + LEAVE.toNanos();
+        long until = now() + RELEASE_TIMEOUT.toNanos();
         while (!last.isFree() && until - now() > 0) {
             Optional<RegistryMessage> answer = Self.receive(
                     RegistryMessage.class,

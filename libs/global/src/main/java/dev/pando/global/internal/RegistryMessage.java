@@ -30,8 +30,8 @@ public sealed interface RegistryMessage {
     }
 
     /// The patience of a caller, as far as it can be counted in nanoseconds.
-    static Duration limit(Duration patience) {
-        return patience.compareTo(Node.FOREVER) < 0 ? patience : Node.FOREVER;
+    static Duration limit(Duration timeout) {
+        return timeout.compareTo(Node.FOREVER) < 0 ? timeout : Node.FOREVER;
     }
 
     // ---- by callers of any node, of processes of this node

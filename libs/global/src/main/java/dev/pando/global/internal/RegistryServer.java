@@ -47,7 +47,7 @@ public record RegistryServer(GlobalRegistry registry, RegistryView view)
             case RegistryMessage.ChangeOutcome changed -> later(() -> client.changed(changed), client);
             case RegistryMessage.NoVoter none -> later(() -> client.noVoter(none), client);
             case RegistryMessage.Names names -> later(() -> client.names(names), client);
-            case RegistryMessage.News news -> later(() -> client.news(news), client);
+            case RegistryMessage.News update -> later(() -> client.update(update), client);
             case RegistryMessage.Ended ended -> later(() -> client.ended(ended), client);
             case RegistryMessage.Tick _ -> later(client::tick, client);
         };

@@ -41,7 +41,7 @@ final class Voter {
     private static final int TICKS_PER_BEAT = 4;
 
     /// The voter logs who is missing when nobody has led for so long.
-    private static final long UNLED = Duration.ofSeconds(10).toNanos();
+    private static final long NO_LEADER_WARNING_DELAY = Duration.ofSeconds(10).toNanos();
 
     private final RegistryView view;
     private final Node node;
@@ -215,7 +215,7 @@ final class Voter {
         } else if (leases.lead(raft.term(), book, now())) {
             changes.warnIfEven();
         }
-        if (feed.hasNews()) {
+        if (feed.hasUpdates()) {
             feed.publish(book);
         }
         raft.settle();
@@ -382,7 +382,7 @@ final class Voter {
             raft.resetElectionBackOff();
             ledNanos = now();
             isUnled = false;
-        } else if (!isUnled && now() - ledNanos >= UNLED) {
+        } else if (!isUnled && now() - ledNanos >= NO_LEADER_WARNING_DELAY) {
             isUnled = true;
             List<NodeName> voters = raft.voters();
             List<NodeName> away = voters.stream()

@@ -17,11 +17,11 @@ public final class MemoryDisks {
 
     private final Map<String, Memory> disks = new TreeMap<>();
     private final Set<NodeName> broken = new TreeSet<>();
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
 
-    /// @param chance decides how much is left of what was not forced
-    public MemoryDisks(RandomGenerator chance) {
-        this.chance = chance;
+    /// @param random decides how much is left of what was not forced
+    public MemoryDisks(RandomGenerator random) {
+        this.random = random;
     }
 
     /// The disk of a voter. One that was not closed has lost its power.
@@ -60,7 +60,7 @@ public final class MemoryDisks {
         /// What is left of the rest is not forced by that: it can still be lost the next time.
         void open() {
             if (open) {
-                cut(forced + chance.nextInt(content.size() - forced + 1));
+                cut(forced + random.nextInt(content.size() - forced + 1));
             }
             open = true;
         }
@@ -88,7 +88,7 @@ public final class MemoryDisks {
         @Override
         public void append(byte[] bytes) throws IOException {
             if (open && broken.contains(voter)) {
-                content.write(bytes, 0, chance.nextInt(bytes.length + 1));
+                content.write(bytes, 0, random.nextInt(bytes.length + 1));
             }
             requireSound();
             content.writeBytes(bytes);

@@ -21,12 +21,12 @@ import java.util.function.Predicate;
 /// @param each how long one try may take
 public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
 
-    private static final Duration EACH = Duration.ofSeconds(5);
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration PAUSE_MIN = Duration.ofMillis(5);
     private static final int DOUBLINGS_MAX = 6;
 
     /// A try with less time than this would only time out.
-    private static final Duration TRY_MIN = Duration.ofMillis(25);
+    private static final Duration ATTEMPT_TIMEOUT_MIN = Duration.ofMillis(25);
 
     /// How long a worker keeps the confirmation of a cast that does not arrive. Each try renews it.
     private static final Duration CAST_RETENTION = Duration.ofMinutes(10);
@@ -62,7 +62,7 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
 
     /// Retry of 5 seconds at most, again after failures of the way to a process, or of its place.
     public static Retry on(Node node) {
-        return new Retry(node, EACH, Retry::saysNothingOfTheRequest);
+        return new Retry(node, ATTEMPT_TIMEOUT, Retry::saysNothingOfTheRequest);
     }
 
     public Retry each(Duration time) {
@@ -124,7 +124,7 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
                 failures.add(e, pid != null);
                 Duration left = end.left();
                 // The processes of a node that closes end by themselves.
-                if (left.compareTo(TRY_MIN.multipliedBy(2)) < 0 || (node.isClosed() && !Self.inProcess())) {
+                if (left.compareTo(ATTEMPT_TIMEOUT_MIN.multipliedBy(2)) < 0 || (node.isClosed() && !Self.inProcess())) {
                     throw failures.toReport(timeout);
                 }
                 long pause = Math.min(PAUSE_MIN.toNanos() << Math.min(tries, DOUBLINGS_MAX), left.toNanos() / 4);

@@ -17,7 +17,7 @@ class GroupedLogTest {
 
     private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 5);
     private final Logged logged = new Logged();
-    private final GroupedLog news = new GroupedLog(
+    private final GroupedLog eventLog = new GroupedLog(
             LoggerFactory.getLogger(DistributedSupervisor.class),
             "n1@localhost",
             new Hand(),
@@ -45,7 +45,7 @@ class GroupedLogTest {
 
     private void lose(int from, int to) {
         for (int i = from; i < to; i++) {
-            news.add(Level.ERROR, "has lost", "a" + i, "it is late");
+            eventLog.add(Level.ERROR, "has lost", "a" + i, "it is late");
         }
     }
 
@@ -54,7 +54,7 @@ class GroupedLogTest {
         lose(0, 1);
         assertThat(logged.with("has lost")).as("before the tick").isEmpty();
 
-        news.tick();
+        eventLog.tick();
 
         assertThat(logged.with("has lost"))
                 .containsExactly("ERROR n1@localhost has lost child 'a0' of supervisor 'workers': it is late");
@@ -65,7 +65,7 @@ class GroupedLogTest {
         lose(0, 200);
         lose(0, 200);
 
-        news.tick();
+        eventLog.tick();
 
         assertThat(logged.with("has lost"))
                 .containsExactly(
@@ -76,43 +76,43 @@ class GroupedLogTest {
     @Test
     void theNextLineComesAfterTheIntervalAndHasAllThatHappenedMeanwhile() {
         lose(0, 1);
-        news.tick();
+        eventLog.tick();
         lose(1, 2);
-        news.tick();
+        eventLog.tick();
         lose(2, 3);
         nanos.addAndGet(GroupedLog.INTERVAL.toNanos() - 1);
-        news.tick();
+        eventLog.tick();
         assertThat(logged.with("has lost")).hasSize(1);
 
         nanos.incrementAndGet();
-        news.tick();
+        eventLog.tick();
         assertThat(logged.with("has lost")).hasSize(2).last().asString().contains("2 children", "('a1', 'a2')");
 
         nanos.addAndGet(GroupedLog.INTERVAL.toNanos());
-        news.tick();
+        eventLog.tick();
         lose(3, 4);
-        news.tick();
+        eventLog.tick();
         assertThat(logged.with("has lost")).as("after a time without any").hasSize(3);
     }
 
     @Test
     void nothingIsLeftUnsaidWhenTheServerEnds() {
         lose(0, 1);
-        news.tick();
+        eventLog.tick();
         lose(1, 2);
 
-        news.close();
+        eventLog.close();
 
         assertThat(logged.with("has lost")).hasSize(2).last().asString().contains("'a1'");
     }
 
     @Test
     void ofSeveralReasonsTheLastIsTold() {
-        news.add(Level.WARN, "tries again to start", "a", "no disk");
-        news.add(Level.WARN, "tries again to start", "b", "no network");
-        news.add(Level.WARN, "has no place for", "c", "no node");
+        eventLog.add(Level.WARN, "tries again to start", "a", "no disk");
+        eventLog.add(Level.WARN, "tries again to start", "b", "no network");
+        eventLog.add(Level.WARN, "has no place for", "c", "no node");
 
-        news.tick();
+        eventLog.tick();
 
         assertThat(logged.with("tries again"))
                 .singleElement()
@@ -131,10 +131,10 @@ class GroupedLogTest {
 
     @Test
     void aKeyThatCannotBePrintedFailsNobody() {
-        news.add(Level.WARN, "has lost", new Odd(), "it is odd");
-        news.add(Level.WARN, "has lost", "two\nlines" + "x".repeat(10_000), "it is odd");
+        eventLog.add(Level.WARN, "has lost", new Odd(), "it is odd");
+        eventLog.add(Level.WARN, "has lost", "two\nlines" + "x".repeat(10_000), "it is odd");
 
-        news.tick();
+        eventLog.tick();
 
         assertThat(logged.with("has lost"))
                 .singleElement()

@@ -31,7 +31,7 @@ final class Api {
     static final String JSON = "application/json";
 
     private static final int OK = 200;
-    private static final Duration ASK = Duration.ofSeconds(4);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(4);
     private static final int LIMIT = 100;
     private static final int LIMIT_MAX = 500;
 
@@ -110,7 +110,7 @@ final class Api {
 
     private Samples history() throws Problem {
         try {
-            return new Samples(node.call(Feed.NAME, new Feed.Samples(), ASK));
+            return new Samples(node.call(Feed.NAME, new Feed.Samples(), CALL_TIMEOUT));
         } catch (ExitException e) {
             throw new Problem(
                     Problem.UNAVAILABLE,
@@ -181,17 +181,17 @@ final class Api {
     }
 
     private <R> R ask(NodeName asked, Call<R> question) throws Problem {
-        return ask(node, asked, question, ASK);
+        return ask(node, asked, question, CALL_TIMEOUT);
     }
 
     /// What a node says of itself.
-    static <R> R ask(Node node, NodeName asked, Call<R> question, Duration patience) throws Problem {
+    static <R> R ask(Node node, NodeName asked, Call<R> question, Duration timeout) throws Problem {
         if (!asked.equals(node.name()) && !node.understands(asked, Feature.CONSOLE)) {
             throw new Problem(
                     Problem.UNAVAILABLE, asked + " is gone, or runs an earlier release of Pando that has no console");
         }
         try {
-            return node.call(Reporter.NAME.on(asked), question, patience);
+            return node.call(Reporter.NAME.on(asked), question, timeout);
         } catch (ExitException e) {
             throw new Problem(
                     Problem.UNAVAILABLE,
@@ -274,7 +274,7 @@ final class Api {
                     .filter(one -> one.equals(node.name()) || node.understands(one, Feature.CONSOLE))
                     .map(Reporter.NAME::on)
                     .toList();
-            node.multiCall(questions, new Question.Registries(), ASK)
+            node.multiCall(questions, new Question.Registries(), CALL_TIMEOUT)
                     .replies()
                     .forEach((from, reports) -> told.put(((RemoteName) from).node(), reports));
         }

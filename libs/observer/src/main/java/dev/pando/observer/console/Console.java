@@ -59,7 +59,7 @@ public final class Console implements PathHandler, Supervisable {
 
     /// A console that shows the nodes and processes of a cluster. It runs while its [#childSpec] does.
     public static Console of(Cluster cluster) {
-        cluster.node().speak(Protocols.of(Question.class, Feed.Acted.class));
+        cluster.node().addProtocols(Protocols.of(Question.class, Feed.Acted.class));
         return new Console(Parts.of(cluster), Tokens.none());
     }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param after the last event of the [Timeline] that the client knows
 record EventStream(Node node, long after) implements PathHandler.Body {
 
-    private static final Duration SILENCE = Duration.ofSeconds(8);
+    private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(8);
     private static final int PART = 1_000;
 
     /// Children of a supervisor that have changed, or all of them.
@@ -28,7 +28,7 @@ record EventStream(Node node, long after) implements PathHandler.Body {
         Snapshot last = Snapshot.NONE;
         try {
             while (!node.isClosed()) {
-                Optional<Snapshot> next = Feed.next(node, last.number(), SILENCE);
+                Optional<Snapshot> next = Feed.next(node, last.number(), KEEP_ALIVE_INTERVAL);
                 if (next.isPresent()) {
                     write(out, last, next.get());
                     last = next.get();

@@ -150,7 +150,7 @@ record Feed(Parts parts) implements GenServer<Feed.Message, Feed.State> {
             this.cluster = parts.cluster();
             this.node = parts.node();
             this.clock = node.host().clock();
-            this.watchedUntil = clock.now().minus(NodeTable.GONE);
+            this.watchedUntil = clock.now().minus(NodeTable.GONE_RETENTION);
             // Higher than all before a restart: whoever watches goes on with this one.
             long first = clock.now().toEpochMilli();
             this.timeline = new Timeline(first);
@@ -355,9 +355,9 @@ record Feed(Parts parts) implements GenServer<Feed.Message, Feed.State> {
     /// The next snapshot after one; empty when there is none for a while.
     ///
     /// @throws ExitException when the console does not run
-    static Optional<Snapshot> next(Node node, long after, Duration patience) {
+    static Optional<Snapshot> next(Node node, long after, Duration timeout) {
         try {
-            return Optional.of(node.call(NAME, new Next(after), patience));
+            return Optional.of(node.call(NAME, new Next(after), timeout));
         } catch (ExitException e) {
             if (e.reason() instanceof ExitReason.Timeout) {
                 return Optional.empty();

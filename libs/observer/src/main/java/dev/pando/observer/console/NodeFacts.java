@@ -39,9 +39,9 @@ record NodeFacts(Parts parts, HealthChecks checks) {
     /// The most processes of a tree.
     static final int TREE_MAX = 2_000;
 
-    private static final Duration STATE = Duration.ofSeconds(2);
-    private static final Duration QUORUM = Duration.ofMillis(500);
-    private static final Duration STOP = Duration.ofSeconds(5);
+    private static final Duration STATE_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration QUORUM_TIMEOUT = Duration.ofMillis(500);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
     private static final int STATE_MAX = 4_000;
 
     NodeHealth health(long crashesAfter) {
@@ -140,7 +140,7 @@ record NodeFacts(Parts parts, HealthChecks checks) {
         Map<String, SupervisorMembers> members = new LinkedHashMap<>();
         for (DistributedSupervisor supervisor : parts.supervisors()) {
             try {
-                members.put(supervisor.name(), supervisor.members(QUORUM));
+                members.put(supervisor.name(), supervisor.members(QUORUM_TIMEOUT));
             } catch (ExitException e) {
                 // The health checks report it.
             }
@@ -269,7 +269,7 @@ record NodeFacts(Parts parts, HealthChecks checks) {
 
     private String state(Pid pid) {
         try {
-            String text = String.valueOf(parts.node().state(pid, STATE));
+            String text = String.valueOf(parts.node().state(pid, STATE_TIMEOUT));
             return text.length() <= STATE_MAX ? text : text.substring(0, STATE_MAX) + "…";
         } catch (ExitException e) {
             return e.reason() instanceof ExitReason.NotAccepted
@@ -300,6 +300,6 @@ record NodeFacts(Parts parts, HealthChecks checks) {
     // ---- actions
 
     boolean stop(Pid pid) {
-        return parts.node().stop(pid, STOP);
+        return parts.node().stop(pid, STOP_TIMEOUT);
     }
 }

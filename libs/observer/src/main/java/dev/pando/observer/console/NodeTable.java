@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeTable {
 
     /// How long a node stays in the table after it is gone, unless it is expected.
-    static final Duration GONE = Duration.ofMinutes(10);
+    static final Duration GONE_RETENTION = Duration.ofMinutes(10);
 
     private static final class Known {
         Overview.State state = Overview.State.UP;
@@ -56,11 +56,11 @@ final class NodeTable {
     /// A node is there. Returns whether that is news.
     boolean up(NodeName node, SortedMap<String, String> labels, Instant now) {
         Known known = nodes.get(node);
-        boolean news = known == null || known.state != Overview.State.UP;
-        if (news) {
+        boolean changed = known == null || known.state != Overview.State.UP;
+        if (changed) {
             nodes.put(node, new Known(now, labels));
         }
-        return news;
+        return changed;
     }
 
     /// A node is gone.
@@ -193,7 +193,7 @@ final class NodeTable {
         nodes.entrySet()
                 .removeIf(one -> !needed.contains(one.getKey())
                         && (one.getValue().state == Overview.State.MISSING
-                                || one.getValue().since.plus(GONE).isBefore(now)));
+                                || one.getValue().since.plus(GONE_RETENTION).isBefore(now)));
         List<Overview.OfNode> view = new ArrayList<>();
         nodes.forEach((name, known) -> view.add(view(name, known, voters.contains(name), needed.contains(name))));
         return view;

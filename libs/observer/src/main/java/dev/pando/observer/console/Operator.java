@@ -24,10 +24,10 @@ final class Operator {
 
     private static final Logger log = LoggerFactory.getLogger(Console.class);
 
-    /// With [#PLAN] less than a request may take.
-    private static final Duration PATIENCE = Duration.ofSeconds(7);
+    /// With [#PLAN_TIMEOUT] less than a request may take.
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(7);
 
-    private static final Duration PLAN = Duration.ofSeconds(2);
+    private static final Duration PLAN_TIMEOUT = Duration.ofSeconds(2);
 
     private static final int BODY_MAX = 10_000;
 
@@ -62,7 +62,7 @@ final class Operator {
             outcome = action.work().run();
         } catch (ExitException e) {
             String why = e.reason() instanceof ExitReason.Timeout
-                    ? "it takes longer than " + PATIENCE.toSeconds() + " s, and may go on"
+                    ? "it takes longer than " + COMMAND_TIMEOUT.toSeconds() + " s, and may go on"
                     : e.reason().describe();
             log.warn("{}: {} of {} by {} has not ended: {}", node, name, action.subject(), who, why);
             throw new Problem(Problem.UNAVAILABLE, name + " of " + action.subject() + ": " + why);
@@ -171,7 +171,7 @@ final class Operator {
         refuse(Draining.refusal(parts, drained));
         int children = Draining.children(parts, drained);
         int others = (int) parts.supervisors().stream()
-                .flatMap(supervisor -> supervisor.members(PLAN).active().stream())
+                .flatMap(supervisor -> supervisor.members(PLAN_TIMEOUT).active().stream())
                 .filter(other -> !other.equals(drained))
                 .distinct()
                 .count();
@@ -184,7 +184,7 @@ final class Operator {
                 () -> {
                     int left = canUndrain(drained)
                             ? setDrained(drained, true)
-                            : Api.ask(node, drained, new Question.Drain(), PATIENCE);
+                            : Api.ask(node, drained, new Question.Drain(), COMMAND_TIMEOUT);
                     return new Outcome(
                             moving + (children == 1 ? "has" : "have") + " moved; " + left
                                     + " left there, and it takes no more",
@@ -209,7 +209,7 @@ final class Operator {
 
     /// Returns how many children are left there.
     private int setDrained(NodeName other, boolean drained) throws Problem {
-        Question.Drained answer = Api.ask(node, other, new Question.SetDrained(drained), PATIENCE);
+        Question.Drained answer = Api.ask(node, other, new Question.SetDrained(drained), COMMAND_TIMEOUT);
         refuse(answer.refusal());
         return answer.left();
     }
@@ -224,7 +224,7 @@ final class Operator {
         Child child = child(supervisor, id);
         String way = "child " + id + " of " + supervisor.name() + " ";
         return new Action(supervisor.name(), new Outcome(way + "moves from " + child.owner() + " to " + to, 1), () -> {
-            if (!supervisor.move(id, to, PATIENCE)) {
+            if (!supervisor.move(id, to, COMMAND_TIMEOUT)) {
                 throw new Problem(Problem.CONFLICT, to + " does not take " + id + "; it goes on where it was");
             }
             return new Outcome(way + "has moved from " + child.owner() + " to " + to, 1);
@@ -243,24 +243,24 @@ final class Operator {
     }
 
     private Action redistribute(DistributedSupervisor supervisor) {
-        int misplaced = supervisor.misplaced(PLAN);
+        int misplaced = supervisor.misplaced(PLAN_TIMEOUT);
         String where = " of " + supervisor.name() + " to where the placement has them";
         return new Action(
                 supervisor.name(),
                 new Outcome(counted(misplaced, "child moves", "children move") + where, misplaced),
                 () -> {
-                    int moving = supervisor.redistribute(PATIENCE);
+                    int moving = supervisor.redistribute(COMMAND_TIMEOUT);
                     return new Outcome(counted(moving, "child moves", "children move") + where, moving);
                 });
     }
 
     private Action stop(Pid pid) throws Problem {
         NodeName where = node(pid.node().toString());
-        if (Api.ask(node, where, new Question.Look(pid), PLAN).isEmpty()) {
+        if (Api.ask(node, where, new Question.Look(pid), PLAN_TIMEOUT).isEmpty()) {
             throw new Problem(Problem.NOT_FOUND, pid + " has ended");
         }
         return new Action(pid.toString(), new Outcome(pid + " stops; its supervisor may start it again", 1), () -> {
-            boolean inTime = Api.ask(node, where, new Question.Stop(pid), PATIENCE);
+            boolean inTime = Api.ask(node, where, new Question.Stop(pid), COMMAND_TIMEOUT);
             return new Outcome(pid + (inTime ? " has stopped" : " did not stop in time, and was killed"), 1);
         });
     }
@@ -277,7 +277,7 @@ final class Operator {
                         voter + " votes no more for " + registry.name() + "; " + (voters.size() - 1) + " are left", 1),
                 () -> new Outcome(
                         voter + " votes no more for " + registry.name() + "; these do: "
-                                + registry.removeVoter(voter, PATIENCE),
+                                + registry.removeVoter(voter, COMMAND_TIMEOUT),
                         1));
     }
 

@@ -41,6 +41,6 @@ final class CheckRun {
     }
 
     private static Optional<String> tooLate() {
-        return Optional.of("the check has not answered within " + Probes.LIMIT.toMillis() + " ms");
+        return Optional.of("the check has not answered within " + Probes.CHECKS_TIMEOUT.toMillis() + " ms");
     }
 }

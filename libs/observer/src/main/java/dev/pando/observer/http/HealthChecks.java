@@ -139,7 +139,7 @@ public final class HealthChecks implements MeterBinder {
             return List.of(
                     new HealthProblem("node", Severity.CRITICAL, node + (node.isClosed() ? " is closed" : " stops")));
         }
-        long deadline = node.host().clock().nanos() + Probes.LIMIT.toNanos();
+        long deadline = node.host().clock().nanos() + Probes.CHECKS_TIMEOUT.toNanos();
         List<HealthProblem> all = new ArrayList<>();
         for (Map.Entry<String, CheckRun> run : begin().entrySet()) {
             Severity severity = Objects.requireNonNull(checks.get(run.getKey())).severity();

@@ -53,7 +53,7 @@ public final class HttpEndpoint implements Supervisable {
     private static final Name NAME = new Name("pando.http");
 
     /// For one request, from its first byte to the last one of the answer. Whoever is slower is disconnected.
-    private static final Duration REQUEST = Duration.ofSeconds(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     private static final List<String> PROBES = List.of("/live", "/ready");
 
@@ -159,7 +159,7 @@ public final class HttpEndpoint implements Supervisable {
     private void inTime(Runnable request) {
         Scheduler scheduler = node.host().scheduler();
         scheduler.start("http", () -> {
-            try (TimeLimit limit = new TimeLimit(node.host(), REQUEST)) {
+            try (TimeLimit limit = new TimeLimit(node.host(), REQUEST_TIMEOUT)) {
                 ScopedValue.where(LIMIT, limit).run(request);
             }
         });

@@ -25,9 +25,9 @@ final class OpenPorts {
                     connect(selector, place);
                 }
                 while (selector.select(QUIET_MILLIS) > 0) {
-                    Set<SelectionKey> news = selector.selectedKeys();
-                    news.forEach(OpenPorts::look);
-                    news.clear();
+                    Set<SelectionKey> selected = selector.selectedKeys();
+                    selected.forEach(OpenPorts::look);
+                    selected.clear();
                 }
                 return selector.keys().stream()
                         .filter(key -> ((SocketChannel) key.channel()).isConnected())

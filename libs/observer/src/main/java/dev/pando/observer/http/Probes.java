@@ -25,7 +25,7 @@ import org.slf4j.event.Level;
 public final class Probes {
 
     /// For all checks together. Kubernetes waits for one second by default, and should get the answer within it.
-    static final Duration LIMIT = Duration.ofMillis(800);
+    static final Duration CHECKS_TIMEOUT = Duration.ofMillis(800);
 
     private static final Name PULSE = new Name("pando.probes");
 
@@ -86,7 +86,7 @@ public final class Probes {
             return Optional.of(node + " is closed");
         }
         try {
-            node.call(server, new Alive(), LIMIT);
+            node.call(server, new Alive(), CHECKS_TIMEOUT);
             return Optional.empty();
         } catch (ExitException e) {
             return Optional.of("the processes of " + node + " do not run: " + e.reason());

@@ -29,7 +29,7 @@ final class ChildRowsTest {
     }
 
     @Test
-    void nothingIsNewsWhenNothingHasChanged() {
+    void thereIsNoUpdateWhenNothingHasChanged() {
         ChildRows first = next(ChildRows.NONE, Cause.STARTED, child("x", A), child("y", B));
 
         ChildRows second = next(first, Cause.MOVED, child("x", A), child("y", B));

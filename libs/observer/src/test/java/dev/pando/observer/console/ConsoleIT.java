@@ -82,11 +82,11 @@ final class ConsoleIT {
     }
 
     /// What a page knows of the children once that is as expected.
-    private static Map<String, JsonNode> awaitChildren(News news, Predicate<Map<String, JsonNode>> expected)
+    private static Map<String, JsonNode> awaitChildren(EventReader events, Predicate<Map<String, JsonNode>> expected)
             throws InterruptedException {
         Map<String, JsonNode> children = new TreeMap<>();
         do {
-            JsonNode change = news.next("children", _ -> true);
+            JsonNode change = events.next("children", _ -> true);
             change.path("changed")
                     .forEach(child -> children.put(child.path("id").asText(), child));
             change.path("gone").forEach(id -> children.remove(id.asText()));
@@ -146,8 +146,8 @@ final class ConsoleIT {
     @Test
     @Order(2)
     void allNodesAreShownWithFiguresAndChildren() throws Exception {
-        try (News news = shop.live(0)) {
-            JsonNode cluster = news.next(
+        try (EventReader events = shop.live(0)) {
+            JsonNode cluster = events.next(
                     "cluster",
                     one -> one.path("nodes").size() == 3
                             && texts(one.path("nodes"), "processes").stream().noneMatch(String::isEmpty));
@@ -164,7 +164,7 @@ final class ConsoleIT {
             assertThat(named(cluster.path("supervisors"), "name", "carts").toString())
                     .isEqualTo("{\"name\":\"carts\",\"children\":12,\"placement\":\"available\",\"quorum\":true}");
         }
-        try (News again = shop.live(0)) {
+        try (EventReader again = shop.live(0)) {
             JsonNode children = again.next("children", _ -> true);
             assertThat(children.path("reset").asBoolean()).isTrue();
             assertThat(children.path("changed")).hasSize(CHILDREN);
@@ -253,13 +253,14 @@ final class ConsoleIT {
     @Test
     @Order(2)
     void aCrashIsAnEventWithoutWhatTheExceptionSays() throws Exception {
-        try (News news = shop.live(0)) {
-            news.next(
+        try (EventReader events = shop.live(0)) {
+            events.next(
                     "cluster",
                     one -> texts(one.path("nodes"), "processes").stream().noneMatch(String::isEmpty));
             shop.members.getFirst().node().cast(cart(0, "c1"), new Cart.Add(-1));
 
-            JsonNode event = news.next("event", one -> one.path("kind").asText().equals("process-crashed"));
+            JsonNode event =
+                    events.next("event", one -> one.path("kind").asText().equals("process-crashed"));
 
             assertThat(event.path("subject").asText()).isEqualTo("Cart");
             assertThat(event.path("text").asText()).isEqualTo("a process has crashed: IllegalArgumentException");
@@ -284,15 +285,15 @@ final class ConsoleIT {
                 .findFirst()
                 .orElseThrow();
         String body = "{\"supervisor\":\"carts\",\"child\":\"c2\",\"to\":\"" + to + "\"}";
-        try (News news = shop.live(2)) {
-            news.next("children", _ -> true);
+        try (EventReader events = shop.live(2)) {
+            events.next("children", _ -> true);
 
             assertThat(acts("move?dry-run=true", body).path("text").asText())
                     .isEqualTo("child c2 of carts moves from " + before.node() + " to " + to);
             assertThat(cart(0, "c2")).isEqualTo(before);
 
             assertThat(acts("move", body).path("affected").asInt()).isEqualTo(1);
-            JsonNode child = news.next(
+            JsonNode child = events.next(
                             "children",
                             one -> texts(one.path("changed"), "node").contains(to.toString()))
                     .path("changed")
@@ -300,7 +301,7 @@ final class ConsoleIT {
             assertThat(child.path("id").asText()).isEqualTo("c2");
             assertThat(child.path("cause").asText()).isEqualTo("MOVED");
             assertThat(child.path("from").asText()).isEqualTo(before.node().toString());
-            news.next("event", one -> one.path("text").asText().startsWith("ada: move: child c2 of carts has moved"));
+            events.next("event", one -> one.path("text").asText().startsWith("ada: move: child c2 of carts has moved"));
         }
     }
 
@@ -346,9 +347,9 @@ final class ConsoleIT {
         assertThat(cart(0, "c4").node()).isEqualTo(away);
         acts("redistribute", "{\"supervisor\":\"carts\"}");
 
-        try (News news = shop.live(0)) {
+        try (EventReader events = shop.live(0)) {
             awaitChildren(
-                    news,
+                    events,
                     all -> all.containsKey("c4")
                             && all.get("c4").path("node").asText().equals(home.toString())
                             && all.get("c4").path("cause").asText().equals("REDISTRIBUTED"));
@@ -387,9 +388,9 @@ final class ConsoleIT {
 
         assertThat(acts("drain", "{\"node\":\"n2\"}").path("affected").asLong()).isEqualTo(there);
 
-        try (News news = shop.live(0)) {
+        try (EventReader events = shop.live(0)) {
             Map<String, JsonNode> children = awaitChildren(
-                    news,
+                    events,
                     all -> all.values().stream()
                             .noneMatch(one -> one.path("node").asText().equals("n2@localhost")));
             assertThat(children.values().stream()
@@ -428,13 +429,13 @@ final class ConsoleIT {
                 .filter(child -> child.owner().equals(name(2)))
                 .forEach(child -> there.add(child.id()));
         assertThat(there).isNotEmpty();
-        try (News news = shop.live(0)) {
-            news.next("children", _ -> true);
+        try (EventReader events = shop.live(0)) {
+            events.next("children", _ -> true);
 
             long start = System.nanoTime();
             shop.members.get(2).vanish();
 
-            JsonNode cluster = news.next(
+            JsonNode cluster = events.next(
                     "cluster",
                     one -> named(one.path("nodes"), "name", "n3@localhost")
                             .path("state")
@@ -443,14 +444,14 @@ final class ConsoleIT {
             assertThat((System.nanoTime() - start) / 1e9).as("seconds").isLessThan(2);
             assertThat(named(cluster.path("nodes"), "name", "n3@localhost").has("processes"))
                     .isFalse();
-            assertThat(news.next("event", one -> one.path("text").asText().endsWith("its node was lost"))
+            assertThat(events.next("event", one -> one.path("text").asText().endsWith("its node was lost"))
                             .path("text")
                             .asText())
                     .isEqualTo("a child has moved from n3@localhost to n1@localhost: its node was lost");
         }
-        try (News news = shop.live(0)) {
+        try (EventReader events = shop.live(0)) {
             awaitChildren(
-                    news,
+                    events,
                     all -> there.stream()
                             .allMatch(id -> all.containsKey(id)
                                     && all.get(id).path("cause").asText().equals("TAKEN_OVER")));

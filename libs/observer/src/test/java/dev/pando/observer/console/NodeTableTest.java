@@ -106,7 +106,7 @@ final class NodeTableTest {
         assertThat(b(lost).since()).isEqualTo(lost);
         assertThat(b(lost).sees()).contains(List.of(A));
         assertThat(b(lost).processes()).isEmpty();
-        assertThat(table.view(lost.plus(NodeTable.GONE).plusMillis(1), Set.of(), 1))
+        assertThat(table.view(lost.plus(NodeTable.GONE_RETENTION).plusMillis(1), Set.of(), 1))
                 .extracting(Overview.OfNode::name)
                 .containsExactly(A);
     }

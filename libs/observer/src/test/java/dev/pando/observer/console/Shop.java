@@ -134,10 +134,10 @@ final class Shop implements AutoCloseable {
                 HttpResponse.BodyHandlers.ofString());
     }
 
-    News live(int member) throws Exception {
+    EventReader live(int member) throws Exception {
         HttpResponse<InputStream> answer =
                 client.send(request(member, "api/live", BEN).build(), HttpResponse.BodyHandlers.ofInputStream());
-        return new News(answer.body());
+        return new EventReader(answer.body());
     }
 
     @Override

@@ -196,7 +196,7 @@ final class HttpEndpointTest {
     void anAnswerCanGoOnForAsLongAsTheClientListens() throws Exception {
         CountDownLatch more = new CountDownLatch(1);
         CountDownLatch ended = new CountDownLatch(1);
-        PathHandler.Body news = out -> {
+        PathHandler.Body events = out -> {
             try {
                 out.write("first\n".getBytes(StandardCharsets.UTF_8));
                 out.flush();
@@ -211,7 +211,7 @@ final class HttpEndpointTest {
                 ended.countDown();
             }
         };
-        start(http -> http.serve("/news", _ -> new PathHandler.Answer(200, new TreeMap<>(), news)));
+        start(http -> http.serve("/news", _ -> new PathHandler.Answer(200, new TreeMap<>(), events)));
 
         try (Socket socket = new Socket()) {
             socket.connect(address, LIMIT_MILLIS);

@@ -26,8 +26,8 @@ import java.util.Optional;
 /// failed, the members are still there, so they stay listed until the next server has told all, for a time.
 public final class GroupSynchronizer {
 
-    private static final Duration FLUSH = Duration.ofMillis(5);
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration FLUSH_INTERVAL = Duration.ofMillis(5);
+    private static final Duration ORPHAN_TIMEOUT = Duration.ofSeconds(5);
     private static final int MEMBERSHIPS_MAX = 10_000;
 
     private final Node node;
@@ -70,7 +70,7 @@ public final class GroupSynchronizer {
     // ---- what the peers are told
 
     public void changed() {
-        Self.sendAfter(FLUSH, new GroupProtocol.Flush());
+        Self.sendAfter(FLUSH_INTERVAL, new GroupProtocol.Flush());
     }
 
     public void flush() {
@@ -183,7 +183,7 @@ public final class GroupSynchronizer {
     private void orphan(NodeName owner) {
         copies.remove(owner);
         orphaned.put(owner, ++orphanings);
-        Self.sendAfter(PATIENCE, new GroupProtocol.Overdue(owner, orphanings));
+        Self.sendAfter(ORPHAN_TIMEOUT, new GroupProtocol.Overdue(owner, orphanings));
     }
 
     public void overdue(GroupProtocol.Overdue overdue) {

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class HandshakeServerSocket extends ServerSocket {
 
     static final int HALF_OPEN_MAX = 64;
-    static final Duration PATIENCE = Duration.ofSeconds(2);
+    static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(2);
 
     private static final int BACKLOG = 256;
     private static final long RETRY_NANOS = 10_000_000;
@@ -192,14 +192,14 @@ final class HandshakeServerSocket extends ServerSocket {
 
     private void hurry(Guest guest, Thread greeter) {
         try {
-            if (greeter.join(PATIENCE)) {
+            if (greeter.join(HANDSHAKE_TIMEOUT)) {
                 return;
             }
             if (guest.isDismissed) {
                 // Its greeter says why.
                 close(guest);
             } else if (isHalfOpen(guest)) {
-                refuse(Refusal.HALF_OPEN, guest, "it had not greeted after " + PATIENCE.toSeconds() + " s");
+                refuse(Refusal.HALF_OPEN, guest, "it had not greeted after " + HANDSHAKE_TIMEOUT.toSeconds() + " s");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -215,7 +215,7 @@ final class HandshakeServerSocket extends ServerSocket {
 
     private void greet(Guest guest) {
         try {
-            guest.setSoTimeout((int) PATIENCE.toMillis());
+            guest.setSoTimeout((int) HANDSHAKE_TIMEOUT.toMillis());
             Socket ready = tls == null ? greeting(guest) : guest.secured(tls);
             ready.setSoTimeout(0);
             if (isHalfOpen(guest) && !greeted.offer(ready)) {
@@ -321,7 +321,7 @@ final class HandshakeServerSocket extends ServerSocket {
         Thread accepting = listener;
         if (accepting != null) {
             try {
-                accepting.join(PATIENCE);
+                accepting.join(HANDSHAKE_TIMEOUT);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

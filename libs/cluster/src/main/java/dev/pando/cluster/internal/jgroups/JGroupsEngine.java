@@ -51,7 +51,7 @@ public final class JGroupsEngine implements Engine {
     /// and a fragment 60 kB, so a member that hangs costs 24 MB and not more.
     private static final int WINDOW = 400;
     /// When a node that has met nobody says so. Those that are started together have met by then.
-    private static final Duration ALONE = Duration.ofSeconds(10);
+    private static final Duration ALONE_WARNING_DELAY = Duration.ofSeconds(10);
 
     /// How many heartbeats a member misses before it suspects their sender.
     private static final int HEARTBEATS = 5;
@@ -225,7 +225,7 @@ public final class JGroupsEngine implements Engine {
     private void everySecond() {
         config.tls().ifPresent(tls -> tls.refresh(Instant.now()));
         config.refreshToken().run();
-        if (!hasLooked && ++seconds >= config.timeouts().of(ALONE).toSeconds()) {
+        if (!hasLooked && ++seconds >= config.timeouts().of(ALONE_WARNING_DELAY).toSeconds()) {
             hasLooked = true;
             warnIfAlone();
         }

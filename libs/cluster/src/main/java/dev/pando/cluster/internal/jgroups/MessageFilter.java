@@ -29,11 +29,11 @@ import org.jgroups.protocols.pbcast.GMS;
 /// sender says it is.
 final class MessageFilter {
 
-    static final int STRANGERS_MAX = 256;
+    static final int NON_MEMBERS_MAX = 256;
 
     private static final int ORDERS_MAX = 256;
     private static final int DATA_MAX = 50_000;
-    private static final long HEARD_NANOS = 20_000_000_000L;
+    private static final long SENDER_TTL_NANOS = 20_000_000_000L;
     private static final byte[] NOTHING = {};
     private static final int FRAGMENTS_MAX = 512;
 
@@ -47,16 +47,16 @@ final class MessageFilter {
 
     private final RefusalListener reporter;
     private volatile Consumer<Address> strays = _ -> {};
-    private final Map<Address, Stranger> strangers = new LinkedHashMap<>();
+    private final Map<Address, NonMember> nonMembers = new LinkedHashMap<>();
     private int data;
     private volatile Set<Address> members = Set.of();
 
-    private static final class Stranger {
+    private static final class NonMember {
         final long endNanos;
         int orders;
         int data;
 
-        Stranger(long endNanos) {
+        NonMember(long endNanos) {
             this.endNanos = endNanos;
         }
     }
@@ -132,14 +132,14 @@ final class MessageFilter {
     /// Whether the message goes on to membership and what is above; it is counted otherwise.
     boolean passes(Message message) {
         Address source = message.getSrc();
-        if (members.contains(source) || isForStrangers(message)) {
+        if (members.contains(source) || isForNonMembers(message)) {
             return true;
         }
         reporter.refused(Refusal.STRANGER, source, "it is no member");
         return false;
     }
 
-    private boolean isForStrangers(Message message) {
+    private boolean isForNonMembers(Message message) {
         if (message.getHeader(FRAGMENT) != null || !(message.getHeader(MEMBERSHIP) instanceof GMS.GmsHeader header)) {
             return false;
         }
@@ -153,29 +153,29 @@ final class MessageFilter {
     /// @param kept whether the engine may keep it, until those before it have come
     private synchronized boolean isHeard(Address source, boolean order, boolean kept) {
         long now = System.nanoTime();
-        Iterator<Stranger> oldest = strangers.values().iterator();
+        Iterator<NonMember> oldest = nonMembers.values().iterator();
         while (oldest.hasNext()) {
-            Stranger next = oldest.next();
+            NonMember next = oldest.next();
             if (now - next.endNanos < 0) {
                 break;
             }
             data -= next.data;
             oldest.remove();
         }
-        Stranger stranger = strangers.get(source);
-        if (stranger == null && strangers.size() < STRANGERS_MAX) {
-            stranger = new Stranger(now + HEARD_NANOS);
-            strangers.put(source, stranger);
+        NonMember nonMember = nonMembers.get(source);
+        if (nonMember == null && nonMembers.size() < NON_MEMBERS_MAX) {
+            nonMember = new NonMember(now + SENDER_TTL_NANOS);
+            nonMembers.put(source, nonMember);
         }
-        if (stranger == null) {
+        if (nonMember == null) {
             return false;
         }
         if (order) {
-            return stranger.orders++ < ORDERS_MAX;
+            return nonMember.orders++ < ORDERS_MAX;
         }
         if (kept && data < DATA_MAX) {
             data++;
-            stranger.data++;
+            nonMember.data++;
             return true;
         }
         return !kept;
@@ -185,8 +185,8 @@ final class MessageFilter {
     synchronized void viewChanged(Collection<Address> now) {
         members = new HashSet<>(now);
         for (Address member : now) {
-            Stranger stranger = strangers.remove(member);
-            data -= stranger == null ? 0 : stranger.data;
+            NonMember nonMember = nonMembers.remove(member);
+            data -= nonMember == null ? 0 : nonMember.data;
         }
     }
 }

@@ -11,7 +11,7 @@ import org.jgroups.Address;
 final class Newcomers {
 
     /// A merge begins with views that are this old at most. It waits for 2 seconds behind each change of the view.
-    static final Duration RECENT = Duration.ofSeconds(5);
+    static final Duration VIEW_AGE_MAX = Duration.ofSeconds(5);
 
     private final LongSupplier nanos;
     private final Duration recent;
@@ -21,7 +21,7 @@ final class Newcomers {
     /// @param nanos a clock that never goes back
     Newcomers(LongSupplier nanos, Timeouts timeouts) {
         this.nanos = nanos;
-        this.recent = timeouts.of(RECENT);
+        this.recent = timeouts.of(VIEW_AGE_MAX);
     }
 
     synchronized void viewInstalled(List<Address> members) {

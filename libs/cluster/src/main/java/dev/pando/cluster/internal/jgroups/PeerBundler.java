@@ -71,12 +71,12 @@ final class PeerBundler extends PerDestinationBundler {
 
     /// Ends the threads for those who have not become members since the last time.
     void sweep(Collection<Address> members) {
-        List<Address> strangers = new ArrayList<>(dests.keySet());
-        strangers.removeIf(peer -> peer.equals(NULL) || members.contains(peer));
-        List<Address> gone = strangers.stream().filter(lastSwept::contains).toList();
+        List<Address> nonMembers = new ArrayList<>(dests.keySet());
+        nonMembers.removeIf(peer -> peer.equals(NULL) || members.contains(peer));
+        List<Address> gone = nonMembers.stream().filter(lastSwept::contains).toList();
         removeLeftMembers(gone);
-        strangers.removeAll(gone);
-        lastSwept = new HashSet<>(strangers);
+        nonMembers.removeAll(gone);
+        lastSwept = new HashSet<>(nonMembers);
     }
 
     /// For tests.

@@ -39,7 +39,7 @@ final class SocketDetector extends FD_SOCK2 {
     private static final int LENGTH_MAX = 1 << 16;
 
     /// How long a member lets another one connect first.
-    private static final long FIRST_NANOS = 100_000_000;
+    private static final long CONNECT_DELAY_NANOS = 100_000_000;
 
     private final RefusalListener reporter;
     private final SuspectVerifier verifier;
@@ -134,9 +134,11 @@ final class SocketDetector extends FD_SOCK2 {
     }
 
     private void awaitConnection(IpAddress address) {
-        long end = System.nanoTime() + FIRST_NANOS;
+        long end = System.nanoTime() + CONNECT_DELAY_NANOS;
         synchronized (established) {
-            for (long left = FIRST_NANOS; left > 0 && !srv.hasConnection(address); left = end - System.nanoTime()) {
+            for (long left = CONNECT_DELAY_NANOS;
+                    left > 0 && !srv.hasConnection(address);
+                    left = end - System.nanoTime()) {
                 try {
                     TimeUnit.NANOSECONDS.timedWait(established, left);
                 } catch (InterruptedException e) {

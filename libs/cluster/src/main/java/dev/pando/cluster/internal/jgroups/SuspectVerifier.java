@@ -20,16 +20,16 @@ final class SuspectVerifier extends VERIFY_SUSPECT2 {
 
     private final Predicate<Address> connected;
     private final ReachableMembers links;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     /// Until when those whom the socket failure detector suspects are asked again.
-    private final Map<Address, Long> patience = new HashMap<>();
+    private final Map<Address, Long> deadlines = new HashMap<>();
 
     /// @param connected whether the transport has an open connection with a member
     /// @param heartbeats for how long a member may say nothing
     SuspectVerifier(Predicate<Address> connected, ReachableMembers links, Duration heartbeats) {
         this.connected = connected;
         this.links = links;
-        this.patienceNanos = heartbeats.toNanos();
+        this.timeoutNanos = heartbeats.toNanos();
         setId(ClassConfigurator.getProtocolId(VERIFY_SUSPECT2.class));
     }
 
@@ -40,8 +40,8 @@ final class SuspectVerifier extends VERIFY_SUSPECT2 {
 
     /// Called before the detector passes its suspects on.
     synchronized void suspectedBySocket(Collection<Address> suspects) {
-        long until = System.nanoTime() + patienceNanos;
-        suspects.forEach(suspect -> patience.putIfAbsent(suspect, until));
+        long until = System.nanoTime() + timeoutNanos;
+        suspects.forEach(suspect -> deadlines.putIfAbsent(suspect, until));
     }
 
     /// Called every so often, and gives up whoever was asked for long enough.
@@ -53,7 +53,8 @@ final class SuspectVerifier extends VERIFY_SUSPECT2 {
     }
 
     private synchronized List<Address> takeLiving() {
-        patience.keySet()
+        deadlines
+                .keySet()
                 .removeIf(member ->
                         suspects.stream().noneMatch(entry -> entry.suspect().equals(member)));
         long millis = System.currentTimeMillis();
@@ -61,7 +62,7 @@ final class SuspectVerifier extends VERIFY_SUSPECT2 {
         List<Address> living = suspects.stream()
                 .filter(entry -> entry.target_time() <= millis)
                 .map(Entry::suspect)
-                .filter(member -> patience.getOrDefault(member, nanos) - nanos > 0)
+                .filter(member -> deadlines.getOrDefault(member, nanos) - nanos > 0)
                 .filter(member -> connected.test(member) && !links.isSilent(member))
                 .toList();
         living.forEach(this::removeSuspect);

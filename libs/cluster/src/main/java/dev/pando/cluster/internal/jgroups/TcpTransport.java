@@ -320,7 +320,7 @@ final class TcpTransport extends TCP {
             return;
         }
         Set<Address> members = ofMembers();
-        Set<Address> strangers = new HashSet<>();
+        Set<Address> nonMembers = new HashSet<>();
         srv.forAllConnections((peer, connection) -> {
             if (members.contains(peer)) {
                 return;
@@ -328,10 +328,10 @@ final class TcpTransport extends TCP {
             if (lastSwept.contains(peer)) {
                 end(connection);
             } else {
-                strangers.add(peer);
+                nonMembers.add(peer);
             }
         });
-        lastSwept = strangers;
+        lastSwept = nonMembers;
         forgetLocks(members);
         if (getBundler() instanceof PeerBundler bundler) {
             bundler.sweep(this.members);

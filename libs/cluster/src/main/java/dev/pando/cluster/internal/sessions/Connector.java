@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 public final class Connector {
 
     private static final Logger log = LoggerFactory.getLogger(Cluster.class);
-    private static final Duration SEEK = Duration.ofMillis(200);
+    private static final Duration SEEK_INTERVAL = Duration.ofMillis(200);
 
     private final NodeName self;
     private final LinkTable links;
@@ -30,7 +30,7 @@ public final class Connector {
     private static final class Attempt {
         private final InetSocketAddress address;
         /// The node there has this node's name, so there will be no session with it.
-        private volatile boolean foundNamesake;
+        private volatile boolean foundSameName;
 
         Attempt(InetSocketAddress address) {
             this.address = address;
@@ -58,11 +58,11 @@ public final class Connector {
             boolean ended = waiters.await(
                     () -> {
                         seek(address);
-                        return attempt.foundNamesake || at(address).isPresent();
+                        return attempt.foundSameName || at(address).isPresent();
                     },
                     timeout,
-                    SEEK);
-            if (attempt.foundNamesake) {
+                    SEEK_INTERVAL);
+            if (attempt.foundSameName) {
                 log.warn(
                         "{} cannot connect to {}: the node there has the same name. Give each node a name of its own",
                         self,
@@ -105,11 +105,11 @@ public final class Connector {
     }
 
     /// Ends the calls that connect to a member which has this node's name.
-    void foundNamesake(Engine.Member namesake) {
+    void foundSameName(Engine.Member namesake) {
         engine.get().filter(_ -> !attempts.isEmpty()).ifPresent(running -> {
             attempts.stream()
                     .filter(attempt -> listens(running, namesake, attempt.address))
-                    .forEach(attempt -> attempt.foundNamesake = true);
+                    .forEach(attempt -> attempt.foundSameName = true);
             waiters.wake();
         });
     }
@@ -127,7 +127,7 @@ public final class Connector {
                             return isConnected(name);
                         },
                         timeout,
-                        SEEK);
+                        SEEK_INTERVAL);
     }
 
     private void want(PeerLink link) {

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 final class CurrentEngine {
 
     private static final Logger log = LoggerFactory.getLogger(Cluster.class);
-    private static final Duration FAREWELL = Duration.ofSeconds(2);
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(2);
 
     private final Node node;
     private final Clock clock;
@@ -141,7 +141,7 @@ final class CurrentEngine {
             if (links.oldest().isPresent()) {
                 log.info("{} leaves its cluster", node.name());
             }
-            long deadline = clock.nanos() + FAREWELL.toNanos();
+            long deadline = clock.nanos() + LEAVE_TIMEOUT.toNanos();
             awaitSent(deadline);
             synchronized (turn) {
                 if (is(mine)) {

@@ -108,8 +108,8 @@ final class Outbox {
     }
 
     /// Adds a signal; `false` when its session is over, or ends while the sender waits for room.
-    boolean add(Session entered, byte[] signal, boolean patient) {
-        return add(entered, signal, patient, scheduler::park, () -> true) == Sent.TAKEN;
+    boolean add(Session entered, byte[] signal, boolean mayBlock) {
+        return add(entered, signal, mayBlock, scheduler::park, () -> true) == Sent.TAKEN;
     }
 
     /// Adds a signal, waiting for room until the deadline.
@@ -122,13 +122,13 @@ final class Outbox {
                 () -> clock.nanos() - deadlineNanos < 0);
     }
 
-    private Sent add(Session entered, byte[] signal, boolean patient, Runnable park, BooleanSupplier inTime) {
+    private Sent add(Session entered, byte[] signal, boolean mayBlock, Runnable park, BooleanSupplier inTime) {
         Waiter waiter;
         synchronized (this) {
             if (session.orElse(null) != entered) {
                 return Sent.NO_PEER;
             }
-            if (!patient || (waiting.isEmpty() && hasRoom(signal.length))) {
+            if (!mayBlock || (waiting.isEmpty() && hasRoom(signal.length))) {
                 put(signal);
                 return Sent.TAKEN;
             }

@@ -47,8 +47,8 @@ final class PeerLink {
             implements Transport.Session {
 
         @Override
-        public boolean send(byte[] signal, boolean patient) {
-            return outbox.add(session, signal, patient);
+        public boolean send(byte[] signal, boolean mayBlock) {
+            return outbox.add(session, signal, mayBlock);
         }
 
         @Override
@@ -142,7 +142,7 @@ final class PeerLink {
     }
 
     /// Ends a session that is broken.
-    synchronized void mend() {
+    synchronized void reset() {
         if (broken) {
             broken = false;
             event(new Handshake.Event.Renew(Reason.RENEWED), NONE);

@@ -283,7 +283,7 @@ public final class Sessions implements Transport {
             if (link.isBroken()) {
                 refuse(from, "it does not keep to what was told in its session; a new one begins");
                 synchronized (turn) {
-                    link.mend();
+                    link.reset();
                 }
             }
         } catch (WireException | IllegalArgumentException e) {
@@ -324,7 +324,7 @@ public final class Sessions implements Transport {
                 link.outbox().add(hello(freshNumber(), false));
                 engine.supersede();
             }
-            connector.foundNamesake(link.member());
+            connector.foundSameName(link.member());
             refuse(link.member(), "it is called " + name + ", as this node is; give each node a name of its own");
             return false;
         }

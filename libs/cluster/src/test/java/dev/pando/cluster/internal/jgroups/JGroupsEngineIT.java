@@ -191,7 +191,7 @@ class JGroupsEngineIT {
 
     /// The two kinds of news come from different members, in any order.
     @Test
-    void whoIsSuspectedAfterTheNewsThatItLivesIsWatchedAgain() {
+    void whoIsSuspectedAfterAReportThatItLivesIsWatchedAgain() {
         try (LocalCluster three = new LocalCluster(3)) {
             List<Party> parties = List.of(three.join(0), three.join(1), three.join(2));
             LocalCluster.assertTogether(parties);
@@ -397,7 +397,7 @@ class JGroupsEngineIT {
     // ---- the settings, in a node that has joined
 
     @Test
-    void theTransportListensWhereItIsToldAndBoundsWhatItReads() {
+    void theTransportListensWhereConfiguredAndBoundsWhatItReads() {
         TCP tcp = protocol(local.join(0), TCP.class);
 
         assertThat(tcp.getBindAddress()).isEqualTo(InetAddress.ofLiteral("127.0.0.1"));
@@ -424,7 +424,7 @@ class JGroupsEngineIT {
     }
 
     @Test
-    void theDetectorsAreQuickAndListenWhereTheyAreTold() throws Exception {
+    void theDetectorsAreQuickAndListenWhereConfigured() throws Exception {
         Party party = local.join(0);
         FD_SOCK2 sockets = protocol(party, FD_SOCK2.class);
 
@@ -730,7 +730,7 @@ class JGroupsEngineIT {
     }
 
     @Test
-    void anObjectOfAStrangerIsNotDeserialised() throws IOException {
+    void anObjectOfANonMemberIsNotDeserialised() throws IOException {
         List<Party> parties = two();
 
         try (Socket socket = RawSocket.greeted(local.port(0))) {
@@ -743,7 +743,7 @@ class JGroupsEngineIT {
     }
 
     @Test
-    void aClassThatAStrangerNamesIsNotMade() throws IOException {
+    void aClassThatANonMemberNamesIsNotMade() throws IOException {
         List<Party> parties = two();
 
         try (Socket socket = RawSocket.greeted(local.port(0))) {

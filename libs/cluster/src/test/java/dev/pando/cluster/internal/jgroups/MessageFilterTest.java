@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class MessageFilterTest {
 
     private final Address member = UUID.randomUUID();
-    private final Address stranger = UUID.randomUUID();
+    private final Address nonMember = UUID.randomUUID();
     private final List<Refusal> refused = new ArrayList<>();
     private final MessageFilter guard = new MessageFilter((kind, _, _) -> refused.add(kind));
 
@@ -62,8 +62,8 @@ class MessageFilterTest {
 
     /// Its place in the order is kept, so that what comes after it is not held up; not its contents.
     @Test
-    void dataOfAStrangerIsEmptiedAndThenRefused() {
-        Message message = data(stranger, 1);
+    void dataOfANonMemberIsEmptiedAndThenRefused() {
+        Message message = data(nonMember, 1);
 
         assertThat(admits(message)).isTrue();
         assertThat(message.getLength()).isZero();
@@ -76,15 +76,15 @@ class MessageFilterTest {
     void whoSendsMuchDataMayStillMergeAndBeFound() {
         int admitted = 0;
         for (int i = 1; i < 100_000; i++) {
-            admitted += admits(data(stranger, i)) ? 1 : 0;
+            admitted += admits(data(nonMember, i)) ? 1 : 0;
         }
         assertThat(admitted).isEqualTo(50_000);
 
         Message heartbeat = new EmptyMessage()
-                .setSrc(stranger)
+                .setSrc(nonMember)
                 .putHeader(ClassConfigurator.getProtocolId(FD_ALL3.class), new FailureDetection.HeartbeatHeader());
         assertThat(admits(heartbeat)).isTrue();
-        Message merge = order(stranger, GMS.GmsHeader.MERGE_RSP);
+        Message merge = order(nonMember, GMS.GmsHeader.MERGE_RSP);
         assertThat(admits(merge)).isTrue();
         assertThat(merge.getLength()).isEqualTo(100);
         assertThat(guard.passes(merge)).isTrue();
@@ -95,14 +95,14 @@ class MessageFilterTest {
         List<Address> strays = new ArrayList<>();
         guard.onStray(strays::add);
 
-        for (Address source : List.of(stranger, member)) {
+        for (Address source : List.of(nonMember, member)) {
             Message heartbeat = new EmptyMessage()
                     .setSrc(source)
                     .putHeader(ClassConfigurator.getProtocolId(FD_ALL3.class), new FailureDetection.HeartbeatHeader());
             assertThat(admits(heartbeat)).isTrue();
         }
 
-        assertThat(strays).containsExactly(stranger);
+        assertThat(strays).containsExactly(nonMember);
     }
 
     /// Of two members that get a new view, the first may ask the second whether it lives before that one has the view.
@@ -115,7 +115,7 @@ class MessageFilterTest {
 
         for (int i = 0; i < 100; i++) {
             Message question =
-                    new EmptyMessage().setSrc(stranger).putHeader(suspicion, new VERIFY_SUSPECT2.VerifyHeader());
+                    new EmptyMessage().setSrc(nonMember).putHeader(suspicion, new VERIFY_SUSPECT2.VerifyHeader());
             assertThat(admits(question)).isTrue();
         }
 
@@ -124,25 +124,25 @@ class MessageFilterTest {
 
     @Test
     void whoBecomesAMemberMakesRoom() {
-        for (int i = 1; i < MessageFilter.STRANGERS_MAX; i++) {
+        for (int i = 1; i < MessageFilter.NON_MEMBERS_MAX; i++) {
             assertThat(admits(data(UUID.randomUUID(), 1))).isTrue();
         }
-        assertThat(admits(data(stranger, 1))).isTrue();
+        assertThat(admits(data(nonMember, 1))).isTrue();
         assertThat(admits(data(UUID.randomUUID(), 1))).isFalse();
 
-        guard.viewChanged(List.of(member, stranger));
+        guard.viewChanged(List.of(member, nonMember));
 
         assertThat(admits(data(UUID.randomUUID(), 1))).isTrue();
         assertThat(admits(data(UUID.randomUUID(), 1))).isFalse();
-        assertThat(admits(data(stranger, 2))).isTrue();
+        assertThat(admits(data(nonMember, 2))).isTrue();
     }
 
     @Test
-    void aStrangerGivesNoOrdersToMembers() {
+    void aNonMemberGivesNoOrdersToMembers() {
         for (byte type : new byte[] {GMS.GmsHeader.VIEW, GMS.GmsHeader.LEAVE_REQ, GMS.GmsHeader.GET_CURRENT_VIEW}) {
-            assertThat(guard.passes(order(stranger, type))).isFalse();
+            assertThat(guard.passes(order(nonMember, type))).isFalse();
         }
-        assertThat(admits(order(stranger, GMS.GmsHeader.JOIN_REQ))).isFalse();
+        assertThat(admits(order(nonMember, GMS.GmsHeader.JOIN_REQ))).isFalse();
         assertThat(refused).containsExactly(Refusal.STRANGER, Refusal.STRANGER, Refusal.STRANGER, Refusal.COOKIE);
     }
 
@@ -151,7 +151,7 @@ class MessageFilterTest {
     void whoJoinsHearsTheCluster() {
         guard.viewChanged(List.of());
 
-        for (int i = 0; i < 2 * MessageFilter.STRANGERS_MAX; i++) {
+        for (int i = 0; i < 2 * MessageFilter.NON_MEMBERS_MAX; i++) {
             assertThat(admits(data(UUID.randomUUID(), 1))).isTrue();
         }
         assertThat(admits(order(member, GMS.GmsHeader.VIEW))).isTrue();

@@ -19,11 +19,11 @@ final class NewcomersTest {
     @Test
     void aMemberIsNewForAWhileEachTimeItEnters() {
         newcomers.viewInstalled(List.of(first));
-        now.addAndGet(Newcomers.RECENT.toNanos() + 1);
+        now.addAndGet(Newcomers.VIEW_AGE_MAX.toNanos() + 1);
         newcomers.viewInstalled(List.of(first, second));
         assertThat(newcomers.list()).containsExactly(second);
 
-        now.addAndGet(Newcomers.RECENT.toNanos() + 1);
+        now.addAndGet(Newcomers.VIEW_AGE_MAX.toNanos() + 1);
         assertThat(newcomers.list()).isEmpty();
 
         newcomers.viewInstalled(List.of(first));

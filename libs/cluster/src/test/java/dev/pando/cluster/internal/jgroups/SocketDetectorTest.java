@@ -59,7 +59,7 @@ class SocketDetectorTest {
     }
 
     @Test
-    void allAreToldThatASuspectLives() {
+    void allAreNotifiedThatASuspectLives() {
         suspect();
 
         detector.down(new Event(Event.UNSUSPECT, other));

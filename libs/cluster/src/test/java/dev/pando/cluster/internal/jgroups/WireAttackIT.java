@@ -498,7 +498,7 @@ class WireAttackIT {
 
     /// A view, a leave and a suspicion are for members to send.
     @Test
-    void ordersOfAStranger() throws Exception {
+    void ordersOfANonMember() throws Exception {
         Socket socket = RawSocket.greeted(local.port(0));
         sockets.add(socket);
         View view = View.create(memberOf(a), 1000, memberOf(a));
@@ -559,7 +559,7 @@ class WireAttackIT {
 
     /// Each would have a window, a queue and a thread in the engine.
     @Test
-    void aCrowdOfStrangers() throws IOException {
+    void aCrowdOfNonMembers() throws IOException {
         long before = heap();
         Socket socket = RawSocket.greeted(local.port(0));
         sockets.add(socket);
@@ -572,8 +572,8 @@ class WireAttackIT {
             send(socket, RawSocket.single(join));
         }
 
-        awaitRefused(Refusal.STRANGER, 5000 - MessageFilter.STRANGERS_MAX);
-        assertThat(bundler.threads()).isLessThanOrEqualTo(MessageFilter.STRANGERS_MAX + 5);
+        awaitRefused(Refusal.STRANGER, 5000 - MessageFilter.NON_MEMBERS_MAX);
+        assertThat(bundler.threads()).isLessThanOrEqualTo(MessageFilter.NON_MEMBERS_MAX + 5);
         assertUp();
         assertThat(heap()).isLessThan(before + 3 * HEAP_BYTES);
         // What is left of them is swept away when it was there the time before.
@@ -634,7 +634,7 @@ class WireAttackIT {
     }
 
     @Test
-    void aMemberThatSpeaksNoiseInAndOutOfASession() throws InterruptedException {
+    void aMemberThatSendsNoiseInAndOutOfASession() throws InterruptedException {
         try (Rogue rogue = new Rogue(local.config(2))) {
             SessionFrame.Hello hello = (SessionFrame.Hello) Waits.next(rogue.heard);
             Engine.Member victim = Waits.next(rogue.speakers);
@@ -726,7 +726,7 @@ class WireAttackIT {
     }
 
     @Test
-    void whatAStrangerWritesWritesNoLogLine() throws IOException {
+    void whatANonMemberWritesWritesNoLogLine() throws IOException {
         try (Socket socket = RawSocket.connect(local.port(0))) {
             socket.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             assertClosed(socket);

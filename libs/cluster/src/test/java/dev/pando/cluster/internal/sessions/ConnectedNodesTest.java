@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ConnectedNodesTest extends SessionsFixture {
 
     @Test
-    void labelsTravelWithTheMembership() {
+    void labelsAreSentWithTheMembership() {
         FaultyEngine one = new FaultyEngine("one");
         Node node = node("one", Host.jvm());
         Cluster cluster = Cluster.of(node, () -> one, new TreeMap<>(Map.of("region", "us-east")));

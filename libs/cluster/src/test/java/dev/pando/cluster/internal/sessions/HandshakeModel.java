@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Two members and the links between them, in one thread. Every promise that must hold at all times is checked on every
-/// step; [#calmDown] checks those that hold once nothing is lost any more.
+/// step; [#quiesce] checks those that hold once nothing is lost any more.
 final class HandshakeModel {
 
     /// A session as one side names it.
@@ -45,7 +45,7 @@ final class HandshakeModel {
         HandshakeModel model = new HandshakeModel(1000);
         model.a.appear();
         model.b.appear();
-        model.calmDown();
+        model.quiesce();
         return model;
     }
 
@@ -60,7 +60,7 @@ final class HandshakeModel {
 
     /// From here on both are in each other's view, each wants the other, and nothing is lost: a few ticks later they
     /// share a session, and keep it.
-    void calmDown() {
+    void quiesce() {
         a.appear();
         b.appear();
         settle();
@@ -77,12 +77,12 @@ final class HandshakeModel {
                 .isTrue();
     }
 
-    /// As [#calmDown], then sends in both directions: what a session lost shows at its next frame at the latest.
-    void calmDownAndTalk() {
-        calmDown();
+    /// As [#quiesce], then sends in both directions: what a session lost shows at its next frame at the latest.
+    void quiesceAndTalk() {
+        quiesce();
         a.sendData();
         b.sendData();
-        calmDown();
+        quiesce();
 
         Pair session = a.session.orElseThrow();
         int ended = a.ended + b.ended;

@@ -308,7 +308,7 @@ class HandshakeTest {
 
         assertThat(model.a.ended).isEqualTo(1);
         assertThat(model.b.ended).isEqualTo(1);
-        model.calmDownAndTalk();
+        model.quiesceAndTalk();
     }
 
     @Test
@@ -319,7 +319,7 @@ class HandshakeTest {
         model.b.sendData();
         model.a.appear();
 
-        model.calmDownAndTalk();
+        model.quiesceAndTalk();
 
         assertThat(model.b.ended).isEqualTo(1);
     }
@@ -335,7 +335,7 @@ class HandshakeTest {
         model.settle();
         model.b.appear();
 
-        model.calmDownAndTalk();
+        model.quiesceAndTalk();
 
         assertThat(model.a.ended).isEqualTo(1);
         assertThat(model.b.ended).isEqualTo(1);
@@ -354,7 +354,7 @@ class HandshakeTest {
 
         model.a.vanish();
         model.a.loseAll();
-        model.calmDownAndTalk();
+        model.quiesceAndTalk();
 
         assertThat(model.b.ended).isEqualTo(1);
         assertThat(model.a.ended).isZero();
@@ -368,7 +368,7 @@ class HandshakeTest {
         model.a.loseAll();
         model.b.loseAll();
 
-        model.calmDownAndTalk();
+        model.quiesceAndTalk();
     }
 
     @Test
@@ -414,7 +414,7 @@ class HandshakeTest {
         model.a.sendData();
         model.a.sendData();
         model.b.loseOne();
-        model.calmDownAndTalk();
+        model.quiesceAndTalk();
 
         assertThat(model.a.ended).isEqualTo(1);
         assertThat(model.b.ended).isEqualTo(1);
@@ -431,7 +431,7 @@ class HandshakeTest {
         assertThat(model.b.ended).isEqualTo(1);
 
         model.a.loseAll();
-        model.calmDownAndTalk();
+        model.quiesceAndTalk();
 
         assertThat(model.a.ended).isEqualTo(1);
     }
@@ -459,7 +459,7 @@ class HandshakeTest {
             for (int step = 0; step < STEPS; step++) {
                 step(model, random, lossy);
             }
-            model.calmDownAndTalk();
+            model.quiesceAndTalk();
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError("seed " + seed + (lossy ? ", lossy: " : ": ") + e.getMessage(), e);
         }

@@ -80,8 +80,8 @@ class OutboxTest {
         session = outbox.begin(mine, theirs);
     }
 
-    private boolean add(byte[] signal, boolean patient) {
-        return outbox.add(session, signal, patient);
+    private boolean add(byte[] signal, boolean mayBlock) {
+        return outbox.add(session, signal, mayBlock);
     }
 
     private SessionFrame.Data takeData() {
@@ -216,7 +216,7 @@ class OutboxTest {
     // ---- the bound
 
     @Test
-    void aFullOutboxHoldsAPatientSenderUntilItDrains() throws InterruptedException {
+    void aFullOutboxHoldsABlockingSenderUntilItDrains() throws InterruptedException {
         begin(1, 2);
         fill();
         Attempt sender = blockedSender();
@@ -351,7 +351,7 @@ class OutboxTest {
     // ---- senders that are told to exit
 
     @Test
-    void aBlockedProcessThatIsToldToExitLeaves() throws InterruptedException {
+    void aBlockedProcessThatGetsAnExitSignalLeaves() throws InterruptedException {
         assertThat(outcomeOfExit(ExitReason.shutdown())).isEqualTo(ExitReason.shutdown());
     }
 

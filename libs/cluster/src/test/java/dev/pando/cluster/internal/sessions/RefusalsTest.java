@@ -76,7 +76,7 @@ class RefusalsTest {
     }
 
     @Test
-    void whatAStrangerSaysIsCutAndOnOneLine() {
+    void whatANonMemberSaysIsCutAndOnOneLine() {
         refusals.add(Refusal.MESSAGE, "there", "a\nWARN forged\u001b[2J" + "x".repeat(10_000));
 
         assertThat(messages().getFirst()).startsWith("here dropped a message from there: a?WARN forged?[2J");

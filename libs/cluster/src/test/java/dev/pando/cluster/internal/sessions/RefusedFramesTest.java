@@ -33,7 +33,7 @@ class RefusedFramesTest extends SessionsFixture {
     }
 
     @Test
-    void aMemberThatSpeaksAnotherVersionIsRefused() throws InterruptedException {
+    void aMemberWithAnotherVersionIsRefused() throws InterruptedException {
         Party a = join("a");
         Puppet b = new Puppet("b@localhost", 1);
         a.engine().sees(a.engine(), b.engine);
@@ -63,7 +63,7 @@ class RefusedFramesTest extends SessionsFixture {
 
     /// The engine empties what a node says before its view has come, and delivers that afterwards.
     @Test
-    void anEmptyFrameIsOfAMemberThatWasNoneWhenItSpoke() throws InterruptedException {
+    void anEmptyFrameIsOfAMemberThatWasNoneWhenItSent() throws InterruptedException {
         Party a = join("a");
         Puppet b = new Puppet("b@localhost", 1);
         a.engine().sees(a.engine(), b.engine);
@@ -117,7 +117,7 @@ class RefusedFramesTest extends SessionsFixture {
     }
 
     @Test
-    void aStrangerIsNotHeard() {
+    void aNonMemberIsNotHeard() {
         Party a = join("a");
         Puppet stranger = new Puppet("b@localhost", 1);
 

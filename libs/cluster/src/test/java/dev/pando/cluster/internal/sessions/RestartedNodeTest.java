@@ -91,7 +91,7 @@ class RestartedNodeTest extends SessionsFixture {
 
     /// Whoever is dropped and still sees the others would wait for answers that do not come.
     @Test
-    void aNodeThatWasDroppedIsTold() throws InterruptedException {
+    void aNodeThatWasDroppedIsNotified() throws InterruptedException {
         List<Party> both = two();
         Party a = both.get(0);
         Party b = both.get(1);

@@ -82,7 +82,7 @@ class SessionStressTest extends SessionsFixture {
     }
 
     @Test
-    void noOrderOfViewsCutsAndHoldsMakesATwiceUpOrSilentNode() throws InterruptedException {
+    void noOrderOfViewsPartitionsAndHoldsMakesATwiceUpOrSilentNode() throws InterruptedException {
         for (long seed = 1; seed <= 8; seed++) {
             chaos(seed);
             close();

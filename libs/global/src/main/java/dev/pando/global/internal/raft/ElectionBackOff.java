@@ -10,11 +10,11 @@ final class ElectionBackOff implements RandomGenerator {
 
     private static final int DOUBLINGS_MAX = 6;
 
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
     private int waits;
 
-    ElectionBackOff(RandomGenerator chance) {
-        this.chance = chance;
+    ElectionBackOff(RandomGenerator random) {
+        this.random = random;
     }
 
     /// An election has succeeded.
@@ -27,11 +27,11 @@ final class ElectionBackOff implements RandomGenerator {
     public int nextInt(int bound) {
         int longest = bound << Math.min(waits, DOUBLINGS_MAX);
         waits++;
-        return chance.nextInt(longest);
+        return random.nextInt(longest);
     }
 
     @Override
     public long nextLong() {
-        return chance.nextLong();
+        return random.nextLong();
     }
 }

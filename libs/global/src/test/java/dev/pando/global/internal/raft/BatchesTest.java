@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class BatchesTest {
 
     @Property(tries = 200)
-    void allIsThereInOrderInBatchesThatCanTravel(
+    void allIsThereInOrderInBatchesThatFitAMessage(
             @ForAll @Size(max = 50) List<@IntRange(max = 2 * Batches.BYTES) Integer> sizes) {
         List<List<Integer>> batches = Batches.of(sizes, size -> size);
 

@@ -26,7 +26,7 @@ public final class DuplicateNames extends ReplicatedNames {
     }
 
     public RegistryEntry register(Object key, Pid pid, Object value) {
-        requireTravels(key, value);
+        requireSerializable(key, value);
         return switch (claim(key, pid, value)) {
             case Claimed.Granted(Pid _, long stamp, long _) ->
                 new RegistryEntry(key, pid, value, new Token(stamp, pid.node(), pid.incarnation()));

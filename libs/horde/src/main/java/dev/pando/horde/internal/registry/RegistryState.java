@@ -65,7 +65,7 @@ final class RegistryState implements NameTable.Outcome {
     private final Node node;
     private final Name name;
     private final ReplicatedNames names;
-    private final Namesakes<RegistryProtocol.Hello> namesakes;
+    private final Namesakes<RegistryProtocol.Hello> peerServers;
     private final NameTable table;
     private final ClockSkewMonitor clockSkew;
     private final GroupedLog events;
@@ -102,7 +102,7 @@ final class RegistryState implements NameTable.Outcome {
         this.table = new NameTable(Self.pid(), names.index(), this);
         this.syncDeadlineNanos = now() + SYNC_TIMEOUT.toNanos();
         this.flushedNanos = now() - FLUSH_INTERVAL.toNanos();
-        this.namesakes = new Namesakes<>(
+        this.peerServers = new Namesakes<>(
                 cluster, name, () -> new RegistryProtocol.Hello(Self.pid(), clockSkew.millis(), names.policy()));
     }
 
@@ -111,7 +111,7 @@ final class RegistryState implements NameTable.Outcome {
     void start() {
         names.index().restart();
         names.index().all().toList().forEach(this::adopt);
-        namesakes.start().forEach(other -> unsynced.put(other, Self.monitor(name.on(other))));
+        peerServers.start().forEach(other -> unsynced.put(other, Self.monitor(name.on(other))));
         Self.sendAfter(TICK, new RegistryProtocol.Tick());
     }
 
@@ -150,7 +150,7 @@ final class RegistryState implements NameTable.Outcome {
                 table.cursor(server).ifPresent(cursor -> acknowledged(cursor, version));
             case RegistryProtocol.Compare compare -> compare(compare);
             case RegistryProtocol.ReplicateMetas metas
-            when namesakes.knows(metas.server()) -> metas.metas().forEach(names.metas()::put);
+            when peerServers.knows(metas.server()) -> metas.metas().forEach(names.metas()::put);
             case RegistryProtocol.ReplicateMetas _ -> {}
             case RegistryProtocol.Flush _ -> flush();
             case RegistryProtocol.Tick _ -> tick();
@@ -336,14 +336,14 @@ final class RegistryState implements NameTable.Outcome {
     // ---- peers
 
     void nodeUp(NodeUp up) {
-        namesakes.nodeUp(up);
+        peerServers.nodeUp(up);
     }
 
     private void met(RegistryProtocol.Hello hello) {
         Pid server = hello.server();
         clockSkew.observe(server.node(), hello.wallMillis());
-        namesakes.replacedBy(server).ifPresent(former -> lost(former.server()));
-        if (!namesakes.met(server, hello)) {
+        peerServers.replacedBy(server).ifPresent(former -> lost(former.server()));
+        if (!peerServers.met(server, hello)) {
             return;
         }
         if (!hello.policy().equals(names.policy())) {
@@ -359,7 +359,7 @@ final class RegistryState implements NameTable.Outcome {
         unreachable.remove(server);
         Self.cast(server, new RegistryProtocol.RequestLog(Self.pid(), table.meet(server)));
         retryLearns();
-        namesakes.tell(
+        peerServers.tell(
                 List.of(server),
                 List.copyOf(names.metas().all()),
                 BATCH_MAX,
@@ -367,7 +367,7 @@ final class RegistryState implements NameTable.Outcome {
     }
 
     private void startSending(Pid server, long version) {
-        if (namesakes.knows(server)) {
+        if (peerServers.knows(server)) {
             table.startSending(server, version);
             table.cursor(server).ifPresent(this::send);
         }
@@ -438,7 +438,7 @@ final class RegistryState implements NameTable.Outcome {
 
     private void apply(LogBatch batch) {
         Pid server = batch.server();
-        if (!namesakes.knows(server)) {
+        if (!peerServers.knows(server)) {
             return;
         }
         observe(batch.changes());
@@ -484,7 +484,7 @@ final class RegistryState implements NameTable.Outcome {
 
     private void compare(RegistryProtocol.Compare sent) {
         Pid server = sent.server();
-        if (!namesakes.knows(server)) {
+        if (!peerServers.knows(server)) {
             return;
         }
         clockSkew.observe(server.node(), sent.wallMillis());
@@ -495,7 +495,7 @@ final class RegistryState implements NameTable.Outcome {
 
     void down(Down down) {
         unsynced.values().remove(down.ref());
-        namesakes.lost(down).ifPresent(peer -> lost(peer.server()));
+        peerServers.lost(down).ifPresent(peer -> lost(peer.server()));
         answerPendingClaims();
     }
 
@@ -542,14 +542,17 @@ final class RegistryState implements NameTable.Outcome {
         Token token = node.nextTokenAfter(names.metas().lastStamp(put.key().value()));
         MetaTable.Meta meta = new MetaTable.Meta(put.key(), put.value(), token);
         names.metas().put(meta);
-        namesakes.tell(
-                namesakes.servers(), List.of(meta), 1, metas -> new RegistryProtocol.ReplicateMetas(Self.pid(), metas));
+        peerServers.tell(
+                peerServers.servers(),
+                List.of(meta),
+                1,
+                metas -> new RegistryProtocol.ReplicateMetas(Self.pid(), metas));
         return true;
     }
 
     private RegistryStatus status() {
         return new RegistryStatus(
-                namesakes.count() + 1,
+                peerServers.count() + 1,
                 names.index().size(),
                 table.own().size(),
                 table.kept(),

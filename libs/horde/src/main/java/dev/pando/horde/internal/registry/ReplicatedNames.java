@@ -62,7 +62,7 @@ public abstract sealed class ReplicatedNames permits UniqueNames, DuplicateNames
         this.name = name;
         this.server = server;
         this.listeners = new Listeners(node);
-        node.speak(Protocols.of(RegistryProtocol.class));
+        node.addProtocols(Protocols.of(RegistryProtocol.class));
     }
 
     abstract NameIndex index();
@@ -110,8 +110,8 @@ public abstract sealed class ReplicatedNames permits UniqueNames, DuplicateNames
 
     /// Encodes the change of a name, addressed to a dummy pid, so that a key or value that cannot be serialised
     /// fails at the caller. The other nodes would never hear of such a name, and would grant it again.
-    final void requireTravels(Object key, Object value) {
-        if (alwaysTravels(key) && alwaysTravels(value)) {
+    final void requireSerializable(Object key, Object value) {
+        if (isAlwaysSerializable(key) && isAlwaysSerializable(value)) {
             return;
         }
         NameChange change = new NameChange.Held(new Payload(key), 0, 0, 0, new Payload(value));
@@ -119,7 +119,7 @@ public abstract sealed class ReplicatedNames permits UniqueNames, DuplicateNames
     }
 
     /// Whether any node can be sent it. To encode it only to see that takes as long as to grant the name.
-    private static boolean alwaysTravels(Object thing) {
+    private static boolean isAlwaysSerializable(Object thing) {
         return thing instanceof Integer
                 || thing instanceof Long
                 || (thing instanceof String text && isShortAscii(text));
@@ -251,7 +251,7 @@ public abstract sealed class ReplicatedNames permits UniqueNames, DuplicateNames
     }
 
     public final void putMeta(Object key, Object value) {
-        requireTravels(key, value);
+        requireSerializable(key, value);
         node.call(server, new RegistryProtocol.Put(new Payload(key), Optional.of(new Payload(value))));
     }
 

@@ -33,7 +33,7 @@ public final class UniqueNames extends ReplicatedNames {
     }
 
     public Registration register(Object key, Pid pid, Object value) {
-        requireTravels(key, value);
+        requireSerializable(key, value);
         return switch (claim(key, pid, value)) {
             case Claimed.Taken(Pid holder) -> new Registration.Taken(holder);
             case Claimed.Refused refused -> throw refused(refused);
@@ -49,7 +49,7 @@ public final class UniqueNames extends ReplicatedNames {
                 return Optional.empty();
             }
             Object value = Objects.requireNonNull(change.apply(grant.value), "the value of a key is null");
-            requireTravels(key, value);
+            requireSerializable(key, value);
             switch (update(grant, value)) {
                 case Updated.Done _ -> {
                     return Optional.of(new LocalRegistry.Updated(value, grant.value));

@@ -26,19 +26,19 @@ final class ConflictLosers {
 
     private final Node node;
     private final Merges merges;
-    private final Duration patience;
-    private final GroupedLog news;
+    private final Duration timeout;
+    private final GroupedLog eventLog;
     private final Map<Pid, Copy> copies = new LinkedHashMap<>();
 
     /// @param contained states that were merged into this one
     private record Copy(Entry entry, ExitReason reason, List<Ref> contained) {}
 
-    /// @param patience how long a copy may take to give its state away
-    ConflictLosers(Node node, Merges merges, Duration patience, GroupedLog news) {
+    /// @param timeout how long a copy may take to give its state away
+    ConflictLosers(Node node, Merges merges, Duration timeout, GroupedLog eventLog) {
         this.node = node;
         this.merges = merges;
-        this.patience = patience;
-        this.news = news;
+        this.timeout = timeout;
+        this.eventLog = eventLog;
     }
 
     /// Ends the process of a child that another node goes on with. That is no failure, and the child is not
@@ -50,7 +50,7 @@ final class ConflictLosers {
         Claim claim = winner.claim();
         Pid holder = winner.pid()
                 .orElseGet(() -> new Pid(claim.owner(), claim.token().incarnation(), 0));
-        news.add(Level.INFO, "ends its own copy of", mine.id(), "the copy on " + holder.node() + " goes on");
+        eventLog.add(Level.INFO, "ends its own copy of", mine.id(), "the copy on " + holder.node() + " goes on");
         ExitReason reason = new ExitReason.NameConflict(mine.key(), holder);
         taken.ifPresentOrElse(
                 state -> {
@@ -67,7 +67,7 @@ final class ConflictLosers {
         }
         copies.put(pid, new Copy(mine, reason, contained));
         HandOver.suspend(node, pid, node.newRef(), Self.pid());
-        Self.sendAfter(patience, new SupervisorProtocol.ExportOverdue(pid));
+        Self.sendAfter(timeout, new SupervisorProtocol.ExportOverdue(pid));
     }
 
     boolean isIdle() {
@@ -105,7 +105,7 @@ final class ConflictLosers {
 
     /// A copy has taken too long to give its state away.
     void overdue(Pid pid) {
-        giveUp(pid, new ExitReason.Timeout(patience));
+        giveUp(pid, new ExitReason.Timeout(timeout));
     }
 
     private void giveUp(Pid pid, ExitReason reason) {
@@ -114,7 +114,7 @@ final class ConflictLosers {
             String stays = copy.reason() instanceof ExitReason.NameConflict(Payload _, Pid winner)
                     ? "The copy on " + winner.node() + " goes on without it"
                     : "Another copy goes on without it";
-            news.add(
+            eventLog.add(
                     Level.ERROR,
                     Merges.LOST,
                     copy.entry().id(),

@@ -21,7 +21,7 @@ import java.util.Set;
 final class Failover {
 
     /// How late the owner's news of a child can be.
-    private static final Duration UNTOLD = Duration.ofSeconds(10);
+    private static final Duration UPDATE_DELAY_MAX = Duration.ofSeconds(10);
 
     private final Node node;
     private final RecordStore records;
@@ -181,8 +181,8 @@ final class Failover {
         unclaimed.keySet().retainAll(keys);
         for (Entry orphan : orphans) {
             long since = unclaimed.computeIfAbsent(orphan.key(), _ -> now);
-            Duration patience = peers.hasOwnerOf(orphan) ? UNTOLD : temporary;
-            if (now - since > patience.toNanos()) {
+            Duration timeout = peers.hasOwnerOf(orphan) ? UPDATE_DELAY_MAX : temporary;
+            if (now - since > timeout.toNanos()) {
                 records.forget(orphan.key());
             }
         }

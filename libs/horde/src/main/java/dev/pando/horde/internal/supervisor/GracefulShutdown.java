@@ -23,7 +23,7 @@ import org.slf4j.event.Level;
 final class GracefulShutdown {
 
     private static final Logger log = LoggerFactory.getLogger(DistributedSupervisor.class);
-    private static final Duration CONFIRM = Duration.ofSeconds(1);
+    private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(1);
 
     private final Node node;
     private final String supervisor;
@@ -138,7 +138,7 @@ final class GracefulShutdown {
     /// knows would be lost with this node.
     private void confirmRecords() {
         peers.flush();
-        long deadline = node.host().clock().nanos() + CONFIRM.toNanos();
+        long deadline = node.host().clock().nanos() + CONFIRM_TIMEOUT.toNanos();
         Optional<ExitReason> silent = Optional.empty();
         for (Pid server : peers.servers()) {
             try {

@@ -23,7 +23,7 @@ import java.util.OptionalInt;
 /// messages has not changed for the whole time is asked to end. It decides itself, see [Passivation].
 final class IdleChildren {
 
-    private static final int LOOKS = 4;
+    private static final int CHECKS_PER_TIMEOUT = 4;
     private static final Duration PAUSE_MIN = Duration.ofMillis(5);
 
     /// Time to look at the next children.
@@ -34,22 +34,22 @@ final class IdleChildren {
     private final ChildDirectory directory;
     private final long afterNanos;
     /// In the order in which they are due.
-    private final Deque<Look> looks = new ArrayDeque<>();
+    private final Deque<IdleCheck> looks = new ArrayDeque<>();
     /// Children that have not answered yet.
-    private final Map<Pid, Look> asked = new LinkedHashMap<>();
+    private final Map<Pid, IdleCheck> asked = new LinkedHashMap<>();
     /// Children that end, and until when they may take.
     private final Map<Pid, Long> ending = new LinkedHashMap<>();
     /// Whether a [Due] is under way.
     private boolean waiting;
 
-    private static final class Look {
+    private static final class IdleCheck {
         final Payload key;
         final Pid pid;
         int handled;
         long idleSinceNanos;
         long dueNanos;
 
-        Look(Payload key, Pid pid) {
+        IdleCheck(Payload key, Pid pid) {
             this.key = key;
             this.pid = pid;
         }
@@ -70,13 +70,13 @@ final class IdleChildren {
     /// A child serves from now on.
     void watch(Payload key, Pid pid) {
         if (afterNanos > 0) {
-            later(new Look(key, pid), now());
+            later(new IdleCheck(key, pid), now());
         }
     }
 
     /// Looks at a child again after a pause, which is the same for all: so the queue stays in order.
-    private void later(Look child, long now) {
-        child.dueNanos = now + afterNanos / LOOKS;
+    private void later(IdleCheck child, long now) {
+        child.dueNanos = now + afterNanos / CHECKS_PER_TIMEOUT;
         looks.addLast(child);
         awaitNext(now);
     }
@@ -94,7 +94,7 @@ final class IdleChildren {
         waiting = false;
         long now = now();
         while (!looks.isEmpty() && looks.getFirst().dueNanos - now <= 0) {
-            Look child = looks.removeFirst();
+            IdleCheck child = looks.removeFirst();
             records.mine(child.key)
                     .filter(entry -> entry.pid().filter(child.pid::equals).isPresent())
                     .ifPresent(entry -> look(child, entry, now));
@@ -102,7 +102,7 @@ final class IdleChildren {
         awaitNext(now);
     }
 
-    private void look(Look child, Entry entry, long now) {
+    private void look(IdleCheck child, Entry entry, long now) {
         OptionalInt handled = Passivation.handled(node, child.pid);
         if (handled.isEmpty() || handled.getAsInt() != child.handled || isNeeded(entry)) {
             child.handled = handled.orElse(child.handled);

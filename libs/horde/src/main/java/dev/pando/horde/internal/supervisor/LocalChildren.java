@@ -42,7 +42,7 @@ final class LocalChildren {
     private final Adoptions adoptions;
     private final Moves moves;
     private final IdleChildren idle;
-    private final GroupedLog news;
+    private final GroupedLog eventLog;
     private final Map<Pid, Payload> processes = new LinkedHashMap<>();
     private final Map<Payload, Local> locals = new LinkedHashMap<>();
 
@@ -83,7 +83,7 @@ final class LocalChildren {
             IdleChildren idle,
             PausedChildren paused,
             ChildNames names,
-            GroupedLog news) {
+            GroupedLog eventLog) {
         this.node = node;
         this.options = options;
         this.records = records;
@@ -94,7 +94,7 @@ final class LocalChildren {
         this.idle = idle;
         this.paused = paused;
         this.names = names;
-        this.news = news;
+        this.eventLog = eventLog;
     }
 
     private Local local(Payload key) {
@@ -442,7 +442,7 @@ final class LocalChildren {
         Entry waiting = records.change(entry, ChildState.PENDING, Optional.empty());
         long jitter = node.host().entropy().random().nextLong(delay.toNanos() / 4 + 1);
         // Its name is held by a copy of it: one of the two is about to end.
-        news.add(
+        eventLog.add(
                 reason instanceof ExitReason.NameConflict ? Level.DEBUG : Level.WARN,
                 "tries again in a moment to start",
                 entry.id(),

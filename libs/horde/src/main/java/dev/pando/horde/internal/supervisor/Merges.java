@@ -42,7 +42,7 @@ final class Merges {
     private final Node node;
     private final Replica replica;
     private final Peers peers;
-    private final GroupedLog news;
+    private final GroupedLog eventLog;
     private final IdleChildren idle;
     private final Map<Payload, List<Held>> held = new LinkedHashMap<>();
     /// What each child of this node has merged, by its process.
@@ -68,12 +68,12 @@ final class Merges {
         }
     }
 
-    Merges(Node node, Replica replica, Peers peers, IdleChildren idle, GroupedLog news) {
+    Merges(Node node, Replica replica, Peers peers, IdleChildren idle, GroupedLog eventLog) {
         this.node = node;
         this.replica = replica;
         this.peers = peers;
         this.idle = idle;
-        this.news = news;
+        this.eventLog = eventLog;
     }
 
     // ---- what this node has to pass on
@@ -139,7 +139,7 @@ final class Merges {
             Self.cast(server.get(), new Merge(running.id(), one.state, receipt));
             return !confirms;
         } catch (WireException e) {
-            news.add(
+            eventLog.add(
                     Level.ERROR,
                     LOST,
                     running.id(),
@@ -176,7 +176,7 @@ final class Merges {
             Payload key = each.getKey();
             boolean late = each.getValue().removeIf(one -> now - one.sinceNanos > HELD_MAX.toNanos());
             if (late) {
-                news.add(
+                eventLog.add(
                         Level.ERROR,
                         LOST,
                         key.value(),

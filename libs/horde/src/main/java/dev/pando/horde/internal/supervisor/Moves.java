@@ -95,8 +95,8 @@ final class Moves {
 
     private final Node node;
     private final Context context;
-    private final Duration patience;
-    private final GroupedLog news;
+    private final Duration timeout;
+    private final GroupedLog eventLog;
     private final Map<Payload, Move> open = new LinkedHashMap<>();
     private final Deque<Wish> queue = new ArrayDeque<>();
     private final Set<Payload> queued = new LinkedHashSet<>();
@@ -147,11 +147,11 @@ final class Moves {
         }
     }
 
-    Moves(Node node, Context context, Duration patience, GroupedLog news) {
+    Moves(Node node, Context context, Duration timeout, GroupedLog eventLog) {
         this.node = node;
         this.context = context;
-        this.patience = patience;
-        this.news = news;
+        this.timeout = timeout;
+        this.eventLog = eventLog;
     }
 
     /// Queues a child for its move.
@@ -252,7 +252,7 @@ final class Moves {
         move.phase = phase;
         move.step = ++steps;
         if (phase != Phase.STOPPING) {
-            Self.sendAfter(patience, new SupervisorProtocol.MoveOverdue((String) move.key.value(), move.step));
+            Self.sendAfter(timeout, new SupervisorProtocol.MoveOverdue((String) move.key.value(), move.step));
         }
     }
 
@@ -458,7 +458,7 @@ final class Moves {
     }
 
     private void stateLost(Move move, ExitReason reason) {
-        news.add(Level.ERROR, LOST, move.key.value(), "it starts anew on another node: " + reason.describe());
+        eventLog.add(Level.ERROR, LOST, move.key.value(), "it starts anew on another node: " + reason.describe());
     }
 
     /// Offers a child again that all nodes have refused.
@@ -477,7 +477,7 @@ final class Moves {
     void overdue(String id, long step) {
         Move move = open.get(new Payload(id));
         if (move != null && move.step == step && !context.isLeaving()) {
-            stay(move, new ExitReason.Timeout(patience));
+            stay(move, new ExitReason.Timeout(timeout));
         }
     }
 
@@ -498,7 +498,7 @@ final class Moves {
     private void stay(Move move, ExitReason reason) {
         open.remove(move.key);
         // A node that leaves says how many have stayed.
-        news.add(
+        eventLog.add(
                 context.isLeaving() ? Level.DEBUG : Level.INFO,
                 "goes on here, and not on another node, with",
                 move.key.value(),

@@ -38,14 +38,14 @@ final class PausedChildren {
     private final Node node;
     private final SupervisorOptions options;
     private final RecordStore records;
-    private final GroupedLog news;
+    private final GroupedLog eventLog;
     private final Map<Payload, Pause> pauses = new LinkedHashMap<>();
 
-    PausedChildren(Node node, SupervisorOptions options, RecordStore records, GroupedLog news) {
+    PausedChildren(Node node, SupervisorOptions options, RecordStore records, GroupedLog eventLog) {
         this.node = node;
         this.options = options;
         this.records = records;
-        this.news = news;
+        this.eventLog = eventLog;
     }
 
     /// Pauses a child of this node.
@@ -53,7 +53,7 @@ final class PausedChildren {
         String text = "crashed " + GroupedLog.count(options.restarts() + 1, "time", "times") + " in "
                 + text(options.period()) + " and is paused until " + after(length) + "; last cause: "
                 + cause.describe();
-        news.add(Level.ERROR, "pauses", entry.id(), "it " + text);
+        eventLog.add(Level.ERROR, "pauses", entry.id(), "it " + text);
         pauses.put(entry.key(), new Pause(node.host().clock().nanos() + length.toNanos(), refusal(entry.id(), text)));
         // No node has to run it, so the loss of its record would lose nothing.
         records.waiveAck(entry);

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 final class Peers {
 
     private static final int CHUNK = 500;
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(5);
 
     private final Node node;
     private final Name name;
@@ -45,7 +45,7 @@ final class Peers {
     /// The resources of this node.
     private final List<String> ours;
     private final Function<Sync, Cast> envelope;
-    private final Namesakes<Sync.Introduction> namesakes;
+    private final Namesakes<Sync.Introduction> peerServers;
     private final Set<Payload> changed = new LinkedHashSet<>();
     private final Map<Tombstone.Grave, Tombstone> removed = new LinkedHashMap<>();
     /// The answers of [#with], until a node comes or goes.
@@ -67,8 +67,8 @@ final class Peers {
         this.envelope = envelope;
         this.since = node.hybridClock().nextAfter(node.hybridClock().highest());
         this.ours = node.resources().types();
-        this.awaitedUntilNanos = node.host().clock().nanos() + PATIENCE.toNanos();
-        this.namesakes = new Namesakes<>(cluster, name, this::introduction);
+        this.awaitedUntilNanos = node.host().clock().nanos() + SYNC_TIMEOUT.toNanos();
+        this.peerServers = new Namesakes<>(cluster, name, this::introduction);
     }
 
     private Cast introduction() {
@@ -123,7 +123,7 @@ final class Peers {
 
     /// Introduces this server to all nodes; called once, at its start.
     void start() {
-        namesakes.start().forEach(other -> awaited.put(other, Self.monitor(name.on(other))));
+        peerServers.start().forEach(other -> awaited.put(other, Self.monitor(name.on(other))));
     }
 
     /// Whether the servers that were there before this one have sent all their records, or have taken too long.
@@ -145,7 +145,7 @@ final class Peers {
     }
 
     void nodeUp(NodeUp up) {
-        namesakes.nodeUp(up);
+        peerServers.nodeUp(up);
     }
 
     /// A peer introduces itself. It is sent all records.
@@ -153,7 +153,7 @@ final class Peers {
     /// @return `false` if it was known already
     boolean met(Sync.Introduction introduction) {
         Pid server = introduction.server();
-        if (!namesakes.met(server, introduction)) {
+        if (!peerServers.met(server, introduction)) {
             return false;
         }
         able.clear();
@@ -167,13 +167,13 @@ final class Peers {
 
     /// Forgets the server that another one of the same node replaces, and returns it.
     Optional<Pid> lost(Sync.Introduction introduction) {
-        return namesakes.replacedBy(introduction.server()).map(this::forget);
+        return peerServers.replacedBy(introduction.server()).map(this::forget);
     }
 
     /// Forgets the server that a `Down` is about, and returns it.
     Optional<Pid> lost(Down down) {
         awaited.values().remove(down.ref());
-        return namesakes.lost(down).map(this::forget);
+        return peerServers.lost(down).map(this::forget);
     }
 
     private Pid forget(Namesakes.Namesake<Sync.Introduction> lost) {
@@ -184,15 +184,15 @@ final class Peers {
 
     /// Whether a server is the present one of its node. News of any other is outdated.
     boolean knows(Pid server) {
-        return namesakes.knows(server);
+        return peerServers.knows(server);
     }
 
     int count() {
-        return namesakes.count();
+        return peerServers.count();
     }
 
     Optional<Pid> on(NodeName other) {
-        return namesakes.get(other).map(Namesakes.Namesake::server);
+        return peerServers.get(other).map(Namesakes.Namesake::server);
     }
 
     /// Whether the server that owns a child is there, this one included.
@@ -204,7 +204,7 @@ final class Peers {
         if (claim.isOf(node.name(), node.incarnation())) {
             return since < claim.token().stamp();
         }
-        return namesakes
+        return peerServers
                 .get(claim.owner())
                 .filter(peer -> peer.server().incarnation() == claim.token().incarnation()
                         && peer.introduction().since() < claim.token().stamp())
@@ -226,7 +226,7 @@ final class Peers {
     boolean hasSucceeded(Claim claim) {
         long incarnation = claim.token().incarnation();
         Optional<Long> there = incarnation(claim.owner());
-        long started = namesakes
+        long started = peerServers
                 .get(claim.owner())
                 .map(peer -> peer.introduction().since())
                 .orElse(since);
@@ -243,7 +243,7 @@ final class Peers {
 
     private List<NodeName> find(List<String> resources) {
         List<NodeName> found = new ArrayList<>();
-        namesakes.all().forEach(peer -> {
+        peerServers.all().forEach(peer -> {
             if (peer.introduction().resources().containsAll(resources) && !left.contains(peer.server())) {
                 found.add(peer.server().node());
             }
@@ -303,17 +303,17 @@ final class Peers {
                 byKey.computeIfAbsent(tombstone.key(), Piece::of).tombstones().add(tombstone));
         entries.forEach(
                 entry -> byKey.computeIfAbsent(entry.key(), Piece::of).entries().add(entry));
-        namesakes.tell(servers, List.copyOf(byKey.values()), CHUNK, this::message);
+        peerServers.tell(servers, List.copyOf(byKey.values()), CHUNK, this::message);
     }
 
     private Cast message(List<Piece> pieces) {
-        return envelope.apply(news(
+        return envelope.apply(update(
                 pieces.stream().flatMap(piece -> piece.entries().stream()).toList(),
                 pieces.stream().flatMap(piece -> piece.tombstones().stream()).toList()));
     }
 
     /// A message of this server with these records.
-    Sync.News news(List<Entry> entries, List<Tombstone> tombstones) {
+    Sync.News update(List<Entry> entries, List<Tombstone> tombstones) {
         return new Sync.News(Self.pid(), entries, tombstones);
     }
 
@@ -338,6 +338,6 @@ final class Peers {
     }
 
     List<Pid> servers() {
-        return namesakes.servers();
+        return peerServers.servers();
     }
 }

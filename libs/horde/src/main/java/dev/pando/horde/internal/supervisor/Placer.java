@@ -24,15 +24,15 @@ final class Placer {
     private final SupervisorOptions options;
     private final Peers peers;
     private final Replica replica;
-    private final GroupedLog news;
+    private final GroupedLog eventLog;
 
-    Placer(Cluster cluster, SupervisorOptions options, Peers peers, Replica replica, GroupedLog news) {
+    Placer(Cluster cluster, SupervisorOptions options, Peers peers, Replica replica, GroupedLog eventLog) {
         this.cluster = cluster;
         this.node = cluster.node();
         this.options = options;
         this.peers = peers;
         this.replica = replica;
-        this.news = news;
+        this.eventLog = eventLog;
     }
 
     /// The node for a child; empty if placement chooses none, or fails.
@@ -69,7 +69,7 @@ final class Placer {
         try {
             return options.takeOvers().allow(id, from, node.name());
         } catch (RuntimeException e) {
-            news.add(Level.WARN, "does not take over", id, "the hook that decides about it has failed: " + e);
+            eventLog.add(Level.WARN, "does not take over", id, "the hook that decides about it has failed: " + e);
             return false;
         }
     }
@@ -94,7 +94,7 @@ final class Placer {
             long draw = replica.draw(new Payload(spec.id()));
             return candidates.isEmpty() ? Optional.empty() : options.placement().place(spec.id(), draw, candidates);
         } catch (RuntimeException e) {
-            news.add(Level.WARN, "finds no node for", spec.id(), "the placement has failed: " + e);
+            eventLog.add(Level.WARN, "finds no node for", spec.id(), "the placement has failed: " + e);
             return Optional.empty();
         }
     }

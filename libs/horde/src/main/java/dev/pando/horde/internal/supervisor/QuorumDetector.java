@@ -10,12 +10,12 @@ import java.util.TreeSet;
 /// Detects whether a node sees a majority of the voters. A pure state machine: it is told the time, and which
 /// nodes come and go.
 ///
-/// A majority counts once it has lasted for [#SETTLE]. By then its nodes have met, and have heard of each
+/// A majority counts once it has lasted for [#SETTLE_TIME]. By then its nodes have met, and have heard of each
 /// other's take-overs.
 final class QuorumDetector {
 
     /// Longer than nodes need to meet when a partition ends or a node starts.
-    static final Duration SETTLE = Duration.ofSeconds(3);
+    static final Duration SETTLE_TIME = Duration.ofSeconds(3);
 
     private final Quorum quorum;
     private final NodeName self;
@@ -67,7 +67,7 @@ final class QuorumDetector {
             return lost ? Change.LOST : Change.NONE;
         }
         sinceNanos = OptionalLong.of(sinceNanos.orElse(nowNanos));
-        if (met || !ready || nowNanos - sinceNanos.getAsLong() < SETTLE.toNanos()) {
+        if (met || !ready || nowNanos - sinceNanos.getAsLong() < SETTLE_TIME.toNanos()) {
             return Change.NONE;
         }
         met = true;

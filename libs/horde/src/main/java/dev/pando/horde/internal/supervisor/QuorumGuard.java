@@ -31,9 +31,9 @@ final class QuorumGuard {
 
     private static final Logger log = LoggerFactory.getLogger(DistributedSupervisor.class);
     /// A pause that counts: less than the time after which the others miss a silent node.
-    private static final Duration BLIND = Duration.ofSeconds(4);
+    private static final Duration PAUSE_THRESHOLD = Duration.ofSeconds(4);
 
-    private static final Duration REMIND = Duration.ofSeconds(30);
+    private static final Duration WARNING_INTERVAL = Duration.ofSeconds(30);
 
     private final Quorum quorum;
     private final Node node;
@@ -87,7 +87,7 @@ final class QuorumGuard {
     /// the others' knowledge.
     boolean mayTakeOver(Entry orphan) {
         long now = now();
-        boolean settled = metNanos.stream().allMatch(met -> now - met >= QuorumDetector.SETTLE.toNanos())
+        boolean settled = metNanos.stream().allMatch(met -> now - met >= QuorumDetector.SETTLE_TIME.toNanos())
                 && lostNanos.values().stream()
                         .allMatch(lost -> now - lost >= quorum.margin().toNanos());
         return isMet() && settled && (isDead(orphan.claim()) || reports.isReleased(Owner.of(orphan), now));
@@ -129,7 +129,7 @@ final class QuorumGuard {
     QuorumDetector.Change look() {
         long now = now();
         sleptNanos = now - awakeNanos;
-        if (sleptNanos >= BLIND.toNanos()) {
+        if (sleptNanos >= PAUSE_THRESHOLD.toNanos()) {
             log.warn(
                     "{} has not run for {} ms: its machine was stopped, or very busy. It asks the other nodes whether"
                             + " they have lost it",
@@ -212,7 +212,7 @@ final class QuorumGuard {
         waiting.values().removeIf(deadline -> now - deadline >= 0);
         if (isMet()) {
             saidNanos = now;
-        } else if (now - saidNanos >= REMIND.toNanos()) {
+        } else if (now - saidNanos >= WARNING_INTERVAL.toNanos()) {
             saidNanos = now;
             log.warn("{} still runs no children, since it sees {}. Bring those nodes or the network back", node, this);
         }

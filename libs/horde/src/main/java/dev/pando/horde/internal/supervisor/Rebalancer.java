@@ -15,7 +15,7 @@ import java.util.Optional;
 /// server's process.
 final class Rebalancer {
 
-    private static final Duration STEP = Duration.ofMillis(100);
+    private static final Duration STEP_INTERVAL = Duration.ofMillis(100);
 
     private final Redistribution redistribution;
     private final Moves moves;
@@ -74,7 +74,7 @@ final class Rebalancer {
     /// Moves the next few children.
     void step() {
         if (redistribution instanceof Redistribution.Active(int perSecond, Duration _)) {
-            int most = (int) Math.max(1, perSecond * STEP.toMillis() / 1000);
+            int most = (int) Math.max(1, perSecond * STEP_INTERVAL.toMillis() / 1000);
             for (int begun = 0; begun < most && !toLookAt.isEmpty(); ) {
                 Optional<Entry> next = records.mine(toLookAt.remove()).filter(this::isMisplaced);
                 if (next.isPresent()) {
@@ -85,7 +85,7 @@ final class Rebalancer {
             moves.advance();
             if (!toLookAt.isEmpty()) {
                 Self.sendAfter(
-                        Duration.ofMillis(Math.max(STEP.toMillis(), most * 1000L / perSecond)),
+                        Duration.ofMillis(Math.max(STEP_INTERVAL.toMillis(), most * 1000L / perSecond)),
                         new SupervisorProtocol.Rebalance());
             }
         }

@@ -20,9 +20,9 @@ import java.util.Optional;
 final class RecordStore {
 
     /// How long a change waits for others, to be sent in one message with them.
-    private static final Duration FLUSH = Duration.ofMillis(5);
+    private static final Duration FLUSH_DELAY = Duration.ofMillis(5);
     /// The least time between two messages to all peers: each costs all nodes as much as several starts.
-    private static final Duration PACE = Duration.ofMillis(20);
+    private static final Duration BROADCAST_INTERVAL = Duration.ofMillis(20);
 
     private final Node node;
     private final Replica replica;
@@ -43,7 +43,7 @@ final class RecordStore {
         this.directory = directory;
         this.isVoter = isVoter;
         this.acks = new ReplicationAcks(peers);
-        this.flushedNanos = node.host().clock().nanos() - PACE.toNanos();
+        this.flushedNanos = node.host().clock().nanos() - BROADCAST_INTERVAL.toNanos();
     }
 
     // ---- reads
@@ -262,8 +262,10 @@ final class RecordStore {
     void flushLater() {
         if (!flushing) {
             flushing = true;
-            long next = flushedNanos + PACE.toNanos() - node.host().clock().nanos();
-            Self.sendAfter(Duration.ofNanos(Math.max(next, FLUSH.toNanos())), new SupervisorProtocol.Flush());
+            long next = flushedNanos
+                    + BROADCAST_INTERVAL.toNanos()
+                    - node.host().clock().nanos();
+            Self.sendAfter(Duration.ofNanos(Math.max(next, FLUSH_DELAY.toNanos())), new SupervisorProtocol.Flush());
         }
     }
 
@@ -281,7 +283,7 @@ final class RecordStore {
     /// @param isAsked whether to ask one. If not, the node that has asked for the child is about to be told.
     void whenKnown(Entry claimed, boolean isAsked, Runnable known) {
         Token claim = claimed.claim().token();
-        acks.expect(claim, peers.news(List.of(claimed), List.of()), known);
+        acks.expect(claim, peers.update(List.of(claimed), List.of()), known);
         if (isAsked) {
             acks.ask(claim);
         }
@@ -290,7 +292,7 @@ final class RecordStore {
     /// Runs something once another node knows an end; at once if there is no other node.
     void whenKnown(Tombstone end, Runnable known) {
         peers.flush();
-        acks.expect(end.at(), peers.news(List.of(), List.of(end)), known);
+        acks.expect(end.at(), peers.update(List.of(), List.of(end)), known);
         acks.ask(end.at());
     }
 

@@ -27,14 +27,14 @@ final class ReplicationAcks {
     private final Map<Pid, List<Token>> owed = new LinkedHashMap<>();
 
     private static final class Decision {
-        final Sync.News news;
+        final Sync.News update;
         final Runnable known;
         int asked;
         /// Whether it was open at the last [#askOverdue].
         boolean wasOpen;
 
-        Decision(Sync.News news, Runnable known) {
-            this.news = news;
+        Decision(Sync.News update, Runnable known) {
+            this.update = update;
             this.known = known;
         }
     }
@@ -44,11 +44,11 @@ final class ReplicationAcks {
     }
 
     /// Runs `known` once a peer has confirmed the news; at once if there is no peer. Asks no peer to.
-    void expect(Token of, Sync.News news, Runnable known) {
+    void expect(Token of, Sync.News update, Runnable known) {
         if (peers.count() == 0) {
             known.run();
         } else {
-            decisions.put(of, new Decision(news, known));
+            decisions.put(of, new Decision(update, known));
         }
     }
 
@@ -61,7 +61,7 @@ final class ReplicationAcks {
         List<Pid> servers = peers.servers();
         Pid server = servers.get(Math.floorMod(Long.hashCode(of.stamp()) + decision.asked++, servers.size()));
         try {
-            Self.cast(server, new SupervisorProtocol.Replicate(of, decision.news));
+            Self.cast(server, new SupervisorProtocol.Replicate(of, decision.update));
         } catch (WireException e) {
             log.error(
                     "{} cannot tell {} of a child that has started here, and would be lost with this node: {}",

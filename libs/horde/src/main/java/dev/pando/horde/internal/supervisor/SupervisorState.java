@@ -49,9 +49,9 @@ final class SupervisorState implements Moves.Context {
     private static final Logger log = LoggerFactory.getLogger(DistributedSupervisor.class);
     private static final Duration TICK = Duration.ofSeconds(1);
     /// How long ends are remembered, and temporary children whose node is lost.
-    private static final Duration REMEMBERED = Duration.ofMinutes(10);
+    private static final Duration TOMBSTONE_RETENTION = Duration.ofMinutes(10);
     /// How long the ends of children are remembered that had nothing to do.
-    private static final Duration REMEMBERED_PASSIVATED = Duration.ofSeconds(5);
+    private static final Duration PASSIVATED_RETENTION = Duration.ofSeconds(5);
 
     private final Node node;
     private final ChildDirectory directory;
@@ -59,7 +59,7 @@ final class SupervisorState implements Moves.Context {
     private final Replica replica = new Replica();
     private final Peers peers;
     private final RecordStore records;
-    private final GroupedLog news;
+    private final GroupedLog eventLog;
     private final Placer placer;
     private final IdleChildren idle;
     private final PausedChildren paused;
@@ -91,18 +91,18 @@ final class SupervisorState implements Moves.Context {
                 peers,
                 directory,
                 guard.filter(QuorumGuard::isVoter).isPresent());
-        this.news = new GroupedLog(
+        this.eventLog = new GroupedLog(
                 log, node, node.host().clock(), "child", "children", "of supervisor '" + supervisor + "'");
-        this.placer = new Placer(cluster, options, peers, replica, news);
+        this.placer = new Placer(cluster, options, peers, replica, eventLog);
         this.idle = new IdleChildren(node, records, directory, options.passivateAfter());
-        this.paused = new PausedChildren(node, options, records, news);
-        this.merges = new Merges(node, replica, peers, idle, news);
-        this.losers = new ConflictLosers(node, merges, options.handOver(), news);
-        this.moves = new Moves(node, this, options.handOver(), news);
+        this.paused = new PausedChildren(node, options, records, eventLog);
+        this.merges = new Merges(node, replica, peers, idle, eventLog);
+        this.losers = new ConflictLosers(node, merges, options.handOver(), eventLog);
+        this.moves = new Moves(node, this, options.handOver(), eventLog);
         this.rebalancer = new Rebalancer(options.redistribution(), moves, records, peers, placer);
         this.adoptions = new Adoptions(node, records, replica, peers, placer);
-        this.children =
-                new LocalChildren(node, options, records, pending, merges, adoptions, moves, idle, paused, names, news);
+        this.children = new LocalChildren(
+                node, options, records, pending, merges, adoptions, moves, idle, paused, names, eventLog);
         this.fenced = new FencedChildren(records, children);
         this.failover = new Failover(
                 node,
@@ -120,7 +120,7 @@ final class SupervisorState implements Moves.Context {
     private Optional<Token> askToConfirm(NodeName voter, Entry claimed) {
         return peers.on(voter).map(server -> {
             Token question = node.nextToken();
-            Self.cast(server, new SupervisorProtocol.Replicate(question, peers.news(List.of(claimed), List.of())));
+            Self.cast(server, new SupervisorProtocol.Replicate(question, peers.update(List.of(claimed), List.of())));
             return question;
         });
     }
@@ -185,9 +185,9 @@ final class SupervisorState implements Moves.Context {
                 capacityChanged();
             }
             case SupervisorProtocol.Synced(Sync.Introduction introduction) -> met(introduction);
-            case SupervisorProtocol.Synced(Sync.News news) -> news(news);
+            case SupervisorProtocol.Synced(Sync.News update) -> apply(update);
             case SupervisorProtocol.Synced(Sync.Told told) -> told(told);
-            case SupervisorProtocol.Replicate(Token of, Sync.News news) -> replicate(of, news);
+            case SupervisorProtocol.Replicate(Token of, Sync.News update) -> replicate(of, update);
             case SupervisorProtocol.Replicated(List<Token> of) -> of.forEach(this::replicated);
             case SupervisorProtocol.WaitForQuorum wait -> waitForQuorum(wait);
             case SupervisorProtocol.ReportFailures failures -> guard.ifPresent(one -> one.hear(failures));
@@ -333,7 +333,7 @@ final class SupervisorState implements Moves.Context {
     /// Stops all children of this node.
     void stopAll() {
         shutdown.stopChildren();
-        news.close();
+        eventLog.close();
     }
 
     // ---- children that move
@@ -453,14 +453,14 @@ final class SupervisorState implements Moves.Context {
         records.ackLater(entry);
     }
 
-    private void replicate(Token of, Sync.News news) {
-        if (peers.knows(news.server())) {
-            news(news);
+    private void replicate(Token of, Sync.News update) {
+        if (peers.knows(update.server())) {
+            apply(update);
             if (guard.isPresent()) {
                 // A node that takes a child over has to hear first that the child runs here.
                 peers.flush();
             }
-            Self.cast(news.server(), new SupervisorProtocol.Replicated(List.of(of)));
+            Self.cast(update.server(), new SupervisorProtocol.Replicated(List.of(of)));
         }
     }
 
@@ -470,14 +470,14 @@ final class SupervisorState implements Moves.Context {
         }
     }
 
-    private void news(Sync.News news) {
-        Pid server = news.server();
+    private void apply(Sync.News update) {
+        Pid server = update.server();
         if (!peers.knows(server)) {
             return;
         }
-        news.tombstones().forEach(this::hear);
+        update.tombstones().forEach(this::hear);
         Set<Payload> orphans = new LinkedHashSet<>();
-        for (Entry entry : news.entries()) {
+        for (Entry entry : update.entries()) {
             if (entry.isLost() || entry.claim().isOf(server.node(), server.incarnation())) {
                 hear(entry);
                 if (entry.isLost()) {
@@ -605,11 +605,11 @@ final class SupervisorState implements Moves.Context {
         fenced.restartAll();
         shutdown.answerIfDone();
         failover.claimOrphans();
-        news.tick();
-        failover.forgetUnclaimed(REMEMBERED);
+        eventLog.tick();
+        failover.forgetUnclaimed(TOMBSTONE_RETENTION);
         Instant now = node.host().clock().now();
         replica.forgetTombstones(
-                HybridClock.stamp(now.minus(REMEMBERED)), HybridClock.stamp(now.minus(REMEMBERED_PASSIVATED)));
+                HybridClock.stamp(now.minus(TOMBSTONE_RETENTION)), HybridClock.stamp(now.minus(PASSIVATED_RETENTION)));
     }
 
     // ---- with a quorum only

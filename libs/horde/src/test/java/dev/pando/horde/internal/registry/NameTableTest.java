@@ -145,7 +145,7 @@ class NameTableTest {
     }
 
     @Test
-    void listenersAreToldOfWhoEndedWhileNoServerRan() {
+    void listenersAreNotifiedOfWhoEndedWhileNoServerRan() {
         for (Share share : List.of(a, Share.duplicate(Share.pid("a", 1, 1)))) {
             Grant former = share.grant("x", 1);
             share.index.ended("x", former.pid, 1);
@@ -201,7 +201,7 @@ class NameTableTest {
     }
 
     @Test
-    void aNameThatIsKnownEarlyIsNotLostByOlderNewsOfAll() {
+    void aNameThatIsKnownEarlyIsNotLostByOlderUpdatesOfAll() {
         a.meet(b);
         a.grant("y", 1);
         a.table.startSending(b.server, NameTable.NOTHING);
@@ -218,7 +218,7 @@ class NameTableTest {
     }
 
     @Test
-    void aValueThatIsKnownEarlyIsNotLostByOlderNewsOfAll() {
+    void aValueThatIsKnownEarlyIsNotLostByOlderUpdatesOfAll() {
         a.meet(b);
         Grant x = a.grant("x", 1);
         a.tellAll(b, 10);
@@ -235,7 +235,7 @@ class NameTableTest {
     }
 
     @Test
-    void anEndThatIsKnownEarlyIsNotUndoneByOlderNews() {
+    void anEndThatIsKnownEarlyIsNotUndoneByOlderUpdates() {
         a.meet(b);
         Grant x = a.grant("x", 1);
         LogBatch before = a.next(a.table.cursor(b.server).orElseThrow(), 10);
@@ -382,7 +382,7 @@ class NameTableTest {
     }
 
     @Test
-    void whoWasAwayForTooLongIsToldAll() {
+    void aPeerThatWasUnavailableForTooLongGetsAFullSync() {
         a.meet(b);
         Grant old = a.grant("old", 1);
         a.grant("staying", 2);
@@ -403,7 +403,7 @@ class NameTableTest {
     }
 
     @Test
-    void whoIsInterruptedWhileBeingToldAllBeginsAnew() {
+    void whoIsInterruptedWhileBeingNotifiedAllBeginsAnew() {
         a.meet(b);
         for (int i = 0; i < 10; i++) {
             a.grant("n" + i, i);

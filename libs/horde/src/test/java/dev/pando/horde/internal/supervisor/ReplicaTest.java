@@ -36,7 +36,7 @@ class ReplicaTest {
     private final Replica replica = new Replica();
 
     @Test
-    void replicasAgreeWhateverTheOrderOfNews() {
+    void replicasAgreeWhateverTheOrderOfUpdates() {
         for (int seed = 0; seed < 300; seed++) {
             agreeInAnyOrder(seed);
         }
@@ -44,11 +44,11 @@ class ReplicaTest {
 
     private static void agreeInAnyOrder(int seed) {
         Random random = new Random(seed);
-        List<Entry> news = entries(random);
-        Optional<String> expected = best(news).map(ReplicaTest::comparable);
+        List<Entry> update = entries(random);
+        Optional<String> expected = best(update).map(ReplicaTest::comparable);
 
         for (int i = 0; i < 8; i++) {
-            List<Entry> delivered = someTwice(news, random);
+            List<Entry> delivered = someTwice(update, random);
             Replica other = new Replica();
             delivered.forEach(other::hear);
 
@@ -67,15 +67,15 @@ class ReplicaTest {
 
     private static void agreeByTelling(int seed) {
         Random random = new Random(seed);
-        List<Entry> news = entries(random);
+        List<Entry> update = entries(random);
         List<Replica> replicas = List.of(new Replica(), new Replica(), new Replica());
-        news.forEach(one -> replicas.get(random.nextInt(3)).hear(one));
+        update.forEach(one -> replicas.get(random.nextInt(3)).hear(one));
 
         for (Replica from : replicas) {
             replicas.forEach(to -> List.copyOf(from.entries()).forEach(to::hear));
         }
 
-        Optional<String> expected = best(news).map(ReplicaTest::comparable);
+        Optional<String> expected = best(update).map(ReplicaTest::comparable);
         assertThat(replicas)
                 .as("seed %s", seed)
                 .allMatch(one -> one.get(KEY).map(ReplicaTest::comparable).equals(expected));
@@ -91,9 +91,9 @@ class ReplicaTest {
     private static void counts(int seed) {
         Random random = new Random(seed);
         Replica replica = new Replica();
-        List<Object> news = new ArrayList<>(entries(random));
-        news.add(ended(random.nextInt(1, 7) * 10 + 5));
-        for (Object one : someTwice(news, random)) {
+        List<Object> update = new ArrayList<>(entries(random));
+        update.add(ended(random.nextInt(1, 7) * 10 + 5));
+        for (Object one : someTwice(update, random)) {
             hear(replica, one);
             if (random.nextInt(4) == 0) {
                 replica.orphan(random.nextBoolean() ? A : B, random.nextInt(1, 3));
@@ -121,21 +121,21 @@ class ReplicaTest {
     private static void staysTerminated(int seed) {
         Random random = new Random(seed);
         Replica replica = new Replica();
-        List<Object> news = new ArrayList<>(entries(random));
+        List<Object> update = new ArrayList<>(entries(random));
         for (int i = random.nextInt(1, 3); i > 0; i--) {
-            news.add(ended(random.nextInt(1, 7) * 10 + 5));
+            update.add(ended(random.nextInt(1, 7) * 10 + 5));
         }
 
-        List<Object> delivered = someTwice(news, random);
+        List<Object> delivered = someTwice(update, random);
         delivered.forEach(one -> hear(replica, one));
 
-        assertThat(replica.get(KEY).filter(entry -> isOver(entry, news)))
+        assertThat(replica.get(KEY).filter(entry -> isOver(entry, update)))
                 .as("seed %s, after %s", seed, delivered)
                 .isEmpty();
-        List<Entry> standing = news.stream()
+        List<Entry> standing = update.stream()
                 .filter(Entry.class::isInstance)
                 .map(Entry.class::cast)
-                .filter(entry -> !isOver(entry, news))
+                .filter(entry -> !isOver(entry, update))
                 .toList();
         standing.forEach(replica::hear);
         assertThat(replica.get(KEY).map(ReplicaTest::comparable))
@@ -359,15 +359,15 @@ class ReplicaTest {
         return entries;
     }
 
-    private static <T> List<T> someTwice(List<T> news, Random random) {
-        List<T> delivered = new ArrayList<>(news);
-        news.stream().filter(_ -> random.nextInt(3) == 0).forEach(delivered::add);
+    private static <T> List<T> someTwice(List<T> update, Random random) {
+        List<T> delivered = new ArrayList<>(update);
+        update.stream().filter(_ -> random.nextInt(3) == 0).forEach(delivered::add);
         Collections.shuffle(delivered, random);
         return delivered;
     }
 
-    private static boolean isOver(Entry entry, List<Object> news) {
-        return news.stream().anyMatch(one -> one instanceof Tombstone tombstone && tombstone.covers(entry.claim()));
+    private static boolean isOver(Entry entry, List<Object> update) {
+        return update.stream().anyMatch(one -> one instanceof Tombstone tombstone && tombstone.covers(entry.claim()));
     }
 
     private static Optional<Entry> best(List<Entry> entries) {
@@ -387,11 +387,11 @@ class ReplicaTest {
         return entry.isLost() ? "orphan of " + entry.claim() : entry.toString();
     }
 
-    private static void hear(Replica replica, Object news) {
-        if (news instanceof Entry entry) {
+    private static void hear(Replica replica, Object update) {
+        if (update instanceof Entry entry) {
             replica.hear(entry);
         } else {
-            replica.hear((Tombstone) news);
+            replica.hear((Tombstone) update);
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// What a server has said of a child some time ago, to be said again.
-public final class OldNews {
+public final class StaleUpdate {
 
     /// The child was starting at its server's node.
     public static Cast ofStart(Pid server, ChildSpec spec, Token claim, Pid process) {
@@ -24,5 +24,5 @@ public final class OldNews {
         return new SupervisorProtocol.Synced(new Sync.News(server, List.of(starting), List.of()));
     }
 
-    private OldNews() {}
+    private StaleUpdate() {}
 }

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /// Reads server-sent events as a page does.
-final class News implements AutoCloseable {
+final class EventReader implements AutoCloseable {
 
     private static final Duration DEADLINE = Duration.ofSeconds(20);
 
@@ -29,7 +29,7 @@ final class News implements AutoCloseable {
     /// What has come and was not returned yet.
     private final List<Item> seen = new ArrayList<>();
 
-    News(InputStream stream) {
+    EventReader(InputStream stream) {
         this.stream = stream;
         Thread.ofVirtual().start(this::read);
     }

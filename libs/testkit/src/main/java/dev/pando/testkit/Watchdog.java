@@ -8,13 +8,13 @@ import java.util.concurrent.TimeUnit;
 /// machine who looks waits for a processor as well, and then has not looked: no look counts for more than it should
 /// take. Nor for more than has passed, since a timed park returns at once, again and again, while a thread that is
 /// unparking the caller is without a processor.
-final class Patience {
+final class Watchdog {
 
-    private static final long WAITS_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
-    private static final long COMPUTES_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long WAITING_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+    private static final long RUNNABLE_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1);
     /// The JVM has monitors of its own, such as that of a class which another simulation is just loading, and who holds
     /// one may be without a processor for long.
-    private static final long MONITOR_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long BLOCKED_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final long everyNanos;
     private Thread.State found = Thread.State.RUNNABLE;
@@ -23,7 +23,7 @@ final class Patience {
 
     /// @param everyNanos real time between two looks
     /// @param nowNanos as [System#nanoTime]
-    Patience(long everyNanos, long nowNanos) {
+    Watchdog(long everyNanos, long nowNanos) {
         this.everyNanos = everyNanos;
         this.lookedNanos = nowNanos;
     }
@@ -43,9 +43,9 @@ final class Patience {
 
     private static long limit(Thread.State state) {
         return switch (state) {
-            case RUNNABLE -> COMPUTES_NANOS;
-            case BLOCKED -> MONITOR_NANOS;
-            case NEW, WAITING, TIMED_WAITING, TERMINATED -> WAITS_NANOS;
+            case RUNNABLE -> RUNNABLE_TIMEOUT_NANOS;
+            case BLOCKED -> BLOCKED_TIMEOUT_NANOS;
+            case NEW, WAITING, TIMED_WAITING, TERMINATED -> WAITING_TIMEOUT_NANOS;
         };
     }
 }
