@@ -1,13 +1,13 @@
 package dev.pando.proof.chaos;
 
 import dev.pando.cli.Subcommand;
-import dev.pando.proof.chaos.children.ChaosHordeCommand;
-import dev.pando.proof.chaos.donations.ChaosDonationsCommand;
-import dev.pando.proof.chaos.durable.ChaosDurableCommand;
-import dev.pando.proof.chaos.grants.ChaosGlobalCommand;
-import dev.pando.proof.chaos.names.ChaosRegistryCommand;
-import dev.pando.proof.chaos.network.ChaosNetworkCommand;
-import dev.pando.proof.chaos.scale.ChaosScaleCommand;
+import dev.pando.proof.chaos.children.HordeCommand;
+import dev.pando.proof.chaos.donations.DonationsCommand;
+import dev.pando.proof.chaos.durable.DurableCommand;
+import dev.pando.proof.chaos.grants.GlobalCommand;
+import dev.pando.proof.chaos.names.RegistryCommand;
+import dev.pando.proof.chaos.network.NetworkCommand;
+import dev.pando.proof.chaos.scale.ScaleCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -19,13 +19,13 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = "Disturbs real nodes of this machine, and looks whether what is promised holds.",
         subcommands = {
-            ChaosNetworkCommand.class,
-            ChaosRegistryCommand.class,
-            ChaosHordeCommand.class,
-            ChaosGlobalCommand.class,
-            ChaosDonationsCommand.class,
-            ChaosDurableCommand.class,
-            ChaosScaleCommand.class
+            NetworkCommand.class,
+            RegistryCommand.class,
+            HordeCommand.class,
+            GlobalCommand.class,
+            DonationsCommand.class,
+            DurableCommand.class,
+            ScaleCommand.class
         })
 public final class ChaosCommand implements Subcommand, Runnable {
 

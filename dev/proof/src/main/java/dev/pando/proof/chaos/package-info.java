@@ -1,7 +1,7 @@
 /// `pando chaos`: runs real nodes in network namespaces, and disturbs them with faults that are drawn from a seed.
 ///
 /// Start with `testbed`, which has the network, the nodes and the faults. Each command has a package with the
-/// program that runs on the nodes ([ChaosNode] starts it), the run that disturbs them, the checks and the report:
+/// program that runs on the nodes ([NodeProgram] starts it), the run that disturbs them, the checks and the report:
 ///
 /// - `network` for `pando chaos network`
 /// - `names` for `pando chaos registry`

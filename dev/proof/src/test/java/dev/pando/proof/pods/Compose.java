@@ -3,7 +3,7 @@ package dev.pando.proof.pods;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.pando.proof.chaos.testbed.ChaosNetwork;
+import dev.pando.proof.chaos.testbed.Network;
 import dev.pando.proof.chaos.testbed.SystemCommand;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
@@ -65,12 +65,11 @@ record Compose(String namespaces, Path folder, Image image) implements NetworkPr
     public String run() throws Exception {
         JsonNode file = read();
         Map<String, JsonNode> services = new LinkedHashMap<>();
-        StringBuilder hosts =
-                new StringBuilder("127.0.0.1 localhost\n%s %s\n".formatted(ChaosNetwork.address(1), DATABASE));
+        StringBuilder hosts = new StringBuilder("127.0.0.1 localhost\n%s %s\n".formatted(Network.address(1), DATABASE));
         for (Map.Entry<String, JsonNode> service : file.get("services").properties()) {
             if (!service.getKey().equals(DATABASE)) {
                 services.put(service.getKey(), service.getValue());
-                hosts.append(ChaosNetwork.address(services.size() + 1) + " " + service.getKey() + "\n");
+                hosts.append(Network.address(services.size() + 1) + " " + service.getKey() + "\n");
             }
         }
         Map<Path, String> files = new LinkedHashMap<>(Map.of(
@@ -127,7 +126,7 @@ record Compose(String namespaces, Path folder, Image image) implements NetworkPr
         List<String> test = words(service.get("healthcheck").get("test"));
         healthCheck.addAll(new Image(image.root(), image.user(), image.workdir(), List.of())
                 .container(files, environment, test.subList(1, test.size())));
-        Pod pod = new Pod(name, ChaosNetwork.address(number), command, folder.resolve(name + ".log"), () -> {});
+        Pod pod = new Pod(name, Network.address(number), command, folder.resolve(name + ".log"), () -> {});
         return new Container(
                 pod,
                 healthCheck,

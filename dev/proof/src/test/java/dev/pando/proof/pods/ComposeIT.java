@@ -3,7 +3,7 @@ package dev.pando.proof.pods;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.pando.proof.chaos.testbed.ChaosNetwork;
+import dev.pando.proof.chaos.testbed.Network;
 import dev.pando.tools.Tools;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,8 +36,8 @@ final class ComposeIT {
     @Tag("thorough")
     @Test
     void theNodesRecordADonationOnceAndStopInOrder(@TempDir Path folder, @TempDir Path images) throws Exception {
-        Tools.need(ChaosNetwork.obstacle().map(why -> "the network of the containers " + why));
-        try (ChaosNetwork network = new ChaosNetwork(4)) {
+        Tools.need(Network.obstacle().map(why -> "the network of the containers " + why));
+        try (Network network = new Network(4)) {
             network.open();
             for (int number = 1; number <= 4; number++) {
                 network.add(number);

@@ -1,7 +1,7 @@
 package dev.pando.proof.pods;
 
 import dev.pando.cli.Json;
-import dev.pando.proof.chaos.testbed.ChaosNetwork;
+import dev.pando.proof.chaos.testbed.Network;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ interface NetworkProgram {
     ///
     /// @param folder for its files
     /// @param succeeds whether it has to succeed, or to fail
-    static String run(NetworkProgram program, ChaosNetwork network, Path folder, boolean succeeds)
+    static String run(NetworkProgram program, Network network, Path folder, boolean succeeds)
             throws IOException, InterruptedException {
         Path file = folder.resolve("program.json");
         Json.mapper().writeValue(file.toFile(), program);

@@ -2,7 +2,7 @@ package dev.pando.proof.pods;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pando.proof.chaos.testbed.ChaosNetwork;
+import dev.pando.proof.chaos.testbed.Network;
 import dev.pando.tools.SomeCases;
 import dev.pando.tools.TestEffort;
 import dev.pando.tools.Tools;
@@ -41,7 +41,7 @@ final class PodsIT {
 
     @BeforeAll
     static void build() throws IOException {
-        Tools.need(ChaosNetwork.obstacle().map(why -> "the network of the pods " + why));
+        Tools.need(Network.obstacle().map(why -> "the network of the pods " + why));
         Tools.need(Stage.has("dnsmasq"), "no dnsmasq (Debian: apt-get install dnsmasq-base)");
         Tools.need(Stage.has("openssl"), "no openssl (Debian: apt-get install openssl)");
         image = Images.service(imageFolder);

@@ -1,6 +1,6 @@
 package dev.pando.proof.pods;
 
-import dev.pando.proof.chaos.testbed.ChaosNetwork;
+import dev.pando.proof.chaos.testbed.Network;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,7 +47,7 @@ record Scenario(
 
             @Override
             public String address(int number) {
-                return ChaosNetwork.address(number);
+                return Network.address(number);
             }
 
             @Override

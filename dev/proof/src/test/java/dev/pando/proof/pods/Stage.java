@@ -1,6 +1,6 @@
 package dev.pando.proof.pods;
 
-import dev.pando.proof.chaos.testbed.ChaosNetwork;
+import dev.pando.proof.chaos.testbed.Network;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,7 +76,7 @@ final class Stage {
 
     private String run(boolean succeeds) throws IOException, InterruptedException {
         int pods = 3 * (rounds + 1) + 3 * scales.size();
-        try (ChaosNetwork network = new ChaosNetwork(pods + 1)) {
+        try (Network network = new Network(pods + 1)) {
             network.open();
             for (int node = 1; node <= pods + 1; node++) {
                 network.add(node);

@@ -1,11 +1,11 @@
-/// `pando chaos horde`: the children of a `DistributedSupervisor`. Start with [ChaosChildrenRun].
+/// `pando chaos horde`: the children of a `DistributedSupervisor`. Start with [HordeScenario].
 ///
-/// - On the nodes: [ChaosChildren] starts, calls and ends children. Each is a [ChaosWorker], and [ChaosChildLog]
+/// - On the nodes: [ChildrenWorkload] starts, calls and ends children. Each is a [Worker], and [ChildLog]
 ///   records its start and end.
-/// - Beside a fault, [ChaosChildRequests] has children started and ended; [ChaosExpectation] is what has to come
+/// - Beside a fault, [ChildRequests] has children started and ended; [Expectation] is what has to come
 ///   of it.
-/// - [ChaosChildrenChecks] and [ChaosNoticeChecks] look at the outcome; [ChaosChildrenReport] and
-///   [ChaosChildrenText] are the report.
+/// - [ChildrenChecks] and [NoticeChecks] look at the outcome; [ChildrenReport] and
+///   [ChildrenText] are the report.
 @NullMarked
 package dev.pando.proof.chaos.children;
 

@@ -1,10 +1,10 @@
 /// `pando chaos donations`: clients send donations over HTTP to a cluster of `pando serve`, and keep books. Start
-/// with [ChaosDonationsRun].
+/// with [DonationsScenario].
 ///
-/// - The clients: [ChaosClientsProgram] sends each [ChaosGift] until it is answered. [ChaosClients] hears of it.
-/// - The faults: [ChaosDonationsPlan] draws them, and [ChaosDonationsFaults] carries them out on a [ChaosSite].
-/// - The checks: [ChaosBooks] compares what was sent, what was answered and what the ledger holds.
-/// - The report: [ChaosDonationsReport] and [ChaosDonationsText].
+/// - The clients: [ClientsProgram] sends each [Gift] until it is answered. [Clients] hears of it.
+/// - The faults: [DonationsPlan] draws them, and [DonationsFaults] carries them out on a [Site].
+/// - The checks: [Books] compares what was sent, what was answered and what the ledger holds.
+/// - The report: [DonationsReport] and [DonationsText].
 @NullMarked
 package dev.pando.proof.chaos.donations;
 

@@ -1,8 +1,8 @@
-/// `pando chaos durable`: disturbs nodes that run durable servers, and their database. Start with [ChaosDurableRun].
+/// `pando chaos durable`: disturbs nodes that run durable servers, and their database. Start with [DurableScenario].
 ///
-/// - The nodes: [ChaosDurableNode] runs the clients and each [ChaosRecord], the durable server.
-/// - The database: [ChaosDatabase]. The faults: [ChaosDurableFault].
-/// - The check: [ChaosAccounts] compares what clients were answered with what the servers have stored.
+/// - The nodes: [DurableNode] runs the clients and each [SequenceServer], the durable server.
+/// - The database: [Database]. The faults: [DurableFault].
+/// - The check: [Acknowledgements] compares what clients were answered with what the servers have stored.
 @NullMarked
 package dev.pando.proof.chaos.durable;
 

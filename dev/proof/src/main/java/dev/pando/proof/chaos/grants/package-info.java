@@ -1,11 +1,11 @@
 /// `pando chaos global`: the names of a `GlobalRegistry`, and a sink that checks their tokens. Start with
-/// [ChaosGrantsRun].
+/// [GlobalScenario].
 ///
-/// - On the nodes: [ChaosGrants] registers, reads and frees names.
-/// - The faults: [ChaosGrantsPlan] draws them, and [ChaosGrantsFaults] carries them out.
-/// - The checks: [ChaosOperationLog] has all operations and writes, [ChaosGrantsChecks] compares them with
-///   [ChaosGrantsModel], and [ChaosFence] is the sink.
-/// - The report: [ChaosGrantsReport] and [ChaosGrantsText].
+/// - On the nodes: [GrantsWorkload] registers, reads and frees names.
+/// - The faults: [GrantsPlan] draws them, and [GrantsFaults] carries them out.
+/// - The checks: [OperationLog] has all operations and writes, [GrantsChecks] compares them with
+///   [GrantsModel], and [FencedSink] is the sink.
+/// - The report: [GrantsReport] and [GrantsText].
 @NullMarked
 package dev.pando.proof.chaos.grants;
 

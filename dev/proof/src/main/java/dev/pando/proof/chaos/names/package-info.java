@@ -1,7 +1,7 @@
-/// `pando chaos registry`: the names of a `HordeRegistry`. Start with [ChaosNamesRun].
+/// `pando chaos registry`: the names of a `HordeRegistry`. Start with [RegistryScenario].
 ///
-/// - On the nodes: [ChaosNames] claims names, each as a [ChaosClaim].
-/// - [ChaosNamesChecks] compares what the nodes find; [ChaosNamesReport] and [ChaosNamesText] are the report.
+/// - On the nodes: [NamesWorkload] claims names, each as a [Claim].
+/// - [NamesChecks] compares what the nodes find; [NamesReport] and [NamesText] are the report.
 @NullMarked
 package dev.pando.proof.chaos.names;
 

@@ -1,9 +1,9 @@
 /// `pando chaos network`: messages, calls, links, monitors and node events between all nodes. Start with
-/// [ChaosNetworkRun].
+/// [NetworkScenario].
 ///
-/// - On the nodes: [ChaosTalk] runs a [ChaosSender] and a [ChaosWatch] for each other node, and a [ChaosProbe]
-///   that they address. [ChaosLog] collects what they see.
-/// - [ChaosNetworkChecks] compares the logs of all nodes.
+/// - On the nodes: [TalkWorkload] runs a [Sender] and a [LinkWatcher] for each other node, and a [Probe]
+///   that they address. [TalkLog] collects what they see.
+/// - [NetworkChecks] compares the logs of all nodes.
 @NullMarked
 package dev.pando.proof.chaos.network;
 

@@ -1,8 +1,8 @@
-/// `pando chaos scale`: a cluster of many nodes. Start with [ChaosScaleRun].
+/// `pando chaos scale`: a cluster of many nodes. Start with [ScaleScenario].
 ///
-/// - On the nodes: [ChaosEntries] holds names and members of groups.
-/// - [ChaosClassArchive] has the JVMs of the nodes share their classes.
-/// - [ChaosTraffic] measures what nodes send and compute; [ChaosScaleReport] and [ChaosScaleText] are the report.
+/// - On the nodes: [EntriesWorkload] holds names and members of groups.
+/// - [ClassArchive] has the JVMs of the nodes share their classes.
+/// - [Traffic] measures what nodes send and compute; [ScaleReport] and [ScaleText] are the report.
 @NullMarked
 package dev.pando.proof.chaos.scale;
 

@@ -1,13 +1,13 @@
-/// What all `pando chaos` commands share. Start with [ChaosTestbed], which carries a [ChaosPlan] out on a
-/// [ChaosNetwork] of namespaces.
+/// What all `pando chaos` commands share. Start with [Testbed], which carries a [Plan] out on a
+/// [Network] of namespaces.
 ///
-/// - The plan: [ChaosCycle], [ChaosFault], and [ChaosInjectedBug] for `--plant`.
-/// - The nodes: [ChaosMember] is a node as the run sees it, a JVM of its own. They talk in lines of JSON:
-///   [ChaosSettings], [ChaosRequest] and [ChaosLine], with the `…Snapshot`s.
-/// - On the nodes: [ChaosWorkload], [ChaosSampler], [ChaosCalls], [ChaosClock], [ChaosPauses].
-/// - What was seen: [ChaosHistory], [ChaosAgreement], [ChaosAgreedCycle].
-/// - The reports: [ChaosReport], [ChaosText], [ChaosTimesText].
-/// - The options: [ChaosCommonOptions], [ChaosOptions].
+/// - The plan: [PlannedFault], [Fault], and [InjectedBug] for `--plant`.
+/// - The nodes: [Member] is a node as the run sees it, a JVM of its own. They talk in lines of JSON:
+///   [NodeSettings], [Request] and [NodeLine], with the `…Snapshot`s.
+/// - On the nodes: [Workload], [Sampler], [CallLog], [SkewedClock], [Pauses].
+/// - What was seen: [History], [Agreement], [AgreedCycle].
+/// - The reports: [NetworkReport], [NetworkText], [TimesText].
+/// - The options: [CommonOptions], [Options].
 @NullMarked
 package dev.pando.proof.chaos.testbed;
 

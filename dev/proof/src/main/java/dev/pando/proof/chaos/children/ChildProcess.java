@@ -1,0 +1,63 @@
+package dev.pando.proof.chaos.children;
+
+import dev.pando.core.Pid;
+import dev.pando.core.Token;
+import dev.pando.proof.chaos.testbed.ChildrenSnapshot.Count;
+import dev.pando.proof.chaos.testbed.ChildrenSnapshot.Life;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/// One process of a child, as its node knows it. The process itself writes down what it is told.
+final class ChildProcess {
+
+    final String id;
+    final Pid pid;
+    private final Token token;
+    private final List<Pid> winners = new CopyOnWriteArrayList<>();
+    private volatile boolean stopped;
+    /// It has heard all that it will.
+    private volatile boolean over;
+
+    ChildProcess(String id, Pid pid, Token token) {
+        this.id = id;
+        this.pid = pid;
+        this.token = token;
+    }
+
+    Token token() {
+        return token;
+    }
+
+    void lostTo(Pid winner) {
+        winners.add(winner);
+    }
+
+    void stopped() {
+        stopped = true;
+    }
+
+    void over() {
+        over = true;
+    }
+
+    boolean isOver() {
+        return over;
+    }
+
+    /// Whether nobody has told it to end.
+    boolean lasts() {
+        return winners.isEmpty() && !stopped;
+    }
+
+    /// What has become of it.
+    ///
+    /// @param alive whether the process lived before this was asked for
+    /// @param counts its state, when it told it
+    Life told(boolean alive, Optional<Worker.Counts> counts) {
+        Optional<List<Count>> told = counts.map(all -> all.byProcess().entrySet().stream()
+                .map(entry -> new Count(entry.getKey(), entry.getValue()))
+                .toList());
+        return new Life(id, pid, token, alive, over, told, winners, stopped);
+    }
+}

@@ -1,0 +1,242 @@
+package dev.pando.proof.chaos.children;
+
+import dev.pando.core.Pid;
+import dev.pando.proof.chaos.testbed.Agreement;
+import dev.pando.proof.chaos.testbed.ChildrenSnapshot;
+import dev.pando.proof.chaos.testbed.ChildrenSnapshot.Life;
+import dev.pando.proof.chaos.testbed.ChildrenSnapshot.Order;
+import dev.pando.proof.chaos.testbed.Fault;
+import dev.pando.proof.chaos.testbed.History;
+import dev.pando.proof.chaos.testbed.History.Event;
+import dev.pando.proof.chaos.testbed.Member;
+import dev.pando.proof.chaos.testbed.PlannedFault;
+import dev.pando.proof.chaos.testbed.Request;
+import dev.pando.proof.chaos.testbed.Sample;
+import dev.pando.proof.chaos.testbed.Testbed;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// What is started and ended beside one fault. Each id is drawn once, so that it is certain what
+/// is to become of it; only some are started on every side of a cut.
+///
+/// Children are started as the fault begins, and started and terminated as it ends. Where it parts
+/// nodes cleanly, that is once each side has all children again: nobody claims one any more then.
+final class ChildRequests implements Testbed.Attendant {
+
+    private static final long NOTICE = Testbed.seconds(15);
+    private static final long TAKE_OVER = Testbed.seconds(20);
+
+    private final Testbed testbed;
+    private final History history;
+    private final Map<String, Life> before;
+    private final List<String> free;
+    private final List<String> alive;
+    private final int share;
+    private final boolean busy;
+    private final int from;
+    private final Set<String> started = new HashSet<>();
+    private final Set<String> contested = new HashSet<>();
+    private final Set<String> ended = new HashSet<>();
+    private final List<String> faults = new ArrayList<>();
+    private List<Member> active = List.of();
+    private Optional<Double> takenOver = Optional.empty();
+
+    /// Orders for one cycle.
+    ///
+    /// @param before what lives
+    /// @param children how many children there are to be
+    /// @param busy whether it goes on after the end of the fault, until [#rest]
+    ChildRequests(Testbed testbed, Random random, Map<String, Life> before, int children, boolean busy) {
+        this.testbed = testbed;
+        this.history = testbed.history();
+        this.before = before;
+        this.free = free(before, children, random);
+        this.alive = new ArrayList<>(before.keySet());
+        Collections.shuffle(alive, random);
+        this.share = Math.max(2, children / 100);
+        this.busy = busy;
+        this.from = history.size();
+    }
+
+    /// The ids that nobody has, in an order that is drawn.
+    static List<String> free(Map<String, Life> living, int children, Random random) {
+        List<String> free = new ArrayList<>();
+        for (int i = 0; i < ChildrenWorkload.ids(children); i++) {
+            if (!living.containsKey(Worker.id(i))) {
+                free.add(Worker.id(i));
+            }
+        }
+        Collections.shuffle(free, random);
+        return free;
+    }
+
+    @Override
+    public void before(PlannedFault cycle) {
+        active = cycle.fault().silences()
+                ? testbed.others(cycle)
+                : List.copyOf(testbed.members().values());
+    }
+
+    @Override
+    public void begun(PlannedFault cycle) {
+        start();
+    }
+
+    @Override
+    public void ending(PlannedFault cycle) throws InterruptedException {
+        if (isClean(cycle)) {
+            active.forEach(Member::await);
+            awaitSides(cycle);
+        }
+        start();
+        if (cycle.fault().isCut()) {
+            contest(cycle);
+        }
+        active.forEach(member -> member.tell(Request.What.TERMINATE, draw(alive, 2 * share, ended)));
+        if (!busy) {
+            rest();
+        }
+    }
+
+    /// Waits until all is carried out, and has nobody called any more.
+    void rest() {
+        active.forEach(Member::await);
+        testbed.members().values().forEach(Member::rest);
+    }
+
+    private static boolean isClean(PlannedFault cycle) {
+        return cycle.fault().isCut() || cycle.fault() == Fault.KILL || cycle.fault() == Fault.LEAVE;
+    }
+
+    private void start() {
+        active.forEach(member -> member.tell(Request.What.START, draw(free, share, started)));
+    }
+
+    private void contest(PlannedFault cycle) {
+        List<String> ids = draw(free, share, contested);
+        started.addAll(ids);
+        cycle.parts().forEach(part -> testbed.member(part.getFirst()).tell(Request.What.START, ids));
+    }
+
+    private static List<String> draw(List<String> some, int count, Set<String> into) {
+        List<String> top = some.subList(0, Math.min(count, some.size()));
+        List<String> drawn = List.copyOf(top);
+        top.clear();
+        into.addAll(drawn);
+        return drawn;
+    }
+
+    // ---- the sides
+
+    /// Waits until each side has all children.
+    private void awaitSides(PlannedFault cycle) throws InterruptedException {
+        if (!cycle.fault().isCut()) {
+            awaitSide(active.stream().map(Member::name).collect(Collectors.toSet()));
+            return;
+        }
+        history.await(
+                () -> cycle.across().stream()
+                        .noneMatch(way -> history.sees(testbed.name(way.from()), testbed.name(way.to()))),
+                System.nanoTime() + NOTICE);
+        for (List<Integer> part : cycle.parts()) {
+            awaitSide(part.stream().map(testbed::name).collect(Collectors.toSet()));
+        }
+    }
+
+    private void awaitSide(Set<String> side) throws InterruptedException {
+        history.await(() -> hasAll(side).isPresent(), System.nanoTime() + TAKE_OVER);
+        Optional<Agreement> all = hasAll(side);
+        if (all.isEmpty()) {
+            faults.add(String.join(", ", side.stream().sorted().toList()) + " do not run all " + before.size()
+                    + " children within " + TAKE_OVER / Testbed.seconds(1) + " s");
+        }
+        all.ifPresent(since -> {
+            long noticed = history.since(from).stream()
+                    .filter(event -> side.contains(event.observer()) && !event.up())
+                    .mapToLong(Event::nanos)
+                    .max()
+                    .orElse(since.nanos());
+            double took = Math.max(0, (since.nanos() - noticed) / Testbed.MILLI);
+            takenOver = Optional.of(Math.max(took, takenOver.orElse(0.0)));
+        });
+    }
+
+    private Optional<Agreement> hasAll(Set<String> side) {
+        Map<String, List<Sample>> samples = history.samples();
+        samples.keySet().retainAll(side);
+        return Agreement.since(samples, side).filter(agreed -> agreed.held().count() >= before.size());
+    }
+
+    // ---- what came of it
+
+    /// From the moment at which the last node of a side noticed until it had all children again,
+    /// for the side that took longest.
+    Optional<Double> takenOver() {
+        return takenOver;
+    }
+
+    List<String> faults() {
+        return faults;
+    }
+
+    /// The ids that were to be terminated.
+    Set<String> ended() {
+        return Set.copyOf(ended);
+    }
+
+    /// What was carried out of one kind, by ids.
+    Map<String, Order> carriedOut(Map<String, ChildrenSnapshot> nodes, Request.What what) {
+        Map<String, Order> done = new HashMap<>();
+        nodes.values().stream()
+                .flatMap(snapshot -> snapshot.orders().stream())
+                .filter(order -> order.what() == what && order.isDone())
+                .forEach(order -> done.put(order.id(), order));
+        return done;
+    }
+
+    /// Of what nobody knows whether it was carried out.
+    Set<String> unsure(Map<String, ChildrenSnapshot> nodes) {
+        Set<String> unsure = new HashSet<>(started);
+        unsure.addAll(ended);
+        unsure.removeAll(carriedOut(nodes, Request.What.START).keySet());
+        unsure.removeAll(carriedOut(nodes, Request.What.TERMINATE).keySet());
+        return unsure;
+    }
+
+    /// What has to be now. A process goes on unless it was ended, or its node killed.
+    ///
+    /// @param unsure see [Expectation]
+    Expectation owed(PlannedFault cycle, Map<String, ChildrenSnapshot> nodes, Set<String> unsure) {
+        Map<String, Life> kept = new HashMap<>(before);
+        kept.keySet().removeAll(ended);
+        Set<String> living = new HashSet<>(kept.keySet());
+        Set<String> done = carriedOut(nodes, Request.What.START).keySet();
+        living.addAll(done);
+        // Nobody has the state of a process whose node was killed, or has a successor.
+        boolean lost = cycle.fault() == Fault.KILL || cycle.fault() == Fault.REPLACE;
+        Set<Long> killed = lost ? hit(cycle).stream().map(Pid::incarnation).collect(Collectors.toSet()) : Set.of();
+        kept.values().removeIf(life -> killed.contains(life.pid().incarnation()));
+        Set<Pid> moved = cycle.fault() == Fault.LEAVE ? hit(cycle) : Set.of();
+        Set<String> fought = new HashSet<>(contested);
+        fought.retainAll(done);
+        return new Expectation(
+                kept, moved, killed, living, fought, carriedOut(nodes, Request.What.TERMINATE), isClean(cycle), unsure);
+    }
+
+    /// The processes that lived on the nodes that the fault hit.
+    private Set<Pid> hit(PlannedFault cycle) {
+        Set<String> nodes = cycle.parts().getFirst().stream().map(testbed::name).collect(Collectors.toSet());
+        return before.values().stream()
+                .map(Life::pid)
+                .filter(pid -> nodes.contains(pid.node().toString()))
+                .collect(Collectors.toSet());
+    }
+}

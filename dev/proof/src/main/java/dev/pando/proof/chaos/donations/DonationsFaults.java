@@ -1,0 +1,88 @@
+package dev.pando.proof.chaos.donations;
+
+import dev.pando.proof.chaos.donations.DonationsPlan.Cycle;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Carries faults out, each to its end, when all programs run again and reach each other.
+final class DonationsFaults {
+
+    /// How long a node that was started again may take until it takes donations.
+    static final long WORKS_SECONDS = 60;
+
+    private final Site site;
+    private final Clients clients;
+
+    DonationsFaults(Site site, Clients clients) {
+        this.site = site;
+        this.clients = clients;
+    }
+
+    /// Lets a fault happen.
+    ///
+    /// @return what went wrong
+    List<String> by(Cycle cycle) throws InterruptedException {
+        int victim = cycle.victim();
+        return switch (cycle.fault()) {
+            case KILL -> kill(victim, cycle.down());
+            case KILL_LEDGER -> kill(site.database(), cycle.down());
+            case STOP -> stop(victim, cycle.down());
+            case STOP_LEDGER -> stop(site.database(), cycle.down());
+            case ROLL -> roll();
+            case CUT ->
+                cut(victim, site.nodes().stream().filter(node -> node != victim).toList(), cycle.cut());
+            case CUT_LEDGER -> cut(victim, List.of(site.database()), cycle.cut());
+            case CUT_CLIENTS -> cut(victim, List.of(site.clients()), cycle.cut());
+        };
+    }
+
+    private List<String> kill(int number, Duration down) throws InterruptedException {
+        site.program(number).kill();
+        Thread.sleep(down);
+        site.start(number);
+        return List.of();
+    }
+
+    private List<String> stop(int number, Duration down) throws InterruptedException {
+        boolean stopped = site.program(number).stop();
+        Thread.sleep(down);
+        site.start(number);
+        return stopped
+                ? List.of()
+                : List.of((number == site.database() ? "the database" : "node" + number) + " does not stop in order");
+    }
+
+    private List<String> roll() throws InterruptedException {
+        List<String> faults = new ArrayList<>();
+        for (int node : site.nodes()) {
+            faults.addAll(stop(node, Duration.ZERO));
+            awaitWork(List.of(node), System.nanoTime()).ifPresent(faults::add);
+        }
+        return faults;
+    }
+
+    private List<String> cut(int one, List<Integer> others, Duration time) throws InterruptedException {
+        site.cut(one, others);
+        Thread.sleep(time);
+        site.heal(one, others);
+        return List.of();
+    }
+
+    /// Waits until each of these nodes has taken a donation that was sent since a moment, or no more are sent.
+    ///
+    /// @return what is wrong if they do not
+    Optional<String> awaitWork(List<Integer> nodes, long since) throws InterruptedException {
+        boolean work = clients.await(
+                books -> books.isSettled() || nodes.stream().allMatch(node -> books.hasTaken(node, since)),
+                WORKS_SECONDS);
+        return work
+                ? Optional.empty()
+                : Optional.of("no donation is taken within " + WORKS_SECONDS + " s by "
+                        + clients.read(books -> nodes.stream()
+                                .filter(node -> !books.hasTaken(node, since))
+                                .map(node -> "node" + node)
+                                .toList()));
+    }
+}

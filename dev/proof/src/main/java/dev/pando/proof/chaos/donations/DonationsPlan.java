@@ -1,0 +1,62 @@
+package dev.pando.proof.chaos.donations;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Random;
+
+/// What happens to the service, drawn from a seed without an end: the same seed and kinds give the same faults.
+/// Kinds are drawn in turns, each turn with all of them.
+final class DonationsPlan {
+
+    private static final int CUT_MILLIS_MIN = 8_000;
+    private static final int CUT_MILLIS_SPREAD = 3_000;
+    private static final int DOWN_MILLIS_MAX = 2_000;
+
+    private final Random random;
+    private final List<DonationsFault> kinds;
+    private final int nodes;
+    private final Deque<DonationsFault> turn = new ArrayDeque<>();
+    private int drawn;
+
+    /// One fault.
+    ///
+    /// @param number from 1
+    /// @param victim the node that it hits, if it hits one
+    /// @param cut how long nodes are cut off
+    /// @param down how long a program is left dead
+    record Cycle(int number, DonationsFault fault, int victim, Duration cut, Duration down) {
+
+        /// For people.
+        String what() {
+            return switch (fault) {
+                case KILL, STOP, CUT, CUT_LEDGER, CUT_CLIENTS -> fault.id() + " " + victim;
+                case ROLL, KILL_LEDGER, STOP_LEDGER -> fault.id();
+            };
+        }
+    }
+
+    DonationsPlan(long seed, List<DonationsFault> kinds, int nodes) {
+        this.random = new Random(seed);
+        this.kinds = List.copyOf(kinds);
+        this.nodes = nodes;
+    }
+
+    Cycle next() {
+        if (turn.isEmpty()) {
+            List<DonationsFault> all = new ArrayList<>(kinds);
+            Collections.shuffle(all, random);
+            turn.addAll(all);
+        }
+        drawn++;
+        return new Cycle(
+                drawn,
+                turn.remove(),
+                1 + random.nextInt(nodes),
+                Duration.ofMillis(CUT_MILLIS_MIN + random.nextInt(CUT_MILLIS_SPREAD)),
+                Duration.ofMillis(random.nextInt(DOWN_MILLIS_MAX)));
+    }
+}

@@ -1,0 +1,112 @@
+package dev.pando.proof.chaos.donations;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.pando.cli.Json;
+import dev.pando.proof.chaos.testbed.InjectedBug;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+
+/// The requests of the clients. Each one ends within [#PATIENCE].
+final class ServiceClient {
+
+    /// Shorter than the service's own limit, so that a client sometimes sends a donation again that is still being
+    /// recorded.
+    static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    private static final Duration CONNECT = Duration.ofSeconds(2);
+    private static final int CREATED = 201;
+
+    private final ObjectMapper mapper = Json.mapper();
+    private final HttpClient client = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(CONNECT)
+            .build();
+    private final InjectedBug plant;
+
+    /// @param plant a fault of the service that this stands in for
+    ServiceClient(InjectedBug plant) {
+        this.plant = plant;
+    }
+
+    /// An answer, or none.
+    ///
+    /// @param status 0 if there was none
+    /// @param retryAfter the seconds after which to send the request again
+    record Answer(int status, Optional<JsonNode> body, Optional<String> location, Optional<Integer> retryAfter) {
+
+        static final Answer NONE = new Answer(0, Optional.empty(), Optional.empty(), Optional.empty());
+
+        /// The currency and the amount in it, if it shows a donation.
+        Optional<String> shown() {
+            return body.filter(json -> json.has("currency") && json.has("amount"))
+                    .map(json -> json.get("currency").asText() + " "
+                            + json.get("amount").asText());
+        }
+    }
+
+    /// Sends a donation.
+    Answer give(String node, String token, Gift gift, Errand errand) throws InterruptedException {
+        String body = mapper.createObjectNode()
+                .put("donor", gift.donor())
+                .put("amount", gift.sent(errand).toPlainString())
+                .put("currency", gift.currency())
+                .put("region", "chaos")
+                .toString();
+        String key = "gift-" + gift.number() + (plant == InjectedBug.FORGET_KEY ? "-" + UUID.randomUUID() : "");
+        HttpRequest request = request(node, "/donations", token)
+                .header("Idempotency-Key", key)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        if (plant == InjectedBug.ANSWER_EARLY && gift.kind() == Gift.Kind.PLAIN) {
+            var _ = client.sendAsync(request, HttpResponse.BodyHandlers.discarding());
+            return new Answer(
+                    CREATED,
+                    Optional.of(mapper.createObjectNode()
+                            .put("currency", gift.currency())
+                            .put("amount", gift.amount().toPlainString())),
+                    Optional.empty(),
+                    Optional.empty());
+        }
+        return send(request);
+    }
+
+    Answer get(String node, String token, String path) throws InterruptedException {
+        return send(request(node, path, token).GET().build());
+    }
+
+    private static HttpRequest.Builder request(String node, String path, String token) {
+        return HttpRequest.newBuilder(URI.create("http://" + node + path))
+                .timeout(PATIENCE)
+                .header("Authorization", "Bearer " + token);
+    }
+
+    private Answer send(HttpRequest request) throws InterruptedException {
+        try {
+            HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+            return new Answer(
+                    response.statusCode(),
+                    json(response.body()),
+                    response.headers().firstValue("Location"),
+                    response.headers().firstValue("Retry-After").map(Integer::valueOf));
+        } catch (IOException e) {
+            return Answer.NONE;
+        }
+    }
+
+    private Optional<JsonNode> json(String body) {
+        try {
+            return Optional.of(mapper.readTree(body));
+        } catch (JsonProcessingException e) {
+            return Optional.empty();
+        }
+    }
+}

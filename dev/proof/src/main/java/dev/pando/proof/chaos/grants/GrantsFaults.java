@@ -1,0 +1,224 @@
+package dev.pando.proof.chaos.grants;
+
+import dev.pando.proof.chaos.testbed.GrantsSnapshot;
+import dev.pando.proof.chaos.testbed.InjectedBug;
+import dev.pando.proof.chaos.testbed.Member;
+import dev.pando.proof.chaos.testbed.PlannedFault.Way;
+import dev.pando.proof.chaos.testbed.Request;
+import dev.pando.proof.chaos.testbed.Testbed;
+import dev.pando.testkit.TemporaryFolder;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/// Lets faults happen to those who vote, lead or hold names at the time.
+final class GrantsFaults {
+
+    private static final long LEADS = Testbed.seconds(30);
+    private static final long LOOK_AGAIN = Testbed.seconds(1) / 10;
+    /// How long the others go on without a leader that was killed, once they have another one.
+    private static final long WITHOUT = Testbed.seconds(1);
+
+    /// How long there is no voter when all were killed, at least.
+    private static final long VOTERLESS = Testbed.seconds(4);
+
+    private static final int SKEW_MINUTES = 30;
+    private static final int FORGETFUL = 2;
+
+    private final Testbed testbed;
+    private final OperationLog operationLog;
+    private final TemporaryFolder journals;
+    private final InjectedBug plant;
+
+    /// What happened, and when.
+    ///
+    /// @param begun since when it has lasted
+    /// @param ending until when it did
+    /// @param healed when all nodes were there again, and could hear each other
+    /// @param alone who could reach no majority of the voters while it lasted
+    /// @param leaderless it began with the end of the leader's process
+    record Span(
+            String what,
+            long begun,
+            long ending,
+            long healed,
+            List<String> alone,
+            boolean leaderless,
+            List<String> faults) {}
+
+    /// Who votes now, and who leads.
+    private record Council(List<Integer> voters, int leader) {}
+
+    /// See [Span].
+    private record Times(long begun, long ending, long healed, List<String> faults) {
+        /// Of what was over in an instant.
+        static Times since(long begun) {
+            long now = System.nanoTime();
+            return new Times(begun, now, now, List.of());
+        }
+    }
+
+    GrantsFaults(Testbed testbed, OperationLog operationLog, TemporaryFolder journals, InjectedBug plant) {
+        this.testbed = testbed;
+        this.operationLog = operationLog;
+        this.journals = journals;
+        this.plant = plant;
+    }
+
+    /// Lets a fault happen, to its end.
+    Span by(GrantsCycle cycle) throws IOException, InterruptedException {
+        Council council = council();
+        List<Integer> hit = cycle.hit(council.voters(), council.leader());
+        String what =
+                cycle.fault().id() + " " + hit.stream().map(String::valueOf).collect(Collectors.joining(","));
+        testbed.say("cycle " + cycle.number() + ": " + what);
+        long hold = Duration.ofMillis(cycle.holdMillis()).toNanos();
+        Times times = switch (cycle.fault()) {
+            case KILL_LEADER -> killLeader(cycle, hit.getFirst());
+            case RESTART_VOTERS -> restart(cycle, hit);
+            case REPLACE_VOTER -> replace(hit.getFirst(), hit.getLast());
+            case CUT_LEADER, SPLIT, RING -> {
+                List<Way> lost = cycle.lost(hit);
+                yield hold(
+                        hold,
+                        () -> testbed.network().cut(lost),
+                        () -> testbed.network().heal(lost));
+            }
+            case STOP_LEADER, STOP_HOLDER -> {
+                Member stopped = testbed.member(hit.getFirst());
+                yield hold(hold, stopped::pause, stopped::goOn);
+            }
+            case SKEW -> hold(hold, () -> setClocks(hit, SKEW_MINUTES), () -> setClocks(hit, 0));
+        };
+        return new Span(
+                what,
+                times.begun(),
+                times.ending(),
+                times.healed(),
+                cycle.alone(hit).stream().map(testbed::name).toList(),
+                cycle.fault() == GrantsFault.KILL_LEADER,
+                times.faults());
+    }
+
+    private Times hold(long nanos, Runnable begin, Runnable end) throws InterruptedException {
+        begin.run();
+        long begun = System.nanoTime();
+        testbed.pass(nanos);
+        Times times = Times.since(begun);
+        end.run();
+        return times;
+    }
+
+    /// Asks until a voter says of itself that it leads.
+    private Council council() throws InterruptedException {
+        long until = System.nanoTime() + LEADS;
+        while (System.nanoTime() - until < 0) {
+            for (Map.Entry<String, Member> member : testbed.members().entrySet()) {
+                GrantsSnapshot snapshot = member.getValue().stands();
+                if (snapshot.leader().equals(Optional.of(member.getKey()))) {
+                    return new Council(
+                            snapshot.voters().stream().map(this::number).toList(), number(member.getKey()));
+                }
+            }
+            testbed.pass(LOOK_AGAIN);
+        }
+        throw new IllegalStateException("no voter leads, though nothing happens to them");
+    }
+
+    private int number(String name) {
+        return testbed.names().indexOf(name) + 1;
+    }
+
+    private Times killLeader(GrantsCycle cycle, int leader) throws IOException, InterruptedException {
+        kill(List.of(leader));
+        long killed = System.nanoTime();
+        List<String> others =
+                cycle.others(List.of(leader)).stream().map(testbed::name).toList();
+        boolean granted = awaitGrant(others, killed);
+        testbed.pass(WITHOUT);
+        List<String> faults = granted
+                ? List.of()
+                : List.of("no name was granted within " + LEADS / Testbed.seconds(1) + " s without the leader");
+        long ending = System.nanoTime();
+        return new Times(killed, ending, start(cycle, List.of(leader)), faults);
+    }
+
+    /// Waits until one of these nodes was granted a name that it has asked for since a moment.
+    private boolean awaitGrant(List<String> nodes, long since) throws InterruptedException {
+        return await(() -> nodes.stream().anyMatch(node -> operationLog.hasGranted(node, since)), since);
+    }
+
+    private boolean await(BooleanSupplier seen, long since) throws InterruptedException {
+        while (!seen.getAsBoolean()) {
+            if (System.nanoTime() - since > LEADS) {
+                return false;
+            }
+            testbed.pass(LOOK_AGAIN);
+        }
+        return true;
+    }
+
+    private void kill(List<Integer> nodes) {
+        nodes.forEach(node -> testbed.member(node).kill());
+        nodes.forEach(node -> testbed.member(node).close());
+    }
+
+    /// Starts nodes again, all at once, and has them ask for names.
+    ///
+    /// @return when they were there
+    private long start(GrantsCycle cycle, List<Integer> nodes) throws IOException {
+        for (int node : nodes) {
+            testbed.start(node);
+        }
+        nodes.forEach(node -> testbed.member(node).stands(Request.What.WORK, "", cycle.number()));
+        return System.nanoTime();
+    }
+
+    private Times restart(GrantsCycle cycle, List<Integer> voters) throws IOException, InterruptedException {
+        kill(voters);
+        long killed = System.nanoTime();
+        if (plant == InjectedBug.FORGET_LOG) {
+            forget(cycle, voters.subList(0, FORGETFUL));
+            return new Times(killed, killed, start(cycle, voters.subList(FORGETFUL, voters.size())), List.of());
+        }
+        testbed.pass(VOTERLESS);
+        List<String> others = cycle.others(voters).stream().map(testbed::name).toList();
+        boolean heard = await(() -> others.stream().allMatch(node -> operationLog.hasHeard(node, killed)), killed);
+        List<String> faults = heard ? List.of() : List.of("who asked without a voter was left waiting");
+        long ending = System.nanoTime();
+        return new Times(killed, ending, start(cycle, voters), faults);
+    }
+
+    /// Has some voters start without their logs, and grant names before the others are back.
+    private void forget(GrantsCycle cycle, List<Integer> voters) throws IOException, InterruptedException {
+        for (int voter : voters) {
+            journals.remove(testbed.name(voter));
+        }
+        long started = start(cycle, voters);
+        awaitGrant(voters.stream().map(testbed::name).toList(), started);
+    }
+
+    private Times replace(int former, int next) {
+        long begun = System.nanoTime();
+        Member anybody = testbed.member(next);
+        List<String> faults = new ArrayList<>(
+                anybody.stands(Request.What.ADD, testbed.name(next), 0).faults());
+        faults.addAll(
+                anybody.stands(Request.What.REMOVE, testbed.name(former), 0).faults());
+        long ended = System.nanoTime();
+        return new Times(begun, ended, ended, faults);
+    }
+
+    /// Sets the first one's clock behind, the last one's ahead, and the others' in between.
+    private void setClocks(List<Integer> nodes, int minutesApart) {
+        for (int i = 0; i < nodes.size(); i++) {
+            int ahead = (i - nodes.size() / 2) * minutesApart;
+            testbed.member(nodes.get(i)).stands(Request.What.SET_CLOCK, "", ahead);
+        }
+    }
+}

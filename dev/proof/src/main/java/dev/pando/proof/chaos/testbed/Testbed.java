@@ -1,0 +1,515 @@
+package dev.pando.proof.chaos.testbed;
+
+import dev.pando.cluster.ClusterConfig;
+import dev.pando.cluster.Cookie;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+/// A network with nodes in it, and the faults that happen to them: carries a plan out, cycle after cycle. What the
+/// nodes do, and what is looked at, is for its user.
+public final class Testbed implements AutoCloseable {
+
+    public static final double MILLI = 1e6;
+
+    private static final long START = seconds(90);
+    private static final Duration MERGE = Duration.ofSeconds(20);
+    /// For all looks after one fault.
+    private static final long LOOK = seconds(120);
+    private static final long QUIET = seconds(2);
+    /// Where a node may notice a loss only after the fault is over.
+    private static final long QUIET_LATE = seconds(7);
+    private static final long NOTICE = seconds(15);
+    private static final long TOGETHER = seconds(1);
+    private static final long TURN = seconds(1);
+    private static final int TURNS = 10;
+
+    private final Setting setting;
+    private final long mergeNanos;
+    private final Network network;
+    private final History history = new History();
+    private final Map<Integer, Member> members = new ConcurrentHashMap<>();
+    private final Map<Integer, Integer> ports = new ConcurrentHashMap<>();
+    /// Processes whose name another one has now.
+    private final List<Member> replaced = new CopyOnWriteArrayList<>();
+    private final Set<String> leftOut = new LinkedHashSet<>();
+    private final String cookie = Cookie.random().secret();
+    private volatile List<String> flags = List.of();
+    private volatile Duration failureTimeout = ClusterConfig.FAILURE_TIMEOUT;
+    private final Thread shutdown = new Thread(this::remove, "pando-chaos-shutdown");
+
+    /// What is the same in all cycles.
+    ///
+    /// @param nodesMax how many nodes there will be at last
+    /// @param names how many names all nodes are to hold together, or children to run
+    /// @param stop how long a process is stopped
+    /// @param journals where voters keep their logs; empty when there are none
+    public record Setting(
+            int nodesMax,
+            NodeSettings.Work work,
+            int names,
+            InjectedBug plant,
+            Duration stop,
+            String logLevel,
+            Consumer<String> progress,
+            String journals) {
+
+        /// Without voters.
+        public Setting(
+                int nodesMax,
+                NodeSettings.Work work,
+                int names,
+                InjectedBug plant,
+                Duration stop,
+                String logLevel,
+                Consumer<String> progress) {
+            this(nodesMax, work, names, plant, stop, logLevel, progress, "");
+        }
+    }
+
+    /// What is done beside a fault.
+    public interface Attendant {
+        default void before(PlannedFault cycle) {}
+
+        default void begun(PlannedFault cycle) {}
+
+        /// The fault lasts still, and is about to end.
+        default void ending(PlannedFault cycle) throws InterruptedException {}
+    }
+
+    /// When a fault was.
+    ///
+    /// @param gone from a kill until the process was gone
+    public record Span(long begun, long healed, Optional<Double> gone) {
+        public Span(long begun, long healed) {
+            this(begun, healed, Optional.empty());
+        }
+    }
+
+    /// One cycle.
+    public interface Act<C extends Outcome> {
+        C play(PlannedFault cycle) throws IOException, InterruptedException;
+    }
+
+    /// Makes what is told of a cycle that could not be carried out.
+    public interface Failure<C extends Outcome> {
+        C of(PlannedFault cycle, String why);
+    }
+
+    /// What came of a cycle.
+    public interface Outcome {
+        /// From the end of the fault until all had sessions with all again, if they had.
+        Optional<Double> remerge();
+
+        List<String> faults();
+    }
+
+    /// What is looked at when all have sessions with all again.
+    public interface Look<F> {
+        F look() throws InterruptedException;
+    }
+
+    /// What was found then, or why there was nothing to be looked at.
+    public record Looked<F>(Optional<F> found, List<String> faults) {}
+
+    public Testbed(Setting setting) {
+        this(setting, MERGE);
+    }
+
+    /// One that waits for another time until all nodes have sessions with all others again.
+    public Testbed(Setting setting, Duration merge) {
+        this.setting = setting;
+        this.mergeNanos = merge.toNanos();
+        this.network = new Network(setting.nodesMax());
+    }
+
+    public static long seconds(long seconds) {
+        return Duration.ofSeconds(seconds).toNanos();
+    }
+
+    public History history() {
+        return history;
+    }
+
+    public Network network() {
+        return network;
+    }
+
+    /// What this machine cannot do.
+    public List<String> leftOut() {
+        return List.copyOf(leftOut);
+    }
+
+    // ---- from start to end
+
+    /// Carries a plan out; ends early when a node does not answer, or they do not find each other again.
+    ///
+    /// @throws IllegalStateException when the nodes do not find each other to begin with
+    public <C extends Outcome> List<C> play(Plan plan, Act<C> act, Failure<C> failure)
+            throws IOException, InterruptedException {
+        open();
+        List<C> done = new ArrayList<>();
+        for (PlannedFault cycle : plan.cycles()) {
+            grow(cycle.nodes());
+            say("cycle %d of %d: %s".formatted(cycle.number(), plan.cycles().size(), cycle.what()));
+            C outcome = outcome(cycle, act, failure);
+            done.add(outcome);
+            outcome.faults().forEach(fault -> say("  " + fault));
+            if (outcome.remerge().isEmpty()) {
+                say("not all nodes are there again: that is the end of it");
+                break;
+            }
+        }
+        return done;
+    }
+
+    /// What was found in the cycles before it is not to be lost with a node.
+    private static <C extends Outcome> C outcome(PlannedFault cycle, Act<C> act, Failure<C> failure)
+            throws IOException, InterruptedException {
+        try {
+            return act.play(cycle);
+        } catch (Member.SilentException e) {
+            return failure.of(cycle, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// Opens the network, which has no nodes yet.
+    public void open() {
+        Runtime.getRuntime().addShutdownHook(shutdown);
+        Network.sweep();
+        network.open();
+    }
+
+    public void say(String what) {
+        setting.progress().accept(what);
+    }
+
+    /// Starts nodes until there are so many, and waits until they are one cluster.
+    ///
+    /// @throws IllegalStateException when they do not find each other
+    public void grow(int nodes) throws IOException, InterruptedException {
+        boolean grown = false;
+        for (int node = members.size() + 1; node <= nodes; node++) {
+            network.add(node);
+            start(node);
+            grown = true;
+        }
+        if (grown && !history.await(() -> history.isTogether(names()), System.nanoTime() + START)) {
+            throw new IllegalStateException(
+                    "the nodes do not find each other; missing: " + String.join(", ", history.missing(names())));
+        }
+        if (grown) {
+            say(members.size() + " nodes are one cluster");
+            history.awaitQuiet(System.nanoTime() + mergeNanos, QUIET);
+        }
+    }
+
+    /// Starts a node that is not there yet, or has been killed.
+    public void start(int node) throws IOException {
+        members.put(node, Member.start(network.inside(node), settings(node), flags, setting.logLevel(), history));
+    }
+
+    /// What a node is told when it starts.
+    public NodeSettings settings(int node) {
+        List<String> others = new ArrayList<>();
+        List<String> hosts = new ArrayList<>();
+        for (int other = 1; other <= setting.nodesMax(); other++) {
+            hosts.add(Network.address(other) + ":" + port(other));
+            if (other != node) {
+                others.add("node" + other);
+            }
+        }
+        return new NodeSettings(
+                "node" + node,
+                Network.address(node),
+                port(node),
+                others,
+                hosts,
+                cookie,
+                setting.work(),
+                setting.names(),
+                setting.plant().isIn(node) ? setting.plant() : InjectedBug.NONE,
+                setting.journals(),
+                failureTimeout.toSeconds());
+    }
+
+    /// Gives the JVMs of nodes flags that start from now on.
+    public void use(List<String> moreFlags) {
+        flags = List.copyOf(moreFlags);
+    }
+
+    /// Gives nodes that start from now on another failure timeout than the default.
+    public void failureTimeout(Duration timeout) {
+        failureTimeout = timeout;
+    }
+
+    private int port(int node) {
+        return ports.getOrDefault(node, NodeSettings.PORT);
+    }
+
+    // ---- who is there
+
+    /// Processes that go on though another one has taken their name, until the next fault.
+    public List<Member> replaced() {
+        return List.copyOf(replaced);
+    }
+
+    /// All, by their names.
+    public Map<String, Member> members() {
+        Map<String, Member> all = new TreeMap<>();
+        members.values().forEach(member -> all.put(member.name(), member));
+        return all;
+    }
+
+    public List<String> names() {
+        return List.copyOf(members().keySet());
+    }
+
+    public Member member(int node) {
+        Member member = members.get(node);
+        if (member == null) {
+            throw new IllegalStateException("there is no node" + node);
+        }
+        return member;
+    }
+
+    public String name(int node) {
+        return member(node).name();
+    }
+
+    /// All but those that suffer.
+    public List<Member> others(PlannedFault cycle) {
+        return cycle.all().stream()
+                .filter(node -> !cycle.parts().getFirst().contains(node))
+                .map(this::member)
+                .toList();
+    }
+
+    public void pass(long nanos) throws InterruptedException {
+        history.await(() -> false, System.nanoTime() + nanos);
+    }
+
+    // ---- the faults
+
+    /// Lets a cycle's fault happen, to its end.
+    public Span disturb(PlannedFault cycle, Attendant attendant) throws IOException, InterruptedException {
+        replaced.forEach(Member::close);
+        replaced.clear();
+        attendant.before(cycle);
+        return switch (cycle.fault()) {
+            case CUT_2_1, CUT_2_2, CUT_3_1, CUT_1_1_1, CUT_4_1, CUT_3_2, CUT_2_2_1, CUT_2_1_1, ONE_WAY ->
+                hold(cycle, attendant, hold(cycle), () -> network.cut(cycle.lost()), () -> network.heal(cycle.lost()));
+            case CUT_TWICE -> cutTwice(cycle, attendant);
+            case FLAP -> flap(cycle, attendant);
+            case SLOW ->
+                hold(
+                        cycle,
+                        attendant,
+                        hold(cycle),
+                        () -> network.slow(cycle.victim()).ifPresent(leftOut::add),
+                        () -> network.quick(cycle.victim()));
+            case STOP -> {
+                Member victim = member(cycle.victim());
+                yield hold(cycle, attendant, setting.stop().toNanos(), victim::pause, victim::goOn);
+            }
+            case KILL -> kill(cycle, attendant);
+            case LOST_LINK ->
+                hold(
+                        cycle,
+                        attendant,
+                        2 * hold(cycle),
+                        () -> network.cut(cycle.lost()),
+                        () -> network.heal(cycle.lost()));
+            case LEAVE -> leave(cycle, attendant);
+            case REPLACE -> replace(cycle, attendant);
+            case BUSY -> {
+                Member victim = member(cycle.victim());
+                Duration time = Duration.ofMillis(cycle.holdMillis());
+                yield hold(cycle, attendant, time.toNanos(), () -> victim.compute(time), () -> {});
+            }
+        };
+    }
+
+    private static long hold(PlannedFault cycle) {
+        return Duration.ofMillis(cycle.holdMillis()).toNanos();
+    }
+
+    private Span hold(PlannedFault cycle, Attendant attendant, long nanos, Runnable begin, Runnable end)
+            throws InterruptedException {
+        long begun = System.nanoTime();
+        begin.run();
+        attendant.begun(cycle);
+        pass(nanos);
+        attendant.ending(cycle);
+        long healed = System.nanoTime();
+        end.run();
+        return new Span(begun, healed);
+    }
+
+    /// Parts the first part from the rest, then heals that and parts the last one at the same moment.
+    private Span cutTwice(PlannedFault cycle, Attendant attendant) throws InterruptedException {
+        long begun = System.nanoTime();
+        List<PlannedFault.Way> first = cycle.around(cycle.parts().getFirst());
+        List<PlannedFault.Way> second = cycle.around(cycle.parts().getLast());
+        network.cut(first);
+        attendant.begun(cycle);
+        pass(hold(cycle));
+        network.heal(first);
+        network.cut(second);
+        pass(hold(cycle));
+        attendant.ending(cycle);
+        long healed = System.nanoTime();
+        network.heal(second);
+        return new Span(begun, healed);
+    }
+
+    private Span flap(PlannedFault cycle, Attendant attendant) throws InterruptedException {
+        long begun = System.nanoTime();
+        attendant.begun(cycle);
+        for (int turn = 1; turn < TURNS; turn++) {
+            network.cut(cycle.lost());
+            pass(TURN);
+            network.heal(cycle.lost());
+            pass(TURN);
+        }
+        network.cut(cycle.lost());
+        pass(TURN);
+        attendant.ending(cycle);
+        long healed = System.nanoTime();
+        network.heal(cycle.lost());
+        return new Span(begun, healed);
+    }
+
+    private Span kill(PlannedFault cycle, Attendant attendant) throws IOException, InterruptedException {
+        Member victim = member(cycle.victim());
+        long begun = System.nanoTime();
+        victim.kill();
+        victim.close();
+        double gone = (System.nanoTime() - begun) / MILLI;
+        attendant.begun(cycle);
+        List<Member> others = others(cycle);
+        history.await(
+                () -> others.stream().noneMatch(other -> history.sees(other.name(), victim.name())), begun + NOTICE);
+        attendant.ending(cycle);
+        long healed = System.nanoTime();
+        start(cycle.victim());
+        return new Span(begun, healed, Optional.of(gone));
+    }
+
+    private Span leave(PlannedFault cycle, Attendant attendant) throws IOException, InterruptedException {
+        List<Integer> leaving = cycle.parts().getFirst();
+        long begun = System.nanoTime();
+        leaving.forEach(node -> member(node).leave());
+        attendant.begun(cycle);
+        for (int node : leaving) {
+            if (!member(node).awaitEnd()) {
+                history.fault(name(node) + " does not come to a stop");
+            }
+            member(node).close();
+        }
+        attendant.ending(cycle);
+        long healed = System.nanoTime();
+        for (int node : leaving) {
+            start(node);
+        }
+        return new Span(begun, healed);
+    }
+
+    private Span replace(PlannedFault cycle, Attendant attendant) throws IOException, InterruptedException {
+        int node = cycle.victim();
+        Member old = member(node);
+        long begun = System.nanoTime();
+        old.pause();
+        replaced.add(old);
+        attendant.begun(cycle);
+        List<Member> others = others(cycle);
+        history.await(() -> others.stream().noneMatch(other -> history.sees(other.name(), old.name())), begun + NOTICE);
+        // The one that is stopped holds its port.
+        ports.put(node, port(node) == NodeSettings.PORT ? NodeSettings.PORT_OF_NEXT : NodeSettings.PORT);
+        start(node);
+        awaitSessions(System.nanoTime());
+        attendant.ending(cycle);
+        long healed = System.nanoTime();
+        old.goOn();
+        return new Span(begun, healed);
+    }
+
+    // ---- after a fault
+
+    /// Waits until all have sessions with all again, whether it stays so or not.
+    public boolean awaitSessions(long healed) throws InterruptedException {
+        return history.await(() -> history.isTogether(names()), healed + mergeNanos);
+    }
+
+    /// Lets the nodes go on with their work until a second after all have met again.
+    public void passTogether(Span fault) throws InterruptedException {
+        awaitSessions(fault.healed());
+        pass(TOGETHER);
+    }
+
+    /// Waits until all nodes agree on what they hold, or one of them notices something.
+    public void awaitAgreement(long nanos) throws InterruptedException {
+        int size = history.size();
+        history.await(() -> history.size() > size || agreement().isPresent(), System.nanoTime() + nanos);
+    }
+
+    /// Since when they agree, if they do.
+    public Optional<Agreement> agreement() {
+        return Agreement.since(history.samples(), Set.copyOf(names()));
+    }
+
+    /// Waits until all have sessions with all and nothing changes any more, and looks. What a node notices while this
+    /// looks makes it look again.
+    public <F> Looked<F> lookWhenQuiet(PlannedFault cycle, long healed, Look<F> look) throws InterruptedException {
+        long quiet = cycle.fault().isClean() ? QUIET : QUIET_LATE;
+        long until = healed + mergeNanos;
+        while (history.awaitMerged(names(), until, quiet)) {
+            int size = history.size();
+            F found = look.look();
+            if (history.size() == size) {
+                return new Looked<>(Optional.of(found), List.of());
+            }
+            until = Math.min(System.nanoTime() + mergeNanos, healed + LOOK);
+        }
+        List<String> missing = history.missing(names());
+        String what = missing.isEmpty() ? "sessions come and go" : "missing: " + String.join(", ", missing);
+        return new Looked<>(
+                Optional.empty(),
+                List.of("not one cluster again within " + (until - healed) / seconds(1) + " s; " + what));
+    }
+
+    /// The moment of the last event, or that in which the fault ended.
+    public static long last(List<History.Event> events, long healed) {
+        return events.stream().mapToLong(History.Event::nanos).max().orElse(healed);
+    }
+
+    // ---- the end
+
+    private void remove() {
+        members.values().forEach(Member::kill);
+        replaced.forEach(Member::kill);
+        network.close();
+    }
+
+    @Override
+    public void close() {
+        members.values().forEach(Member::kill);
+        members.values().forEach(Member::close);
+        replaced.forEach(Member::close);
+        network.close();
+        try {
+            Runtime.getRuntime().removeShutdownHook(shutdown);
+        } catch (IllegalStateException e) {
+            // It is running: this is the end of the process.
+        }
+    }
+}

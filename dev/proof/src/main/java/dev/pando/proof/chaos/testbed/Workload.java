@@ -1,0 +1,15 @@
+package dev.pando.proof.chaos.testbed;
+
+import dev.pando.core.ChildSpec;
+import java.util.List;
+
+/// What a node in a namespace does.
+public interface Workload {
+
+    /// Starts what is there before the cluster is.
+    ///
+    /// @return what the node's tree has after the cluster
+    List<ChildSpec> prepare();
+
+    NodeLine.Answered answer(Request ask);
+}

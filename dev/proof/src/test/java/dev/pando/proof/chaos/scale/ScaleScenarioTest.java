@@ -1,0 +1,51 @@
+package dev.pando.proof.chaos.scale;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.core.NodeName;
+import dev.pando.core.Pid;
+import dev.pando.proof.chaos.testbed.NodeLine.Counted;
+import dev.pando.proof.chaos.testbed.Sample.Sum;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class ScaleScenarioTest {
+
+    private static final Pid ONE = new Pid(NodeName.of("a"), 1, 1);
+    private static final Pid OTHER = new Pid(NodeName.of("b"), 1, 1);
+    private static final Sum KEY_OF_ONE = Sum.NONE.plus("k", ONE);
+    private static final Sum KEY_OF_OTHER = Sum.NONE.plus("k", OTHER);
+    private static final Sum MEMBER = Sum.NONE.plus("g", ONE);
+
+    private static Counted node(Sum held, Sum joined, Sum found, Sum members) {
+        return new Counted(1, held, joined, found, members);
+    }
+
+    @Test
+    void nothingIsWrongWhenEachNodeFindsWhatAllHold() {
+        assertThat(ScaleScenario.wrong(
+                        Map.of(
+                                1, node(KEY_OF_ONE, MEMBER, KEY_OF_ONE, MEMBER),
+                                2, node(Sum.NONE, Sum.NONE, KEY_OF_ONE, MEMBER)),
+                        1))
+                .isEmpty();
+    }
+
+    @Test
+    void aLostEntryIsFoundToBeMissing() {
+        assertThat(ScaleScenario.wrong(Map.of(1, node(Sum.NONE, Sum.NONE, Sum.NONE, Sum.NONE)), 1))
+                .containsExactly("0 entries live, and not 1");
+    }
+
+    @Test
+    void aNodeThatFindsAnotherHolderIsNamed() {
+        assertThat(ScaleScenario.wrong(Map.of(1, node(KEY_OF_ONE, MEMBER, KEY_OF_OTHER, MEMBER)), 1))
+                .containsExactly("node1 finds other names than there are: 1 of 1");
+    }
+
+    @Test
+    void aMemberThatIsThereTwiceIsFound() {
+        assertThat(ScaleScenario.wrong(Map.of(1, node(KEY_OF_ONE, MEMBER, KEY_OF_ONE, MEMBER.plus(MEMBER))), 1))
+                .containsExactly("node1 finds other members of groups than there are: 2 of 1");
+    }
+}

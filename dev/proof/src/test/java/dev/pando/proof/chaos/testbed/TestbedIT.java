@@ -1,0 +1,91 @@
+package dev.pando.proof.chaos.testbed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.pando.cli.Main;
+import dev.pando.tools.Tools;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// What is left of a run in which a node ends that was not to.
+@Tag("thorough")
+@Timeout(240)
+final class TestbedIT {
+
+    /// Kills a node as soon as the second cycle is announced.
+    private static final class Killer extends StringWriter {
+
+        private boolean done;
+
+        @Override
+        public void write(String text, int from, int length) {
+            super.write(text, from, length);
+            if (!done && text.startsWith("cycle 2 of 3")) {
+                done = true;
+                ProcessHandle.current()
+                        .descendants()
+                        .filter(Killer::isFirstNode)
+                        .forEach(ProcessHandle::destroyForcibly);
+            }
+        }
+
+        /// The JDK does not tell a command line as long as this one.
+        private static boolean isFirstNode(ProcessHandle process) {
+            try {
+                return Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"))
+                        .contains("-Dpando.process=node1\0");
+            } catch (IOException e) {
+                // It has ended meanwhile.
+                return false;
+            }
+        }
+    }
+
+    @BeforeAll
+    static void canBeDoneHere() {
+        Tools.need(Network.obstacle().map(why -> "chaos horde " + why));
+    }
+
+    @Test
+    void whatWasFoundBeforeANodeBrokeIsToldAllTheSame() throws Exception {
+        StringWriter out = new StringWriter();
+        Killer err = new Killer();
+
+        int exit = Main.commandLine()
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(err, true))
+                .execute(
+                        "chaos",
+                        "horde",
+                        "--json",
+                        "--seed",
+                        "1",
+                        "--cycles",
+                        "3",
+                        "--children",
+                        "100",
+                        "--nodes",
+                        "3",
+                        "--only",
+                        "cut-2-1");
+
+        assertThat(exit).as("%s", err).isOne();
+        JsonNode cycles = new ObjectMapper().readTree(out.toString()).get("cycles");
+        assertThat(cycles).hasSize(2);
+        assertThat(cycles.get(0).get("faults")).isEmpty();
+        assertThat(cycles.get(1).get("faults"))
+                .singleElement()
+                .extracting(JsonNode::asText)
+                .asString()
+                .startsWith("node1@localhost ");
+    }
+}
