@@ -2,11 +2,11 @@
 
 import type { ComponentType } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { Login } from "@shared/login";
+import { back, type Route, useRoute } from "@shared/route";
 import { useModel } from "./hooks";
 import { ActionDialog } from "./parts/action";
-import { Login } from "./parts/login";
 import { Summary } from "./parts/summary";
-import { back, type Route, useRoute } from "./route";
 import { ChildrenView } from "./views/children";
 import { ClusterView } from "./views/cluster";
 import { NamesView } from "./views/names";
@@ -71,7 +71,7 @@ export function App() {
                 <View key={name} {...route} />
             </main>
             <ActionDialog />
-            <Login />
+            <Login closed="This console is not open to all." giver="The cluster's operator" verb="Open the console" />
         </>
     );
 }

@@ -1,6 +1,6 @@
 // Follows the stream of events. `EventSource` could not send a token.
 
-import { request } from "./api";
+import { request } from "@shared/request";
 
 /** The server writes at least every 10 seconds. */
 const SILENCE_MILLIS = 25_000;

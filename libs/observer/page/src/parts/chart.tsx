@@ -2,7 +2,7 @@
 
 import { useEffect, useRef } from "preact/hooks";
 import uPlot from "uplot";
-import { useMedia, useSize } from "../hooks";
+import { useMedia, useSize } from "@shared/hooks";
 import { duration, short } from "../text";
 
 const HEIGHT = 150;

@@ -1,7 +1,7 @@
 // One child: where it runs, where it was before, and why.
 
+import { setParams } from "@shared/route";
 import { type KnownChild, model } from "../model";
-import { setParams } from "../route";
 import { fate, reason, short, time } from "../text";
 import { ActionButton } from "./action";
 import { Panel } from "./panel";

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import { useEffect, useId, useState } from "preact/hooks";
-import { PHONE, useMedia, useSize } from "../hooks";
+import { PHONE, useMedia, useSize } from "@shared/hooks";
 
 /** Rows that are drawn above and below the visible ones, so that scrolling shows no gaps. */
 const MARGIN_ROWS = 8;

@@ -1,7 +1,7 @@
 // A square for each child on a node, coloured by the reason why it runs there.
 
 import { useEffect } from "preact/hooks";
-import { PHONE, useMedia, useSize } from "../hooks";
+import { PHONE, useMedia, useSize } from "@shared/hooks";
 import type { KnownChild } from "../model";
 import { FATES, fate, reason } from "../text";
 

@@ -1,8 +1,8 @@
 // The children of each node side by side: how many there are, and why they run there.
 
 import { useMemo } from "preact/hooks";
+import { setParams } from "@shared/route";
 import { type Children, type KnownChild, model } from "../model";
-import { setParams } from "../route";
 import { count, FATE_ORDER, FATES, fate, many, short } from "../text";
 import { ChildrenMap } from "./map";
 

@@ -1,7 +1,7 @@
 // Pages of a long table that the server keeps: only those are asked for whose rows are visible.
 
 import { useEffect, useRef, useState } from "preact/hooks";
-import { get } from "../api";
+import { get } from "@shared/request";
 
 const PAGE = 200;
 const REFRESH_MILLIS = 3_000;

@@ -1,4 +1,4 @@
-import { link } from "../route";
+import { link } from "@shared/route";
 
 /** Leads to what is known of the process. */
 export function ProcessLink({ node, pid }: { node: string; pid: string }) {

@@ -1,7 +1,7 @@
 // One process: its state, and who is linked to it.
 
+import { setParams } from "@shared/route";
 import { type Answer, useGet } from "../hooks";
-import { setParams } from "../route";
 import { count, time } from "../text";
 import type { ProcessDetails as KnownProcess } from "../types";
 import { ActionButton } from "./action";

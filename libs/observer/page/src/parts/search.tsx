@@ -1,4 +1,4 @@
-import { setParams } from "../route";
+import { setParams } from "@shared/route";
 
 /** A search field whose text is in the address, too. */
 export function Search({ what, value, onChange }: { what: string; value: string; onChange: (text: string) => void }) {

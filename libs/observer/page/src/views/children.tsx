@@ -1,13 +1,13 @@
 // Where each child of a distributed supervisor runs, since when, and why.
 
 import { useMemo, useState } from "preact/hooks";
+import { type Route, setParams } from "@shared/route";
 import { useModel } from "../hooks";
 import { cameFrom, type Children, type KnownChild } from "../model";
 import { ChildDetails } from "../parts/child";
 import { List } from "../parts/list";
 import { Maps } from "../parts/maps";
 import { Search } from "../parts/search";
-import { type Route, setParams } from "../route";
 import { count, FATE_ORDER, FATES, fate, many, reason, short, time } from "../text";
 
 const COLUMNS = [

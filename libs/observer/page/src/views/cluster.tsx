@@ -1,11 +1,11 @@
 // The cluster at a glance: its nodes, who sees whom, supervisors, and charts.
 
+import { link } from "@shared/route";
 import { useModel } from "../hooks";
 import { model } from "../model";
 import { ActionButton } from "../parts/action";
 import { Charts } from "../parts/charts";
 import { Links } from "../parts/links";
-import { link } from "../route";
 import { QUEUED_MAX, SKEW_MAX_MILLIS } from "../limits";
 import { bytes, count, duration, many, percent, short } from "../text";
 import type { ClusterNode, Lookup, Supervisor } from "../types";

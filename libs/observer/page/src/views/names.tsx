@@ -1,12 +1,13 @@
 // Names of the registries, and process groups.
 
 import { useState } from "preact/hooks";
-import { useGet, useSettled } from "../hooks";
+import { useSettled } from "@shared/hooks";
+import { type Route } from "@shared/route";
+import { useGet } from "../hooks";
 import { List } from "../parts/list";
 import { usePages } from "../parts/paged";
 import { ProcessLink } from "../parts/process-link";
 import { Search } from "../parts/search";
-import { type Route } from "../route";
 import { many, short } from "../text";
 import type { GlobalName, Group } from "../types";
 

@@ -1,14 +1,15 @@
 // The processes of one node, as a list or as the tree of its supervisors.
 
 import { useState } from "preact/hooks";
-import { useGet, useModel, useSettled } from "../hooks";
+import { useSettled } from "@shared/hooks";
+import { type Route, setParams } from "@shared/route";
+import { useGet, useModel } from "../hooks";
 import { model } from "../model";
 import { List } from "../parts/list";
 import { usePages } from "../parts/paged";
 import { ProcessDetails } from "../parts/process";
 import { Tree } from "../parts/tree";
 import { Search } from "../parts/search";
-import { type Route, setParams } from "../route";
 import { count, many, short } from "../text";
 import type { Process, ProcessTree } from "../types";
 

@@ -1,11 +1,11 @@
 // What has happened, the newest first.
 
 import { useState } from "preact/hooks";
+import { type Route, setParams } from "@shared/route";
 import { useModel } from "../hooks";
 import { isRoutine } from "../model";
 import { Lanes } from "../parts/lanes";
 import { Search } from "../parts/search";
-import { type Route, setParams } from "../route";
 import { count, many, short, time } from "../text";
 import type { ClusterEvent } from "../types";
 

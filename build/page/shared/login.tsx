@@ -1,17 +1,27 @@
 // Asks for a token when the server wants one.
 
-import { useEffect, useRef, useState } from "preact/hooks";
-import { tokensFrom } from "../api";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { tokensFrom } from "./request";
 
 interface Question {
     refused: boolean;
     answer: (token: string) => void;
 }
 
-export function Login() {
+interface Props {
+    /** A sentence that says why a token is needed. */
+    closed: string;
+    /** Who hands out tokens. */
+    giver: string;
+    /** On the button. */
+    verb: string;
+}
+
+export function Login({ closed, giver, verb }: Props) {
     const [question, setQuestion] = useState<Question>();
     const dialog = useRef<HTMLDialogElement>(null);
-    useEffect(() => tokensFrom((refused) => new Promise((answer) => setQuestion({ refused, answer }))), []);
+    // Before the effects of other components, which send the first requests.
+    useLayoutEffect(() => tokensFrom((refused) => new Promise((answer) => setQuestion({ refused, answer }))), []);
     useEffect(() => {
         if (question) dialog.current!.showModal();
     }, [question]);
@@ -26,10 +36,9 @@ export function Login() {
     return (
         <dialog ref={dialog} class="login" aria-labelledby="login-title" onClose={() => dialog.current?.showModal()}>
             <form method="dialog" onSubmit={submit}>
-                <h2 id="login-title">A token, please</h2>
+                <h2 id="login-title">Sign in</h2>
                 <p id="login-problem">
-                    {question.refused ? "That token was refused. " : "This console is not open to all. "}
-                    Whoever runs the cluster can give you one.
+                    {question.refused ? "That token was refused." : closed} {giver} can give you one.
                 </p>
                 <label>
                     Token
@@ -46,7 +55,7 @@ export function Login() {
                 <p class="quiet">The browser forgets it when you close this tab.</p>
                 <div class="buttons">
                     <button type="submit" class="primary">
-                        Open the console
+                        {verb}
                     </button>
                 </div>
             </form>

@@ -1,4 +1,4 @@
-// Takes pictures of the views with the mock's cluster: node pictures.js --all FOLDER
+// Takes pictures of the console's views with the mock's cluster: node pictures.js --all FOLDER
 //
 // It finds Chromium on the PATH, or where CHROMIUM says. The README's picture is of a real cluster, see ServiceHealthIT.
 import { spawn } from "node:child_process";
@@ -17,7 +17,7 @@ const browserPath =
         .find(existsSync);
 if (!browserPath) throw new Error("no Chromium on the PATH: install it, or set CHROMIUM to its path");
 
-const mock = spawn(process.execPath, [here("mock.js"), "--port", "0"], { stdio: ["ignore", "pipe", "inherit"] });
+const mock = spawn(process.execPath, [here("../../libs/observer/page/mock.js"), "--port", "0"], { stdio: ["ignore", "pipe", "inherit"] });
 const address = await new Promise((told) => mock.stdout.once("data", (line) => told(String(line).trim())));
 const cause = (what) => fetch(new URL(`/mock/${what}`, address), { method: "POST" });
 
