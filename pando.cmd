@@ -42,7 +42,7 @@ popd
 call :jar "%HERE%%MODULE%\target\pando-%NAME%-*.jar"
 
 :run
-"%JDK%\bin\java.exe" "-Djdk.serialFilter=!*" --add-opens java.base/java.lang=ALL-UNNAMED -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 %JAVA_OPTS% -cp "%JAR%" dev.pando.cli.Main %*
+"%JDK%\bin\java.exe" "-Djdk.serialFilter=!*" --add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 %JAVA_OPTS% -cp "%JAR%" dev.pando.cli.Main %*
 exit /b %ERRORLEVEL%
 
 rem Those with sources and Javadoc are sorted before the one with classes, which is the last.

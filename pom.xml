@@ -258,7 +258,13 @@
         <artifactId>HikariCP</artifactId>
         <version>7.1.0</version>
       </dependency>
-      <!-- Donations: the ledger without an installation; server mode inside the demo. -->
+      <!-- SQL and donations: the embedded database. It forces each commit to the disk, and JVMs can share its file. -->
+      <dependency>
+        <groupId>org.xerial</groupId>
+        <artifactId>sqlite-jdbc</artifactId>
+        <version>3.53.4.0</version>
+      </dependency>
+      <!-- Donations: the ledgers that releases 0.1 and 0.2 have created, and ledgers in memory. -->
       <dependency>
         <groupId>com.h2database</groupId>
         <artifactId>h2</artifactId>
@@ -538,7 +544,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.6</version>
           <configuration>
-            <argLine>-Xmx512m -Dfile.encoding=UTF-8 ${pando.test.speed} ${pando.test.jvm}</argLine>
+            <argLine>-Xmx512m -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED ${pando.test.speed} ${pando.test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <forkCount>${pando.forks}</forkCount>
             <excludedGroups>${pando.excluded.tests}</excludedGroups>
@@ -555,7 +561,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.6</version>
           <configuration>
-            <argLine>-Xmx512m -Dfile.encoding=UTF-8 ${pando.test.speed} ${pando.test.jvm}</argLine>
+            <argLine>-Xmx512m -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED ${pando.test.speed} ${pando.test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- They mostly wait: for the nodes of a cluster to notice a loss, say. -->
             <forkCount>${pando.waiting.forks}</forkCount>

@@ -13,4 +13,4 @@ COPY lib /opt/pando
 # Any user without rights will do; Kubernetes wants a number to see that it is not root.
 USER 10001:10001
 WORKDIR /tmp
-ENTRYPOINT ["/opt/java/bin/java", "-XX:MaxRAMPercentage=70", "-XX:+ExitOnOutOfMemoryError", "-Djdk.serialFilter=!*", "--add-opens=java.base/java.lang=ALL-UNNAMED", "-cp", "/opt/pando/*", "dev.pando.cli.Main"]
+ENTRYPOINT ["/opt/java/bin/java", "-XX:MaxRAMPercentage=70", "-XX:+ExitOnOutOfMemoryError", "-Djdk.serialFilter=!*", "--add-opens=java.base/java.lang=ALL-UNNAMED", "--enable-native-access=ALL-UNNAMED", "-cp", "/opt/pando/*", "dev.pando.cli.Main"]

@@ -151,6 +151,8 @@
             </manifest>
             <manifestEntries>
               <Add-Opens>java.base/java.lang</Add-Opens>
+              <!-- SQLite is native code. -->
+              <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>
         </configuration>

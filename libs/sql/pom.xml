@@ -38,6 +38,10 @@
       <artifactId>flyway-database-postgresql</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+    </dependency>
     <!-- Only the driver's own interface turns named statements off. Applications bring the driver. -->
     <dependency>
       <groupId>org.postgresql</groupId>

@@ -91,6 +91,8 @@ public final class Rules {
                             + "|JdkThreads)"))
             // The real engine, which a simulation replaces as a whole.
             .and(notWithin("dev\\.pando\\.cluster\\.internal\\.jgroups\\.\\w+"))
+            // Waits for the file locks of other operating system processes, which no simulation has.
+            .and(notWithin("dev\\.pando\\.sql\\.Deadline"))
             // Only completes the futures that it returns.
             .and(notWithin("dev\\.pando\\.horde\\.Router"))
             // What MicroRaft returns and takes; it is given the seams' threads, time and chance.

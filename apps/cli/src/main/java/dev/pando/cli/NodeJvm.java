@@ -19,6 +19,7 @@ public final class NodeJvm {
                         "-Djdk.serialFilter=!*",
                         "--add-opens",
                         "java.base/java.lang=ALL-UNNAMED",
+                        "--enable-native-access=ALL-UNNAMED",
                         "-Dstderr.encoding=UTF-8",
                         "-Dstdout.encoding=UTF-8",
                         "-Dpando.process=" + process,

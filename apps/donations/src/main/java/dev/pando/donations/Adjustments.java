@@ -37,15 +37,13 @@ record Adjustments(Handle handle) {
         });
     }
 
-    /// Keeps an erasure from replacing the donation's id before the adjustment is committed. SQLite has one writer at
-    /// a time, and no row locks.
+    /// Keeps an erasure from replacing the donation's id before the adjustment is committed.
     private void lockDonation(String id) throws SQLException {
-        if (!handle.getConnection().getMetaData().getDatabaseProductName().equals("SQLite")) {
-            handle.createQuery("select id from donation where id = :id for update")
-                    .bind("id", id)
-                    .mapTo(String.class)
-                    .list();
-        }
+        handle.createQuery("select id from donation where id = :id"
+                        + LedgerDialect.of(handle.getConnection()).forUpdate())
+                .bind("id", id)
+                .mapTo(String.class)
+                .list();
     }
 
     private Adjusting tryToAdd(Adjustment adjustment, Optional<ClientKey> key) throws SQLException {
@@ -105,12 +103,14 @@ record Adjustments(Handle handle) {
 
     private Optional<Balance> balance(String donationId) {
         return handle.createQuery("""
-            select d.currency, d.amount - coalesce(sum(a.amount), 0) as balance, count(a.id) as adjustments
+            select d.currency, d.amount, coalesce(sum(a.amount), 0) as refunded, count(a.id) as adjustments
             from donation d left join adjustment a on a.donation_id = d.id
             where d.id = :id group by d.id, d.currency, d.amount
             """)
                 .bind("id", donationId)
-                .map((row, _) -> new Balance(LedgerRows.money(row, "balance"), row.getInt("adjustments")))
+                .map((row, _) -> new Balance(
+                        LedgerRows.money(row, "amount").minus(LedgerRows.money(row, "refunded")),
+                        row.getInt("adjustments")))
                 .findFirst();
     }
 

@@ -71,7 +71,7 @@ record DonationPages(Handle handle) {
     private Place place(String id) {
         return handle.createQuery("select * from donation where id = :id")
                 .bind("id", id)
-                .map((row, _) -> new Place(Group.of(row), row.getObject("donated_at", OffsetDateTime.class), id))
+                .map((row, _) -> new Place(Group.of(row), time(LedgerRows.time(row, "donated_at")), id))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "after is no cursor of this ledger: pass the one that came with the former page"));

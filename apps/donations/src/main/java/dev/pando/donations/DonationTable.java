@@ -9,8 +9,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -50,10 +48,10 @@ record DonationTable(TokenFence fence, GroupTotals totals) implements FencedTabl
         SortedMap<String, Recording> known = new TreeMap<>();
         // The order selects the primary key. For a table that it takes for empty, PostgreSQL would as soon read all of
         // donation_group, which ends with the id.
-        try (PreparedStatement select =
-                connection.prepareStatement("select * from donation where id = any(?) order by id")) {
-            select.setArray(
-                    1, connection.createArrayOf("varchar", sought.keySet().toArray()));
+        LedgerDialect dialect = LedgerDialect.of(connection);
+        try (PreparedStatement select = connection.prepareStatement(
+                "select * from donation where " + dialect.isAnyOf("id", sought.size()) + " order by id")) {
+            dialect.setTexts(select, 1, sought.keySet());
             try (ResultSet row = select.executeQuery()) {
                 while (row.next()) {
                     Entry existing = LedgerRows.entry(row);
@@ -84,6 +82,7 @@ record DonationTable(TokenFence fence, GroupTotals totals) implements FencedTabl
     @Override
     public List<Recording> write(Connection connection, List<Entry> entries) throws SQLException {
         Predicate<Entry> isCounted = totals.add(connection, entries);
+        LedgerDialect dialect = LedgerDialect.of(connection);
         try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
             for (Entry entry : entries) {
                 Donation donation = entry.donation();
@@ -93,8 +92,7 @@ record DonationTable(TokenFence fence, GroupTotals totals) implements FencedTabl
                 insert.setString(4, donation.amount().getCurrencyUnit().getCode());
                 insert.setBigDecimal(5, entry.zakat().getAmount());
                 insert.setString(6, donation.region());
-                // An Instant would go through java.sql.Timestamp and the JVM's time zone.
-                insert.setObject(7, OffsetDateTime.ofInstant(donation.time(), ZoneOffset.UTC));
+                insert.setObject(7, dialect.time(donation.time()));
                 insert.setString(8, entry.source());
                 insert.setString(9, entry.node());
                 insert.setString(10, entry.worker());

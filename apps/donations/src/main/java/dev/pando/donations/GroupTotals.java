@@ -62,7 +62,7 @@ final class GroupTotals {
     Predicate<Entry> add(Connection connection, List<Entry> entries) throws SQLException {
         SortedMap<Group, Sum> sums = new TreeMap<>(Group.ORDER);
         entries.forEach(entry -> sums.merge(Group.of(entry), Sum.of(entry), Sum::plus));
-        if (!connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+        if (LedgerDialect.of(connection) != LedgerDialect.POSTGRES) {
             add(connection, sums);
             return _ -> true;
         }
@@ -110,10 +110,11 @@ final class GroupTotals {
     }
 
     private static void add(Connection connection, SortedMap<Group, Sum> sums) throws SQLException {
+        LedgerDialect dialect = LedgerDialect.of(connection);
         int[] known = execute(connection, sums, """
-            update donation_total set donations = donations + ?, amount = amount + ?, zakat = zakat + ?
+            update donation_total set donations = donations + ?, amount = %s, zakat = %s
             where currency = ? and region = ? and source = ?
-            """);
+            """.formatted(dialect.plus("amount", "?"), dialect.plus("zakat", "?")));
         SortedMap<Group, Sum> fresh = new TreeMap<>(Group.ORDER);
         int number = 0;
         for (Map.Entry<Group, Sum> sum : sums.entrySet()) {

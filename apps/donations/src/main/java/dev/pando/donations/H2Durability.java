@@ -5,12 +5,13 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Locale;
 import org.h2.jdbcx.JdbcDataSource;
+import org.jdbi.v3.core.Handle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Has H2 keep what it has confirmed. By itself it writes a commit up to half a second later, and closes the database
 /// under its last writers when its process is told to stop. After a kill it misses the last commits in reused space,
-/// unless a [LedgerServer] opens the file ([H2Recovery]).
+/// unless a [H2LedgerServer] opens the file ([H2Recovery]).
 final class H2Durability {
 
     private static final Logger log = LoggerFactory.getLogger(Ledger.class);
@@ -30,6 +31,15 @@ final class H2Durability {
 
     private static String turnOff(String url, String setting) {
         return url.toUpperCase(Locale.ROOT).contains(setting) ? url : url + ";" + setting + "=FALSE";
+    }
+
+    /// Forces the last commit to the disk, which only an administrator can. An [H2LedgerServer] does it for its
+    /// clients, and the ledger's writer warns of any other user.
+    static void force(Handle handle) {
+        String isAdministrator = "select is_admin from information_schema.users where user_name = current_user";
+        if (handle.createQuery(isAdministrator).mapTo(Boolean.class).one()) {
+            handle.execute("checkpoint sync");
+        }
     }
 
     /// Has the database write each commit at once, from now on and after each restart. Only its administrator can.

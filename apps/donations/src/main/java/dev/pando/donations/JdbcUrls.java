@@ -1,5 +1,7 @@
 package dev.pando.donations;
 
+import java.net.URI;
+import java.nio.file.Path;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -7,6 +9,8 @@ import java.util.regex.Pattern;
 /// Refuses a malformed JDBC URL before a driver sees it. Drivers log such a URL whole, password included, and a server
 /// repeats a password that has slipped into the name of a database or a user.
 final class JdbcUrls {
+
+    static final String SQLITE = "jdbc:sqlite:";
 
     private static final String HOST = "(?:\\[[^\\]/@]+]|[^\\[\\]/:,?;&@=\\s]*)(?::[0-9]{1,5})?";
     private static final String HOSTS = "(?<hosts>" + HOST + "(?:," + HOST + ")*)";
@@ -30,6 +34,26 @@ final class JdbcUrls {
             }
         } else if (url.matches("(?s)jdbc:h2:(tcp|ssl):.*") && !isWellFormed(H2_SERVER.matcher(url), ";")) {
             throw malformed("jdbc:h2:tcp://HOST:PORT/DATABASE;OPTION=VALUE");
+        } else if (url.startsWith(SQLITE)) {
+            var _ = sqliteFile(url);
+        }
+    }
+
+    /// The file of a URL that begins with [#SQLITE]. Options are refused, because most would weaken durability.
+    static Path sqliteFile(String url) {
+        String name = url.substring(SQLITE.length());
+        if (name.isEmpty() || name.startsWith(":") || name.startsWith("file::") || name.contains("?")) {
+            throw new IllegalArgumentException("a ledger on SQLite needs a file and takes no options, since it always"
+                    + " uses WAL and synchronous=FULL; write jdbc:sqlite:PATH");
+        }
+        try {
+            if (!name.startsWith("file:")) {
+                return Path.of(name).toAbsolutePath();
+            }
+            URI uri = URI.create(name);
+            return uri.isOpaque() ? Path.of(uri.getSchemeSpecificPart()).toAbsolutePath() : Path.of(uri);
+        } catch (IllegalArgumentException _) {
+            throw malformed("jdbc:sqlite:PATH, or jdbc:sqlite:file:///PATH with %20 for a space");
         }
     }
 

@@ -8,9 +8,11 @@ import dev.pando.core.spi.Host;
 import dev.pando.sql.BatchConfig;
 import dev.pando.sql.BatchWriter;
 import dev.pando.sql.SqlMeters;
+import dev.pando.sql.SqliteDatabase;
 import dev.pando.sql.TokenFence;
 import dev.pando.sql.WriteException;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -56,7 +58,7 @@ public final class Ledger implements AutoCloseable {
     private Ledger(LedgerConfig config, HikariDataSource pool) {
         this.config = config;
         this.pool = pool;
-        jdbi = quiet(Jdbi.create(pool));
+        jdbi = quiet(config.isSqlite() ? SqliteLedger.bindingTimes(Jdbi.create(pool)) : Jdbi.create(pool));
         writer = BatchWriter.start(
                 host,
                 "ledger " + config.place(),
@@ -79,7 +81,7 @@ public final class Ledger implements AutoCloseable {
         try {
             LedgerMigration.migrate(config);
             H2Durability.writeAtOnce(config);
-        } catch (FlywayException e) {
+        } catch (FlywayException | SQLException | UncheckedIOException e) {
             throw LedgerException.of(config, "cannot be migrated", e);
         }
     }
@@ -184,8 +186,7 @@ public final class Ledger implements AutoCloseable {
                 .map((row, _) -> Map.entry(row.getString("node"), row.getLong("entries")))
                 .forEach(node -> rowsByNode.put(node.getKey(), node.getValue()));
         List<String> doubled = handle.createQuery("""
-            select id from donation %s group by id having count(*) > 1 order by id
-            fetch first 1000 rows only
+            select id from donation %s group by id having count(*) > 1 order by id limit 1000
             """.formatted(where))
                 .bindMap(bindings)
                 .mapTo(String.class)
@@ -239,7 +240,7 @@ public final class Ledger implements AutoCloseable {
 
     /// Takes back a part of a donation or all of it, once for each id of an adjustment.
     public Adjusting adjust(Adjustment adjustment) {
-        return run(
+        return write(
                 "cannot record " + adjustment.id(),
                 handle -> new Adjustments(handle).add(adjustment, Optional.empty()));
     }
@@ -250,7 +251,7 @@ public final class Ledger implements AutoCloseable {
     /// @throws IllegalArgumentException if the adjustment's id is not [ClientKey#id] or [ClientKey#clientId]
     public Adjusting adjust(Adjustment adjustment, ClientKey key) {
         key.requireId(adjustment.id());
-        return run(
+        return write(
                 "cannot record " + adjustment.id(),
                 handle -> new Adjustments(handle).add(adjustment, Optional.of(key)));
     }
@@ -266,7 +267,7 @@ public final class Ledger implements AutoCloseable {
     }
 
     /// Replaces a donor's name wherever it stands, in any Unicode normalization form. An imported donation whose id is
-    /// a hash of the name gets a keyed hash as its id. All else stays, and so do the sums. For a ledger of a
+    /// a hash of the name gets a keyed hash as its id. All else stays, and so do the sums. For an H2 ledger of a
     /// [LedgerServer], call it in the server's process.
     ///
     /// @return how many donations had the name
@@ -280,10 +281,14 @@ public final class Ledger implements AutoCloseable {
     }
 
     private long erase(String donorName, Optional<String> author) {
-        return runAsOwner(
+        long erased = writeAsOwner(
                 "cannot erase a donor",
-                handle -> handle.inTransaction(erasing -> new Erasure(erasing)
-                        .erase(donorName, author, host.clock().now())));
+                handle -> new Erasure(handle)
+                        .erase(donorName, author, host.clock().now()));
+        if (config.isSqlite()) {
+            run("cannot remove an erased name from its files", SqliteLedger::emptyLog);
+        }
+        return erased;
     }
 
     /// Empty if no erasure has replaced an id.
@@ -291,8 +296,8 @@ public final class Ledger implements AutoCloseable {
         return run("cannot be read", handle -> ErasedIds.read(handle.getConnection()));
     }
 
-    /// Writes a backup of a ledger on H2 while it is in use: a ZIP file, readable by its owner only, with the files
-    /// of the ledger's folder. Unpack it into an empty folder to restore the ledger. For a ledger of a
+    /// Writes a backup of an embedded ledger while it is in use: a ZIP file, readable by its owner only, with the files
+    /// of the ledger's folder. Unpack it into an empty folder to restore the ledger. For an H2 ledger of a
     /// [LedgerServer], call it in the server's process. For PostgreSQL, use `pg_dump`.
     ///
     /// @param file must not exist
@@ -335,6 +340,28 @@ public final class Ledger implements AutoCloseable {
 
     private <T> T run(String problem, HandleCallback<T, SQLException> work) {
         return run(jdbi, problem, work);
+    }
+
+    /// Runs one transaction that writes, and returns when it is on the disk.
+    private <T> T write(String problem, HandleCallback<T, SQLException> work) {
+        return run(problem, handle -> inWriteTransaction(handle, work));
+    }
+
+    private <T> T writeAsOwner(String problem, HandleCallback<T, SQLException> work) {
+        return runAsOwner(problem, handle -> inWriteTransaction(handle, work));
+    }
+
+    private <T> T inWriteTransaction(Handle handle, HandleCallback<T, SQLException> work) throws SQLException {
+        T result = handle.inTransaction(writing -> {
+            if (config.isSqlite()) {
+                SqliteDatabase.beginWrite(writing.getConnection(), config.timeout());
+            }
+            return work.withHandle(writing);
+        });
+        if (config.url().startsWith("jdbc:h2:")) {
+            H2Durability.force(handle);
+        }
+        return result;
     }
 
     private <T> T runAsOwner(String problem, HandleCallback<T, SQLException> work) {

@@ -1,10 +1,12 @@
 package dev.pando.donations;
 
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 
 /// How to reach a ledger.
 ///
-/// @param url a JDBC URL of H2 or PostgreSQL
+/// @param url a JDBC URL of PostgreSQL, SQLite (`jdbc:sqlite:PATH`, without options) or H2
 /// @param connections the size of this process's pool, at least 1
 /// @param timeout how long an operation waits for the database, at least 250 ms
 public record LedgerConfig(String url, String user, String password, int connections, Duration timeout) {
@@ -37,13 +39,22 @@ public record LedgerConfig(String url, String user, String password, int connect
         return new LedgerConfig(url, user, password, connections, timeout);
     }
 
+    /// The database file, if the ledger is on SQLite.
+    public Optional<Path> sqliteFile() {
+        return isSqlite() ? Optional.of(JdbcUrls.sqliteFile(url)) : Optional.empty();
+    }
+
     boolean isPostgres() {
         return url.startsWith("jdbc:postgresql:");
     }
 
-    /// The URL without its parameters, which may hold a password.
+    boolean isSqlite() {
+        return url.startsWith(JdbcUrls.SQLITE);
+    }
+
+    /// The file of a SQLite ledger, or else the URL without its parameters, which may hold a password.
     String place() {
-        return url.replaceFirst("[?;].*", "");
+        return sqliteFile().map(Path::toString).orElseGet(() -> url.replaceFirst("[?;].*", ""));
     }
 
     @Override

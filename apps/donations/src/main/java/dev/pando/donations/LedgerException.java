@@ -51,7 +51,7 @@ public final class LedgerException extends RuntimeException {
 
     /// Whether an error blames neither a row, nor another transaction, nor the set-up.
     static boolean isOutage(SQLException e) {
-        String state = String.valueOf(e.getSQLState());
+        String state = SqlErrors.state(e);
         boolean blamesSetUp = !(e instanceof SQLNonTransientConnectionException)
                 && SET_UP_ERRORS.stream().anyMatch(state::startsWith);
         return !SqlErrors.blamesRow(e) && !SqlErrors.isConflict(e) && !blamesSetUp;
@@ -62,7 +62,7 @@ public final class LedgerException extends RuntimeException {
     static LedgerException of(LedgerConfig ledger, String problem, Exception thrown) {
         String what = "ledger " + ledger.place() + " " + problem + ": ";
         Optional<SQLException> sql = rootSqlException(thrown);
-        String state = sql.map(SQLException::getSQLState).orElse("");
+        String state = sql.map(SqlErrors::state).orElse("");
         if (state.startsWith("22") || state.startsWith("23")) {
             return new LedgerException(what + "SQLState " + state, isTemporary(thrown));
         }
@@ -72,7 +72,7 @@ public final class LedgerException extends RuntimeException {
 
     static boolean isUniqueViolation(Exception thrown) {
         return rootSqlException(thrown)
-                .filter(e -> UNIQUE_VIOLATION.equals(e.getSQLState()))
+                .filter(e -> UNIQUE_VIOLATION.equals(SqlErrors.state(e)))
                 .isPresent();
     }
 

@@ -1,6 +1,9 @@
 package dev.pando.donations;
 
+import dev.pando.sql.SqliteDatabase;
+import java.sql.SQLException;
 import java.util.Arrays;
+import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
@@ -22,7 +25,11 @@ final class LedgerMigration {
 
     private LedgerMigration() {}
 
-    static void migrate(LedgerConfig config) {
+    static void migrate(LedgerConfig config) throws SQLException {
+        if (config.isSqlite()) {
+            migrateSqlite(new SqliteLedger(JdbcUrls.sqliteFile(config.url())));
+            return;
+        }
         try {
             tryToMigrate(config);
         } catch (FlywayException e) {
@@ -30,6 +37,19 @@ final class LedgerMigration {
             log.debug("the migration of {} is tried again", config, e);
             tryToMigrate(config);
         }
+    }
+
+    /// SQLite has scripts of its own, which begin at version 5.
+    private static void migrateSqlite(DataSource source) throws SQLException {
+        Flyway flyway = Flyway.configure(Ledger.class.getClassLoader())
+                .dataSource(source)
+                .locations("classpath:db/sqlite/donations")
+                .loggers("slf4j")
+                .table(HISTORY)
+                .baselineOnMigrate(true)
+                .baselineVersion("0")
+                .load();
+        SqliteDatabase.migrate(source, flyway::migrate);
     }
 
     private static void tryToMigrate(LedgerConfig config) {

@@ -4,6 +4,8 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.SQLExceptionOverride;
 import com.zaxxer.hikari.pool.HikariPool.PoolInitializationException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 
@@ -35,9 +37,13 @@ final class LedgerPool {
     private static HikariConfig settings(LedgerConfig config) {
         var pool = new HikariConfig();
         pool.setPoolName("ledger");
-        pool.setJdbcUrl(url(config));
-        pool.setUsername(config.user());
-        pool.setPassword(config.password());
+        if (config.isSqlite()) {
+            pool.setDataSource(existingSqlite(config));
+        } else {
+            pool.setJdbcUrl(url(config));
+            pool.setUsername(config.user());
+            pool.setPassword(config.password());
+        }
         pool.setMaximumPoolSize(config.connections());
         pool.setConnectionTimeout(config.timeout().toMillis());
         pool.setValidationTimeout(config.timeout().toMillis());
@@ -50,6 +56,15 @@ final class LedgerPool {
             pool.addDataSourceProperty("reWriteBatchedInserts", "true");
         }
         return pool;
+    }
+
+    /// Only a migration creates the file, so that a mistyped path leaves nothing behind.
+    private static SqliteLedger existingSqlite(LedgerConfig config) {
+        Path file = JdbcUrls.sqliteFile(config.url());
+        if (!Files.isRegularFile(file)) {
+            throw new LedgerException("ledger " + file + " cannot be opened: there is no such file");
+        }
+        return new SqliteLedger(file);
     }
 
     /// By itself the pool would go on handing out a read-only connection, and one that H2 reports as broken.

@@ -5,7 +5,9 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.temporal.ChronoUnit;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
 
@@ -21,7 +23,7 @@ final class LedgerRows {
                 new Donor(row.getString("donor")),
                 money(row, "amount"),
                 row.getString("region"),
-                row.getObject("donated_at", OffsetDateTime.class).toInstant());
+                time(row, "donated_at"));
         return new Entry(
                 donation,
                 money(row, "zakat"),
@@ -29,6 +31,13 @@ final class LedgerRows {
                 row.getString("node"),
                 row.getString("worker"),
                 Token.of(row.getString("token")));
+    }
+
+    /// A time that is not null. SQLite has it as microseconds since the epoch.
+    static Instant time(ResultSet row, String column) throws SQLException {
+        return row.getObject(column) instanceof Number micros
+                ? Instant.EPOCH.plus(micros.longValue(), ChronoUnit.MICROS)
+                : row.getObject(column, OffsetDateTime.class).toInstant();
     }
 
     /// An amount in the row's currency. The column has room for four decimals; a row with more than its currency has

@@ -1,213 +1,122 @@
 package dev.pando.donations;
 
+import dev.pando.sql.SqliteDatabase;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.HexFormat;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import org.h2.jdbcx.JdbcDataSource;
-import org.h2.mvstore.DataUtils;
-import org.h2.mvstore.MVStoreException;
-import org.h2.tools.Server;
+import java.util.Set;
 
-/// An H2 database server inside this JVM, for a ledger that several processes of this machine
-/// share. It listens on 127.0.0.1 only, on a free port, and serves one database.
+/// An embedded ledger that the processes of this machine can share, with no database to install.
 ///
-/// Whoever connects can read and append donations and adjustments, set the tokens of workers and the
-/// totals, and do nothing else: the administrator, who could run Java code through H2, works inside this JVM only, and
-/// that password is never handed out. The one in [#config] is new at each start. So only a [Ledger] in
-/// this JVM can erase donors and make backups.
+/// ```java
+/// try (LedgerServer server = LedgerServer.inMemory();
+///         Ledger ledger = Ledger.open(server.config())) {
+///     System.out.println(ledger.totals());
+/// }
+/// ```
+///
+/// A new folder gets a SQLite file. No server runs for it: each process of the file's owner may open it, with all
+/// rights.
+///
+/// A ledger in memory, and a folder that release 0.1 or 0.2 has created, are H2 databases that this JVM serves on a
+/// free port of 127.0.0.1. Their clients can read and append. Only a [Ledger] in this JVM can erase donors and make
+/// backups, and the password in [#config] is new at each start.
 public final class LedgerServer implements AutoCloseable {
 
-    private static final String ADMIN = "ADMIN";
-    private static final int FILL_PERCENT_MIN = 50;
-    private static final String USER = "DONATIONS";
-    private static final String NAME = "ledger";
-    private static final String OWNER_ONLY = "rw-------";
+    static final String SQLITE_FILE = "ledger.db";
 
-    /// Each commit is in the file at once. Compressed pages take a third of the space, and no more time. What is
-    /// free in the file is given back at the end, for 3 seconds at most unless it is most of the file.
-    private static final String SETTINGS = ";WRITE_DELAY=0;TRACE_LEVEL_FILE=0;COMPRESS=TRUE;MAX_COMPACT_TIME=3000";
-
-    /// The servers of this process, by the places at which they are reached.
-    private static final Map<String, LedgerServer> RUNNING = new ConcurrentHashMap<>();
-
-    private final Connection admin;
-    private final H2Compaction compaction;
-    private final Server tcp;
     private final LedgerConfig config;
-    private final LedgerConfig embedded;
+    private final Runnable closing;
 
-    private LedgerServer(
-            Connection admin, H2Compaction compaction, Server tcp, LedgerConfig config, LedgerConfig embedded) {
-        this.admin = admin;
-        this.compaction = compaction;
-        this.tcp = tcp;
+    private LedgerServer(LedgerConfig config, Runnable closing) {
         this.config = config;
-        this.embedded = embedded;
-        RUNNING.put(config.place(), this);
+        this.closing = closing;
     }
 
-    /// How to reach a ledger with all rights. A client of a server has few, unless the server is in this process.
+    static LedgerServer of(H2LedgerServer server) {
+        return new LedgerServer(server.config(), server::close);
+    }
+
+    /// How to reach a ledger with all rights. A client of an H2 server has few, unless the server is in this process.
     static LedgerConfig owner(LedgerConfig client) {
-        LedgerServer server = RUNNING.get(client.place());
-        return server == null ? client : server.embedded;
-    }
-
-    /// The file with the administrator's password, if a server of this process has one.
-    static Optional<Path> passwordFile(LedgerConfig client) {
-        return Optional.ofNullable(RUNNING.get(client.place()))
-                .map(server -> server.embedded.place().substring("jdbc:h2:".length()))
-                .filter(database -> !database.startsWith("mem:"))
-                .map(database -> passwordFile(Path.of(database)));
-    }
-
-    private static Path passwordFile(Path database) {
-        return database.resolveSibling(NAME + ".password");
-    }
-
-    private static Path rowsFile(Path database) {
-        return database.resolveSibling(NAME + ".mv.db");
+        return H2LedgerServer.owner(client);
     }
 
     /// A migrated, empty ledger that ends with this server.
     public static LedgerServer inMemory() {
-        return start("mem:" + secret(), secret(), "");
+        return of(H2LedgerServer.inMemory());
     }
 
-    /// The ledger kept in a directory, created if need be. What was recorded is in the file when [Ledger#record]
-    /// returns, so it survives the sudden end of this process. The files are readable by their owner only; one of
-    /// them holds the administrator's password, which H2 asks for when it opens the database again.
-    ///
-    /// @throws LedgerException if the directory cannot be used, or another process has the ledger open
-    public static LedgerServer at(Path directory) {
-        Path database = directory.toAbsolutePath().normalize().resolve(NAME);
-        if (database.toString().contains(";")) {
-            throw new IllegalArgumentException("the directory of a ledger must have no ; in its name: " + directory);
-        }
+    /// A migrated, empty SQLite ledger in a temporary folder, which [#close] deletes.
+    public static LedgerServer temporary() {
         try {
-            if (Files.notExists(directory)) {
-                restrict(Files.createDirectories(directory), "rwx------");
+            Path folder = Files.createTempDirectory("pando-ledger");
+            return new LedgerServer(migratedSqlite(folder), () -> delete(folder));
+        } catch (IOException | UncheckedIOException e) {
+            throw new LedgerException("a temporary ledger cannot be created: " + e, e);
+        }
+    }
+
+    private static void delete(Path folder) {
+        if (Files.notExists(folder)) {
+            return;
+        }
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+            for (Path file : files) {
+                Files.deleteIfExists(file);
             }
-            String password = password(database);
-            restrict(rowsFile(database), OWNER_ONLY);
-            H2Loopback.require();
-            H2Recovery.findLastCommit(rowsFile(database));
-            return start(database.toString(), password, SETTINGS);
-        } catch (MVStoreException e) {
-            String why = e.getErrorCode() == DataUtils.ERROR_FILE_LOCKED
-                    ? "it is already in use. Stop the process that has it open"
-                    : e.getMessage();
-            throw new LedgerException("ledger " + database + " cannot be served: " + why, e);
+            Files.deleteIfExists(folder);
         } catch (IOException e) {
-            throw new LedgerException("ledger " + directory + " cannot be used: " + e, e);
+            throw new LedgerException("the temporary ledger " + folder + " cannot be deleted: " + e, e);
         }
     }
 
-    /// The password is written before the database, so that a start cut short leaves nothing that cannot be
-    /// opened.
-    private static String password(Path database) throws IOException {
-        Path password = passwordFile(database);
-        Path rows = rowsFile(database);
-        if (Files.notExists(password)) {
-            if (Files.exists(rows)) {
-                throw new LedgerException("ledger " + rows + " cannot be opened without its password file " + password);
+    /// Whether a directory has a ledger of either kind, so that [#at] would not create one.
+    public static boolean holdsLedger(Path directory) {
+        return Files.exists(directory.resolve(SQLITE_FILE)) || H2LedgerServer.isIn(directory);
+    }
+
+    /// The ledger in a directory, created and migrated as needed. A donation is on the disk when [Ledger#record]
+    /// returns, so it survives a crash of this process or of the machine. Only their owner can read the files.
+    ///
+    /// @throws LedgerException if the directory cannot be used, or another process has its H2 ledger open
+    public static LedgerServer at(Path directory) {
+        if (H2LedgerServer.isIn(directory)) {
+            if (Files.exists(directory.resolve(SQLITE_FILE))) {
+                throw new LedgerException("ledger " + directory + " cannot be used: it has both " + SQLITE_FILE
+                        + " (SQLite) and ledger.mv.db (H2), which may hold different donations. Move the files of one"
+                        + " of them to another folder");
             }
-            createPrivately(password, secret());
+            return of(H2LedgerServer.at(directory));
         }
-        if (Files.notExists(rows)) {
-            createPrivately(rows, "");
-        }
-        return Files.readString(password);
-    }
-
-    /// Temporary files are created readable by their owner only, on every platform; the move makes it all or
-    /// nothing.
-    private static void createPrivately(Path file, String content) throws IOException {
-        Path draft = Files.createTempFile(file.getParent(), NAME, ".draft");
-        Files.writeString(draft, content);
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    private static void restrict(Path path, String permissions) throws IOException {
-        if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions));
-        }
-    }
-
-    private static LedgerServer start(String database, String adminPassword, String settings) {
-        H2Loopback.require();
-        // Or else H2 would close the database as soon as the JVM begins to exit, under the last writers' feet.
-        String url = "jdbc:h2:" + database + ";DB_CLOSE_ON_EXIT=FALSE" + settings;
-        LedgerConfig embedded = LedgerConfig.of(url, ADMIN, adminPassword);
         try {
-            // An in-memory database lives as long as this connection, and no remote user may create one.
-            Connection admin = openRecovered(embedded);
-            try {
-                Ledger.migrate(embedded);
-                String password = grantAccess(admin);
-                // The server knows the database by this name only and refuses every other.
-                Server tcp = Server.createTcpServer("-tcpPort", "0", "-tcpDaemon", "-key", NAME, database)
-                        .start();
-                String address = "jdbc:h2:tcp://" + H2Loopback.ADDRESS + ":" + tcp.getPort() + "/" + NAME;
-                return new LedgerServer(
-                        admin, H2Compaction.start(admin), tcp, LedgerConfig.of(address, USER, password), embedded);
-            } catch (SQLException | RuntimeException e) {
-                admin.close();
-                throw e;
+            return new LedgerServer(migratedSqlite(directory), () -> {});
+        } catch (IOException | UncheckedIOException e) {
+            throw new LedgerException("ledger " + directory + " cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    private static LedgerConfig migratedSqlite(Path directory) throws IOException {
+        Path file = directory.toAbsolutePath().resolve(SQLITE_FILE);
+        var _ = SqliteDatabase.at(file);
+        hideFromOthers(file);
+        LedgerConfig config = LedgerConfig.of("jdbc:sqlite:" + file.toUri(), "", "");
+        Ledger.migrate(config);
+        return config;
+    }
+
+    /// A file that was copied or unpacked by hand has the permissions of the umask.
+    private static void hideFromOthers(Path file) throws IOException {
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
+            if (permissions.retainAll(PosixFilePermissions.fromString("rwx------"))) {
+                Files.setPosixFilePermissions(file, permissions);
             }
-        } catch (SQLException e) {
-            throw LedgerException.of(embedded, "cannot be served", e);
         }
-    }
-
-    private static Connection openRecovered(LedgerConfig config) throws SQLException {
-        Connection first = openAlone(config);
-        try {
-            if (!H2Recovery.finishCommits(first)) {
-                return first;
-            }
-        } catch (SQLException | RuntimeException e) {
-            first.close();
-            throw e;
-        }
-        first.close();
-        return openAlone(config);
-    }
-
-    /// Across processes H2 locks the file; within one it would share the database with another server of this
-    /// kind.
-    private static Connection openAlone(LedgerConfig config) throws SQLException {
-        JdbcDataSource source = new JdbcDataSource();
-        source.setURL(config.url() + ";OPEN_NEW=TRUE");
-        return source.getConnection(config.user(), config.password());
-    }
-
-    private static String grantAccess(Connection admin) throws SQLException {
-        String password = secret();
-        try (Statement statement = admin.createStatement()) {
-            statement.execute("create user if not exists " + USER + " password '" + password + "'");
-            statement.execute("alter user " + USER + " set password '" + password + "'");
-            statement.execute("grant select, insert on donation, adjustment, client_key to " + USER);
-            statement.execute("grant select on erasure_key to " + USER);
-            statement.execute("grant select, insert, update on token_fence, donation_total to " + USER);
-        }
-        return password;
-    }
-
-    private static String secret() {
-        byte[] bytes = new byte[32];
-        new SecureRandom().nextBytes(bytes);
-        return HexFormat.of().formatHex(bytes);
     }
 
     /// How a process of this machine opens the ledger. Hand the password on by environment or standard input:
@@ -216,38 +125,10 @@ public final class LedgerServer implements AutoCloseable {
         return config;
     }
 
-    /// Ends the server, every connection to it and the database. Does nothing the second time.
+    /// Ends an H2 server with all its connections, and deletes a temporary ledger. Close each [Ledger] first. Does
+    /// nothing the second time.
     @Override
-    public synchronized void close() {
-        RUNNING.remove(config.place(), this);
-        tcp.stop();
-        compaction.close();
-        try (admin) {
-            if (!admin.isClosed()) {
-                shutDown();
-                // To compact a file, H2 replaces it by one with the default permissions.
-                String database = embedded.place().substring("jdbc:h2:".length());
-                if (!database.startsWith("mem:") && Files.exists(rowsFile(Path.of(database)))) {
-                    restrict(rowsFile(Path.of(database)), OWNER_ONLY);
-                }
-            }
-        } catch (SQLException | IOException e) {
-            throw LedgerException.of(config, "cannot be closed", e);
-        }
-    }
-
-    private void shutDown() throws SQLException {
-        try (Statement statement = admin.createStatement()) {
-            statement.execute(isMostlyWaste(statement) ? "shutdown compact" : "shutdown");
-        }
-    }
-
-    /// A database that writes each commit at once keeps what the commits have replaced. To write the file anew takes
-    /// about 10 seconds for a million donations.
-    private static boolean isMostlyWaste(Statement statement) throws SQLException {
-        try (ResultSet row = statement.executeQuery("select setting_value from information_schema.settings"
-                + " where setting_name = 'info.CHUNKS_FILL_RATE'")) {
-            return row.next() && row.getInt(1) < FILL_PERCENT_MIN;
-        }
+    public void close() {
+        closing.run();
     }
 }

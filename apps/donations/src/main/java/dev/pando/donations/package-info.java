@@ -4,7 +4,7 @@
 /// Start with [DonationImport], which sends donations through [DonationRouter]s to their [DonationWorker]s.
 ///
 /// - The domain: [Donation], [Donor], [Zakat], [Receipt], [Recording].
-/// - The ledger, in H2 or PostgreSQL: [Ledger], [LedgerConfig], [LedgerServer], [Entry], [LedgerException].
+/// - The ledger, in PostgreSQL, SQLite or H2: [Ledger], [LedgerConfig], [LedgerServer], [Entry], [LedgerException].
 /// - What the ledger is asked: [DonationQuery] for a [DonationPage], [GroupTotal]s, a [LedgerReport]; an [Adjustment]
 ///   takes back a donation, with an [Adjusting] as the outcome.
 /// - The import of files into a ledger: [FileImport] finds out what is missing there, and [ImportRun] records it.

@@ -61,7 +61,7 @@ final class H2RecoveryTest {
 
         int expected = committing ? 1 + BATCH : 1;
         for (int start = 0; start < 2; start++) {
-            try (var server = LedgerServer.at(folder);
+            try (var server = H2LedgerServer.at(folder);
                     var ledger = Ledger.open(server.config())) {
                 assertThat(ledger.entries(DonationQuery.all())).hasSize(expected);
                 assertThat(ledger.totals()).extracting(GroupTotal::donations).containsExactly((long) expected);
@@ -72,7 +72,7 @@ final class H2RecoveryTest {
     }
 
     private LedgerConfig ledgerWithOneDonation() {
-        try (var server = LedgerServer.at(folder);
+        try (var server = H2LedgerServer.at(folder);
                 var ledger = Ledger.open(server.config())) {
             ledger.record(entry("first"));
             return LedgerServer.owner(server.config());

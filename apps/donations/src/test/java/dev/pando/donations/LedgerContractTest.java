@@ -15,6 +15,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,13 +28,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.joda.money.Money;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/// The same on H2 in this process, on H2 over TCP, and on PostgreSQL.
+/// The same on SQLite, on H2 in this process, on H2 over TCP, and on PostgreSQL.
 class LedgerContractTest {
 
     private static final Donation FIVE = Samples.donation("d-1", "USD 5.00");
@@ -52,6 +54,14 @@ class LedgerContractTest {
         @Override
         LedgerPlace open() {
             return LedgerPlace.served();
+        }
+    }
+
+    @Nested
+    class OnSqlite extends Promises {
+        @Override
+        LedgerPlace open() {
+            return LedgerPlace.sqlite();
         }
     }
 
@@ -272,6 +282,42 @@ class LedgerContractTest {
             assertThat(outcomes)
                     .filteredOn(new TooMuch(Money.parse("USD 0.00"))::equals)
                     .hasSize(7);
+        }
+
+        @Test
+        void sumsAreExactBeyondFloatingPointAnd64Bits() {
+            Money largest = Money.parse("KWD 999999999999999.999");
+            for (int i = 0; i < 11; i++) {
+                ledger.record(Samples.entry(Samples.donation("d-" + i, largest.toString())));
+            }
+
+            assertThat(ledger.adjust(new Adjustment("r-1", "d-1", Money.parse("KWD 0.001"), "rounding")))
+                    .isEqualTo(new Adjusted(Money.parse("KWD 999999999999999.998")));
+            assertThat(ledger.adjust(new Adjustment("r-2", "d-1", largest, "one fils too much")))
+                    .isEqualTo(new TooMuch(Money.parse("KWD 999999999999999.998")));
+            assertThat(ledger.totals()).extracting(GroupTotal::amount).containsExactly(largest.multipliedBy(11));
+            assertThat(ledger.report().totals())
+                    .extracting(LedgerReport.Total::amount)
+                    .containsExactly(largest.multipliedBy(11));
+        }
+
+        @Test
+        void timesKeepTheirMicrosecondsAndTheirOrderFromTheYear1To9999() {
+            List<Instant> times = Stream.of(
+                            "0001-01-01T00:00:00Z",
+                            "1969-12-31T23:59:59.999999Z",
+                            "1970-01-01T00:00:00Z",
+                            "1970-01-01T00:00:00.000001Z",
+                            "9999-12-31T23:59:59.999999Z")
+                    .map(Instant::parse)
+                    .toList();
+            for (Instant time : times.reversed()) {
+                ledger.record(Samples.entry(new Donation("d-" + time, FIVE.donor(), FIVE.amount(), "eu", time)));
+            }
+
+            assertThat(ledger.entries(DonationQuery.all())
+                            .map(entry -> entry.donation().time()))
+                    .containsExactlyElementsOf(times);
         }
 
         @Test

@@ -44,6 +44,14 @@ class LedgerKeysAndErasureTest {
     }
 
     @Nested
+    class OnSqlite extends Promises {
+        @Override
+        LedgerPlace open() {
+            return LedgerPlace.sqlite();
+        }
+    }
+
+    @Nested
     class OnPostgres extends Promises {
         @Override
         LedgerPlace open() throws SQLException {

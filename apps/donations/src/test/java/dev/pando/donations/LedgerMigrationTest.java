@@ -11,7 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import org.flywaydb.core.Flyway;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.Jdbi;
 import org.joda.money.Money;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,6 +54,28 @@ class LedgerMigrationTest {
                             .replace("\n    ", "\n")
                             .strip())
                     .endsWith(Ledger.FENCE.createTable().replace("\n    ", "\n") + ";");
+        }
+    }
+
+    /// A migration needs a script in `db/donations` and one in `db/sqlite/donations`.
+    @Test
+    void sqliteHasTheSameTablesAndColumnsAsTheOtherDatabases() throws SQLException {
+        try (LedgerPlace sqlite = LedgerPlace.sqlite();
+                LedgerPlace h2 = LedgerPlace.served()) {
+            assertThat(columns(sqlite, """
+                select t.name || '.' || c.name from sqlite_schema t, pragma_table_info(t.name) c
+                where t.type = 'table' and t.name not like 'sqlite%'
+                """)).containsExactlyInAnyOrderElementsOf(columns(h2, """
+                    select lower(table_name || '.' || column_name) from information_schema.columns
+                    where table_schema = 'PUBLIC'
+                    """));
+        }
+    }
+
+    private static List<String> columns(LedgerPlace place, String query) throws SQLException {
+        try (Connection connection = place.connect();
+                Handle handle = Jdbi.open(connection)) {
+            return handle.createQuery(query).mapTo(String.class).list();
         }
     }
 

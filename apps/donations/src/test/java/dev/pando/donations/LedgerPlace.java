@@ -29,6 +29,12 @@ interface LedgerPlace extends AutoCloseable {
         return of(config, keptOpen::close);
     }
 
+    /// SQLite in a temporary folder.
+    static LedgerPlace sqlite() {
+        LedgerServer server = LedgerServer.temporary();
+        return of(server.config(), server::close);
+    }
+
     /// H2 over TCP.
     static LedgerPlace served() {
         LedgerServer server = LedgerServer.inMemory();

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/// The ledgers that H2 serves: in memory, and in the folders of former releases.
 class LedgerServerTest {
 
     @TempDir
@@ -47,7 +48,7 @@ class LedgerServerTest {
         assumeTrue(Files.isReadable(Path.of("/proc/net/tcp")), "listening sockets are read from Linux's /proc");
 
         try (var server = LedgerServer.inMemory()) {
-            List<String> addresses = listeningAddresses(port(server));
+            List<String> addresses = listeningAddresses(port(server.config()));
 
             // 127.0.0.1 as IPv4, or mapped into IPv6; in the byte order of a little-endian machine.
             assertThat(addresses).hasSize(1).allMatch(address -> address.endsWith("0100007F"));
@@ -67,8 +68,8 @@ class LedgerServerTest {
         }
     }
 
-    private static int port(LedgerServer server) {
-        return URI.create(server.config().url().substring("jdbc:h2:".length())).getPort();
+    private static int port(LedgerConfig config) {
+        return URI.create(config.url().substring("jdbc:h2:".length())).getPort();
     }
 
     @ParameterizedTest
@@ -119,7 +120,7 @@ class LedgerServerTest {
     @ValueSource(strings = {"mem:other", "./other", "~/other", "/tmp/other", "mem:management_db_PORT"})
     void everyOtherDatabaseIsRefused(String name) {
         try (var server = LedgerServer.inMemory()) {
-            int port = port(server);
+            int port = port(server.config());
             String url = "jdbc:h2:tcp://127.0.0.1:" + port + "/" + name.replace("PORT", Integer.toString(port));
 
             assertThatExceptionOfType(SQLException.class)
@@ -131,7 +132,7 @@ class LedgerServerTest {
     @Test
     void closeEndsConnectionsAndListening() {
         LedgerServer server = LedgerServer.inMemory();
-        int port = port(server);
+        int port = port(server.config());
 
         try (var ledger = Ledger.open(server.config().timeout(Duration.ofMillis(300)))) {
             server.close();
@@ -161,13 +162,13 @@ class LedgerServerTest {
     void ledgerInADirectoryOutlivesItsServer() {
         Entry entry = Samples.entry(Samples.donation("d-1", "USD 5.00"));
         String firstPassword;
-        try (var server = LedgerServer.at(directory.resolve("new folder/ledger"));
+        try (var server = H2LedgerServer.at(directory.resolve("new folder/ledger"));
                 var ledger = Ledger.open(server.config())) {
             firstPassword = server.config().password();
             ledger.record(entry);
         }
 
-        try (var server = LedgerServer.at(directory.resolve("new folder/ledger"));
+        try (var server = H2LedgerServer.at(directory.resolve("new folder/ledger"));
                 var ledger = Ledger.open(server.config())) {
             assertThat(ledger.find("d-1")).contains(entry);
             assertThat(server.config().password()).isNotEqualTo(firstPassword);
@@ -178,7 +179,7 @@ class LedgerServerTest {
     void aBackupThatWasMadeDuringUseCanBeRestored() throws IOException {
         Path backup = directory.resolve("it's a backup.zip");
         Path restored = Files.createDirectory(directory.resolve("restored"));
-        try (var server = LedgerServer.at(directory.resolve("ledger"));
+        try (var server = H2LedgerServer.at(directory.resolve("ledger"));
                 var ledger = Ledger.open(server.config())) {
             ledger.record(Samples.entry(Samples.donation("d-1", "USD 5.00")));
             ledger.backup(backup);
@@ -210,8 +211,8 @@ class LedgerServerTest {
 
     @Test
     void onlyTheProcessOfTheServerCanEraseDonorsAndMakeBackups() throws IOException {
-        try (var server = LedgerServer.at(directory.resolve("ledger"));
-                var wire = new Wire(port(server));
+        try (var server = H2LedgerServer.at(directory.resolve("ledger"));
+                var wire = new Wire(port(server.config()));
                 var client = Ledger.open(LedgerConfig.of(
                         "jdbc:h2:tcp://127.0.0.1:" + wire.port() + "/ledger",
                         server.config().user(),
@@ -231,7 +232,7 @@ class LedgerServerTest {
         assumeTrue(FileSystems.getDefault().supportedFileAttributeViews().contains("posix"), "POSIX permissions");
         Path created = parent.resolve("new");
 
-        LedgerServer.at(created).close();
+        H2LedgerServer.at(created).close();
 
         assertThat(Files.getPosixFilePermissions(created)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
         assertThat(Files.getPosixFilePermissions(created.resolve("ledger.mv.db")))
@@ -241,7 +242,7 @@ class LedgerServerTest {
     @Test
     void filesAreForTheirOwnerOnly() throws IOException {
         assumeTrue(FileSystems.getDefault().supportedFileAttributeViews().contains("posix"), "POSIX permissions");
-        try (var server = LedgerServer.at(directory);
+        try (var server = H2LedgerServer.at(directory);
                 var ledger = Ledger.open(server.config())) {
             ledger.backup(directory.resolve("backup.zip"));
 
@@ -257,7 +258,7 @@ class LedgerServerTest {
 
     @Test
     void secondServerOnADirectoryIsRefused() {
-        try (var _ = LedgerServer.at(directory)) {
+        try (var _ = H2LedgerServer.at(directory)) {
             assertThatExceptionOfType(LedgerException.class)
                     .isThrownBy(() -> LedgerServer.at(directory))
                     .withMessageContainingAll(directory.toString(), "cannot be served", "already in use");
@@ -271,7 +272,7 @@ class LedgerServerTest {
         List<Donation> sample = SampleDonations.stream(rows).toList();
         long file = sample.stream().mapToLong(LedgerServerTest::bytesAsCsv).sum();
         Path rowsFile = directory.resolve("ledger.mv.db");
-        try (var server = LedgerServer.at(directory);
+        try (var server = H2LedgerServer.at(directory);
                 var ledger = Ledger.open(server.config().timeout(Duration.ofSeconds(60)));
                 var callers = Executors.newVirtualThreadPerTaskExecutor()) {
             Iterator<Donation> next = sample.iterator();
@@ -289,7 +290,7 @@ class LedgerServerTest {
         }
 
         assertThat(Files.size(rowsFile)).isBetween(file, 10 * file);
-        try (var server = LedgerServer.at(directory);
+        try (var server = H2LedgerServer.at(directory);
                 var ledger = Ledger.open(server.config())) {
             assertThat(ledger.report().rows()).isEqualTo(rows);
         }
@@ -314,7 +315,7 @@ class LedgerServerTest {
 
     @Test
     void databaseWithoutItsPasswordFileIsRefused() throws IOException {
-        LedgerServer.at(directory).close();
+        H2LedgerServer.at(directory).close();
         Files.delete(directory.resolve("ledger.password"));
 
         assertThatExceptionOfType(LedgerException.class)
@@ -333,6 +334,6 @@ class LedgerServerTest {
 
     @Test
     void directoryThatH2WouldReadAsSettingsIsRefused() {
-        assertThatIllegalArgumentException().isThrownBy(() -> LedgerServer.at(directory.resolve("a;INIT=x")));
+        assertThatIllegalArgumentException().isThrownBy(() -> H2LedgerServer.at(directory.resolve("a;INIT=x")));
     }
 }

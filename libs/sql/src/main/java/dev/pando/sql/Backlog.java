@@ -66,11 +66,11 @@ final class Backlog<W, R> {
     }
 
     /// Takes a batch whose transaction has failed.
-    void failed(Batch<W, R> batch, Dialect.Fault fault, Exception cause, long now) {
-        Batch<W, R> rest = batch.tried(fault == Dialect.Fault.UNAVAILABLE);
+    void failed(Batch<W, R> batch, Fault fault, Exception cause, long now) {
+        Batch<W, R> rest = batch.tried(fault == Fault.UNAVAILABLE);
         undo(rest);
         boolean retriesWhole = switch (fault) {
-            case ROW -> rest.tries() < Failures.triesOf(cause);
+            case ROW -> rest.tries() < SqlFailures.triesOf(cause);
             case CONFLICT -> false;
             // An error that comes again although the database passes its probe may be caused by one row.
             case UNAVAILABLE -> !batch.sawOutage();
@@ -79,7 +79,7 @@ final class Backlog<W, R> {
             ready.addFirst(rest);
         } else if (batch.writes().size() > 1) {
             halve(rest);
-        } else if (fault != Dialect.Fault.ROW) {
+        } else if (fault != Fault.ROW) {
             delay(rest, now);
         } else {
             rest.writes().forEach(write -> write.fail(cause, rest.inDoubt()));

@@ -55,7 +55,8 @@ import org.slf4j.LoggerFactory;
 ///   [BatchConfig#roomTimeout].
 ///
 /// On PostgreSQL a statement waits 50 ms for a lock and 10 seconds for an answer, and the server ends a transaction
-/// that is idle for 2 seconds. A transaction takes 20 seconds at most. See "The database" in `docs/guide/durable-state.md`.
+/// that is idle for 2 seconds. A transaction takes 20 seconds at most. On SQLite the writer waits 3 seconds for
+/// the lock of the whole database, and then reports an outage. See "The database" in `docs/guide/durable-state.md`.
 ///
 /// Thread-safe. Use one writer for a table on each node. Writers of several nodes can write the same keys.
 ///
@@ -141,7 +142,9 @@ public final class BatchWriter<W, R> implements AutoCloseable {
     /// The database's or driver's message that explains the current outage. Empty while the database is available,
     /// and while it only does not answer.
     public Optional<String> outageCause() {
-        return queue.trouble().filter(failure -> !Failures.isSilence(failure)).map(Failures::line);
+        return queue.trouble()
+                .filter(failure -> !SqlFailures.isSilence(failure))
+                .map(SqlFailures::line);
     }
 
     CommitCounter counter() {
@@ -203,7 +206,7 @@ public final class BatchWriter<W, R> implements AutoCloseable {
         } catch (SQLException | RuntimeException e) {
             if (queue.report(e)) {
                 counter.outageBegan();
-                log.warn("{} cannot be reached, and writes wait for it: {}", name, Failures.line(e));
+                log.warn("{} cannot be reached, and writes wait for it: {}", name, SqlFailures.line(e));
             }
         }
     }
@@ -228,12 +231,9 @@ public final class BatchWriter<W, R> implements AutoCloseable {
     private void begin(Session session, Duration lockTimeout) throws SQLException {
         session.begin(lockTimeout);
         if (!durabilityChecked) {
-            if (session.dialect().commitsAsynchronously(session.connection())) {
-                log.warn(
-                        "{} has synchronous_commit=off, so a crash of PostgreSQL loses writes that were confirmed."
-                                + " Set synchronous_commit=on for this user or database",
-                        name);
-            }
+            session.dialect()
+                    .durabilityProblem(session.connection())
+                    .ifPresent(problem -> log.warn("{} {}", name, problem));
             durabilityChecked = true;
         }
     }
@@ -268,18 +268,18 @@ public final class BatchWriter<W, R> implements AutoCloseable {
             });
             backlog.locked(batch.with(transaction.locked()), now());
         } catch (SQLException | RuntimeException | Error thrown) {
-            Exception cause = Failures.first(thrown);
-            Dialect.Fault fault = session.recover(cause);
+            Exception cause = SqlFailures.first(thrown);
+            Fault fault = session.recover(cause);
             List<QueuedWrite<W, R>> committing = transaction.committing();
-            boolean isRolledBack = cause instanceof SQLException && fault != Dialect.Fault.UNAVAILABLE;
+            boolean isRolledBack = cause instanceof SQLException && fault != Fault.UNAVAILABLE;
             if (committing.isEmpty() || isRolledBack) {
                 backlog.failed(batch, fault, cause, now());
             } else {
                 backlog.failed(batch.with(committing).doubted(), fault, cause, now());
                 backlog.locked(batch.with(transaction.locked()), now());
             }
-            if (fault == Dialect.Fault.UNAVAILABLE) {
-                throw new SQLException(Failures.line(cause), cause);
+            if (fault == Fault.UNAVAILABLE) {
+                throw new SQLException(SqlFailures.line(cause), cause);
             }
         }
     }

@@ -1,8 +1,5 @@
 package dev.pando.sql;
 
-import static dev.pando.sql.TimerTable.instant;
-import static dev.pando.sql.TimerTable.time;
-
 import dev.pando.core.TimerStore.DeadLetter;
 import dev.pando.core.TimerStore.Settlement;
 import dev.pando.core.TimerStore.Timer;
@@ -26,12 +23,12 @@ record DeadLetterTable(TimerTable timers) {
         timers.batch(sql, failed, (insert, each) -> {
             Timer timer = each.timer();
             insert.setString(1, timer.id());
-            insert.setObject(2, time(timer.due()));
+            timers.dialect().setTime(insert, 2, timer.due());
             insert.setString(3, timer.receiver());
             insert.setBytes(4, timer.request());
             insert.setBytes(5, timer.requestId());
             insert.setString(6, timer.schedule());
-            insert.setObject(7, time(each.time()));
+            timers.dialect().setTime(insert, 7, each.time());
             insert.setInt(8, each.attempts());
             insert.setString(9, unicode ? each.error() : each.error().replaceAll("\\P{ASCII}", "?"));
             insert.setString(10, timers.application());
@@ -40,7 +37,7 @@ record DeadLetterTable(TimerTable timers) {
 
     /// A database with another encoding refuses some error texts, and with them the settlement of all other timers.
     private boolean storesUnicode() throws SQLException {
-        if (timers.dialect() != Dialect.POSTGRES) {
+        if (!(timers.dialect() instanceof PostgresDialect)) {
             return true;
         }
         try (Statement statement = timers.connection().createStatement();
@@ -51,7 +48,7 @@ record DeadLetterTable(TimerTable timers) {
     }
 
     List<DeadLetter> list(long after, int max) throws SQLException {
-        return select("nr > ? order by application, nr fetch first " + max + " rows only", after);
+        return select("nr > ? order by application, nr limit " + max, after);
     }
 
     boolean retry(long number) throws SQLException {
@@ -90,15 +87,19 @@ record DeadLetterTable(TimerTable timers) {
         }
     }
 
-    private static DeadLetter read(ResultSet row) throws SQLException {
+    private DeadLetter read(ResultSet row) throws SQLException {
         var timer = new Timer(
                 row.getString("id"),
-                instant(row, "due_at"),
+                timers.instant(row, "due_at"),
                 row.getString("receiver"),
                 row.getBytes("request"),
                 row.getBytes("request_id"),
                 row.getString("schedule"));
         return new DeadLetter(
-                row.getLong("nr"), timer, instant(row, "failed_at"), row.getInt("attempts"), row.getString("error"));
+                row.getLong("nr"),
+                timer,
+                timers.instant(row, "failed_at"),
+                row.getInt("attempts"),
+                row.getString("error"));
     }
 }

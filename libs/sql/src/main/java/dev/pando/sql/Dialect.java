@@ -1,122 +1,123 @@
 package dev.pando.sql;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLTransientException;
 import java.sql.Statement;
+import java.sql.Types;
 import java.time.Duration;
-import java.util.Objects;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.Collection;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/// What differs between databases: the meaning of their errors, and the settings of a transaction.
-enum Dialect {
-    POSTGRES {
-        // Serialization failure, deadlock, lock timeout.
-        @Override
-        boolean isConflict(String state) {
-            return state.equals("40001") || state.equals("40P01") || state.equals("55P03");
-        }
+/// The differences between databases: how a transaction begins and ends, and how values and locks are written in SQL.
+/// The defaults are what PostgreSQL and H2 have in common.
+sealed interface Dialect permits H2Dialect, PostgresDialect, SqliteDialect {
 
-        // All settings are local to the transaction, so they reach no other user of a pool or of PgBouncer.
-        //
-        // Sequential scans are off because every statement of ours looks rows up by an index, and the planner
-        // prefers a scan for as long as its statistics say that the table is small. JIT is off because the penalty
-        // of an unavoidable scan would trigger it.
-        @Override
-        void begin(Connection connection, Duration lockTimeout) throws SQLException {
-            String settings = """
-                select current_setting('transaction_read_only'),
-                    set_config('lock_timeout', '%d', true),
-                    set_config('idle_in_transaction_session_timeout', '%d', true),
-                    set_config('enable_seqscan', 'off', true),
-                    set_config('jit', 'off', true)
-                """.formatted(lockTimeout.toMillis(), IDLE_IN_TRANSACTION_TIMEOUT.toMillis());
-            try (Statement statement = connection.createStatement();
-                    ResultSet row = statement.executeQuery(settings)) {
-                if (row.next() && row.getString(1).equals("on")) {
-                    throw new SQLTransientException("the database is read-only", READ_ONLY);
-                }
-            }
-        }
-
-        @Override
-        boolean commitsAsynchronously(Connection connection) throws SQLException {
-            return text(connection, "show synchronous_commit").equals("off");
-        }
-
-        @Override
-        <T> T withIndexScans(Connection connection, Transactions.Work<T> work) throws SQLException {
-            String former = text(
-                    connection, "select current_setting('enable_seqscan'), set_config('enable_seqscan', 'off', true)");
-            T result = work.run(connection, this);
-            var _ = text(connection, "select set_config('enable_seqscan', '" + former + "', true)");
-            return result;
-        }
-    },
-
-    /// Also stands for any other database.
-    H2 {
-        // Deadlock, lock timeout, concurrent update.
-        @Override
-        boolean isConflict(String state) {
-            return state.equals("40001") || state.equals("HYT00") || state.equals("90131");
-        }
-
-        // H2 has no settings that end with a transaction. Its own lock timeout is 2 seconds by default.
-        @Override
-        void begin(Connection connection, Duration lockTimeout) {}
-    };
-
-    /// PostgreSQL ends a transaction whose client is silent for this long, and so frees the locks of a frozen node.
-    /// It is below the 3 seconds that a durable server waits for its store by default.
-    static final Duration IDLE_IN_TRANSACTION_TIMEOUT = Duration.ofSeconds(2);
-
-    private static final String READ_ONLY = "25006";
-
-    /// What an error says about the transaction that it has ended.
-    enum Fault {
-        /// The database refuses a value. The same transaction would fail again.
-        ROW,
-        /// Another transaction was in the way. This one is rolled back, and can be retried on the same connection.
-        CONFLICT,
-        /// Anything else: drop the connection, wait, and retry. The outcome of a commit is unknown.
-        UNAVAILABLE
+    /// Undoes the settings of [#configure].
+    @FunctionalInterface
+    interface Restore {
+        void run() throws SQLException;
     }
 
+    /// An unknown database is treated as H2.
     static Dialect of(Connection connection) throws SQLException {
-        return connection.getMetaData().getDatabaseProductName().equals("PostgreSQL") ? POSTGRES : H2;
+        return switch (connection.getMetaData().getDatabaseProductName()) {
+            case "PostgreSQL" -> new PostgresDialect();
+            case "SQLite" -> new SqliteDialect();
+            default -> new H2Dialect();
+        };
     }
 
-    /// Only data exceptions (class 22), constraint violations (23) and exceeded limits (54) blame the row.
-    Fault classify(SQLException error) {
-        String state = Objects.requireNonNullElse(error.getSQLState(), "");
-        if (state.startsWith("22") || state.startsWith("23") || state.startsWith("54")) {
-            return Fault.ROW;
-        }
-        return isConflict(state) ? Fault.CONFLICT : Fault.UNAVAILABLE;
+    // ---- transactions
+
+    /// Prepares a borrowed connection on which no statement has run.
+    default Restore configure(Connection connection) throws SQLException {
+        return () -> {};
     }
 
-    abstract boolean isConflict(String state);
-
-    /// Runs the first statement of a transaction.
+    /// Begins a transaction that may write.
     ///
+    /// @param lockTimeout how long a statement waits for a row lock
     /// @throws SQLException also if the database is read-only: a standby may lag, so even its reads are of no use
-    abstract void begin(Connection connection, Duration lockTimeout) throws SQLException;
+    default void begin(Connection connection, Duration lockTimeout) throws SQLException {}
 
-    /// Whether the database confirms a commit before it is on disk.
-    boolean commitsAsynchronously(Connection connection) throws SQLException {
-        return false;
+    /// Begins a transaction that only reads.
+    default void beginRead(Connection connection, Duration lockTimeout) throws SQLException {
+        begin(connection, lockTimeout);
     }
 
-    /// Runs statements without sequential scans in a transaction of the application, and restores its setting.
-    <T> T withIndexScans(Connection connection, Transactions.Work<T> work) throws SQLException {
+    /// Forces the last commit to the disk, if the database has not done so itself.
+    default void force(Connection connection) throws SQLException {}
+
+    default void rollBack(Connection connection) throws SQLException {
+        connection.rollback();
+    }
+
+    /// Why the database confirms commits that are not on the disk, and what to do about it; empty if it does not.
+    default Optional<String> durabilityProblem(Connection connection) throws SQLException {
+        return Optional.empty();
+    }
+
+    /// Runs statements that look rows up by their keys and lock them, in a transaction of the application.
+    default <T> T inApplicationTransaction(Connection connection, String table, Transactions.Work<T> work)
+            throws SQLException {
         return work.run(connection, this);
     }
 
-    private static String text(Connection connection, String query) throws SQLException {
+    // ---- SQL
+
+    /// The condition that a column has one of many texts. [#setTexts] binds them to its only parameter.
+    default String isAnyOf(String column) {
+        return column + " = any(?)";
+    }
+
+    default void setTexts(PreparedStatement statement, int index, Collection<String> texts) throws SQLException {
+        SqlArrays.setTexts(statement, index, texts, text -> text);
+    }
+
+    default void setTime(PreparedStatement statement, int index, @Nullable Instant time) throws SQLException {
+        if (time == null) {
+            statement.setNull(index, Types.TIMESTAMP_WITH_TIMEZONE);
+        } else {
+            statement.setObject(index, OffsetDateTime.ofInstant(time, ZoneOffset.UTC));
+        }
+    }
+
+    default Optional<Instant> time(ResultSet row, String column) throws SQLException {
+        return Optional.ofNullable(row.getObject(column, OffsetDateTime.class)).map(OffsetDateTime::toInstant);
+    }
+
+    /// Ends a query that locks its rows.
+    default String forUpdate() {
+        return " for update";
+    }
+
+    /// Ends a query that locks its rows, and omits those that another transaction has locked.
+    default String skipLocked() {
+        return " for update skip locked";
+    }
+
+    /// A table in a `from` clause that the database must read through this index.
+    default String withIndex(String table, String index) {
+        return table;
+    }
+
+    /// The first value of a query's result; empty text if there is none.
+    static String text(Connection connection, String query) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(query)) {
             return row.next() ? row.getString(1) : "";
+        }
+    }
+
+    static void execute(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
         }
     }
 }

@@ -21,10 +21,10 @@ final class Session implements AutoCloseable {
 
     private final Host host;
     private final Connection connection;
-    private Dialect dialect = Dialect.H2;
+    private Dialect dialect = new H2Dialect();
     private boolean formerAutoCommit;
     private int formerNetworkTimeout;
-    private Runnable restoreNamedStatements = () -> {};
+    private Dialect.Restore restoreDialect = () -> {};
 
     /// Set while a transaction is open.
     private Scheduler.@Nullable Timer watchdog;
@@ -58,10 +58,8 @@ final class Session implements AutoCloseable {
             formerNetworkTimeout = -1;
         }
         dialect = Dialect.of(connection);
-        if (dialect == Dialect.POSTGRES) {
-            restoreNamedStatements = NamedStatements.turnOff(connection);
-        }
         formerAutoCommit = connection.getAutoCommit();
+        restoreDialect = dialect.configure(connection);
         connection.setAutoCommit(false);
     }
 
@@ -75,34 +73,46 @@ final class Session implements AutoCloseable {
 
     /// @param lockTimeout how long a statement waits for a lock in PostgreSQL
     void begin(Duration lockTimeout) throws SQLException {
+        startWatchdog();
+        dialect.begin(connection, lockTimeout);
+    }
+
+    /// As [#begin], for a transaction that only reads. [#close] ends it.
+    void beginRead(Duration lockTimeout) throws SQLException {
+        startWatchdog();
+        dialect.beginRead(connection, lockTimeout);
+    }
+
+    private void startWatchdog() {
         Scheduler scheduler = host.scheduler();
         watchdog = scheduler.at(
                 host.clock().nanos() + TRANSACTION_TIMEOUT.toNanos(),
                 () -> scheduler.start("abort a transaction", this::abort));
-        dialect.begin(connection, lockTimeout);
     }
 
+    /// Returns when the commit is on the disk.
     void commit() throws SQLException {
         connection.commit();
+        dialect.force(connection);
         stopWatchdog();
     }
 
     void rollBack() throws SQLException {
-        connection.rollback();
+        dialect.rollBack(connection);
         stopWatchdog();
     }
 
     /// Ends a transaction that has failed, and drops the connection unless it is of further use.
     ///
     /// @param failure an exception other than [SQLException] comes from the code that makes the rows
-    Dialect.Fault recover(Exception failure) {
-        Dialect.Fault fault = failure instanceof SQLException error ? dialect.classify(error) : Dialect.Fault.ROW;
+    Fault recover(Exception failure) {
+        Fault fault = failure instanceof SQLException error ? Fault.of(error) : Fault.ROW;
         try {
             rollBack();
         } catch (SQLException | RuntimeException _) {
-            fault = Dialect.Fault.UNAVAILABLE;
+            fault = Fault.UNAVAILABLE;
         }
-        if (fault == Dialect.Fault.UNAVAILABLE) {
+        if (fault == Fault.UNAVAILABLE) {
             drop();
         }
         return fault;
@@ -110,7 +120,8 @@ final class Session implements AutoCloseable {
 
     /// Closes the physical connection. Otherwise a pool would hand out a read-only or silent one again and again.
     void drop() {
-        dropped = true;
+        // SQLite's driver cannot abort, so the connection stays in its pool and needs its settings back.
+        dropped = !(dialect instanceof SqliteDialect);
         abort();
     }
 
@@ -149,7 +160,7 @@ final class Session implements AutoCloseable {
                 rollBack();
             }
             connection.setAutoCommit(formerAutoCommit);
-            restoreNamedStatements.run();
+            restoreDialect.run();
             if (formerNetworkTimeout >= 0) {
                 connection.setNetworkTimeout(Runnable::run, formerNetworkTimeout);
             }

@@ -1,9 +1,11 @@
 package dev.pando.sql;
 
 import java.sql.SQLException;
-import java.util.Arrays;
+import java.util.Objects;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
 
-/// Classifies the errors of PostgreSQL and H2 as [BatchWriter] does, for code that runs statements of its own.
+/// Classifies the errors of PostgreSQL, SQLite and H2 as [BatchWriter] does, for code that runs statements of its own.
 ///
 /// An error that neither blames the row nor is a conflict means that the database is unavailable: drop the
 /// connection, wait, and retry. If a commit fails in that way, its outcome is unknown.
@@ -13,17 +15,39 @@ public final class SqlErrors {
 
     /// Whether the database refuses a value, so that a retry would fail again: SQLState classes 22, 23 and 54.
     public static boolean blamesRow(SQLException error) {
-        return is(Dialect.Fault.ROW, error);
+        return Fault.of(error) == Fault.ROW;
     }
 
     /// Whether another transaction was in the way: a deadlock, a lock timeout or a serialization failure. Roll back,
     /// and retry on the same connection.
     public static boolean isConflict(SQLException error) {
-        return is(Dialect.Fault.CONFLICT, error);
+        return Fault.of(error) == Fault.CONFLICT;
     }
 
-    /// No SQLState has different meanings in two dialects.
-    private static boolean is(Dialect.Fault fault, SQLException error) {
-        return Arrays.stream(Dialect.values()).anyMatch(dialect -> dialect.classify(error) == fault);
+    /// The error's SQLState, or empty text if it has none. SQLite's driver sets none, so its result codes are
+    /// translated: a duplicate key is `23505`, as in the other databases.
+    public static String state(SQLException error) {
+        return error instanceof SQLiteException sqlite
+                ? state(sqlite)
+                : Objects.requireNonNullElse(error.getSQLState(), "");
+    }
+
+    private static String state(SQLiteException error) {
+        return switch (error.getResultCode()) {
+            case SQLITE_CONSTRAINT_PRIMARYKEY, SQLITE_CONSTRAINT_UNIQUE, SQLITE_CONSTRAINT_ROWID -> "23505";
+            // The error code is the primary result code, without the detail.
+            default ->
+                switch (SQLiteErrorCode.getErrorCode(error.getErrorCode())) {
+                    case SQLITE_CONSTRAINT -> "23000";
+                    case SQLITE_MISMATCH -> "22000";
+                    case SQLITE_TOOBIG -> "54000";
+                    case SQLITE_BUSY, SQLITE_LOCKED -> "40001";
+                    case SQLITE_ERROR -> "42000";
+                    case SQLITE_READONLY -> "25006";
+                    case SQLITE_NOTADB -> "3D000";
+                    case SQLITE_FULL -> "53100";
+                    default -> "58000";
+                };
+        };
     }
 }

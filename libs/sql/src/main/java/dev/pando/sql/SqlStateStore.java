@@ -7,6 +7,9 @@ import dev.pando.core.TimerStore;
 import dev.pando.core.Token;
 import dev.pando.core.spi.Host;
 import dev.pando.sql.StateRequest.Outcome;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -14,34 +17,57 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
+import org.flywaydb.core.api.FlywayException;
+import org.jspecify.annotations.Nullable;
 
-/// Keeps the states of durable servers in a SQL database: PostgreSQL or H2.
+/// Keeps the states of durable servers in a SQL database: PostgreSQL, SQLite or H2.
 ///
 /// ```text
-/// SqlStateStore.migrate(dataSource);
-/// SqlStateStore states = SqlStateStore.open(dataSource);
+/// SqlStateStore states = SqlStateStore.at(Path.of("data"));
 /// Node node = Node.start("bank", Protocols.of(Account.class), Resources.of(states));
 /// Pid account = node.start(new Account("17"));
 /// ```
 ///
+/// For a database server, call [#migrate] and [#open(DataSource)] instead.
+///
 /// Use one store on each node. The servers of a node share commits: what they change while a transaction runs is
 /// written by the next one (see [BatchWriter]). A [TokenFence] refuses the changes of former holders.
 ///
-/// Connections need the isolation `READ COMMITTED`, which is the default of both databases. A state has 1 MB at
-/// most in H2. See `docs/guide/durable-state.md`.
+/// On PostgreSQL and H2, connections need the default isolation, `READ COMMITTED`. Connections to SQLite are switched
+/// to WAL and `synchronous=FULL`. A state has 1 MB at most in H2. See `docs/guide/durable-state.md`.
 public final class SqlStateStore implements StateStore, AutoCloseable {
 
     private static final TokenFence FENCE = TokenFence.in("durable_fence");
+    private static final String EMBEDDED_FILE = "pando.db";
 
     private final Host host;
     private final BatchWriter<StateRequest, Outcome> writer;
     private final TimerStore timers;
     private final AtomicLong pages = new AtomicLong();
 
-    private SqlStateStore(Host host, DataSource source, BatchWriter<StateRequest, Outcome> writer) {
+    /// Keeps an embedded database open between transactions. SQLite checkpoints and deletes its write-ahead log
+    /// whenever its last connection closes.
+    private final @Nullable Connection keepAlive;
+
+    private SqlStateStore(DataSource source, BatchConfig config, @Nullable Connection keepAlive) {
+        this.host = Host.jvm();
         this.timers = new SqlTimerStore(host, source);
-        this.host = host;
-        this.writer = writer;
+        this.writer = BatchWriter.start(host, "the store of durable states", source, new StateTable(FENCE), config);
+        this.keepAlive = keepAlive;
+    }
+
+    /// Opens the embedded store in a folder: the [SqliteDatabase] `pando.db`, created and migrated as needed. Any
+    /// number of JVMs on this machine may open the same folder, also at the same time.
+    ///
+    /// @throws StateStoreException if the folder or its database cannot be used
+    public static SqlStateStore at(Path folder) {
+        try {
+            SqliteDatabase database = SqliteDatabase.at(folder.resolve(EMBEDDED_FILE));
+            migrate(database);
+            return new SqlStateStore(database, BatchConfig.standard(), database.getConnection());
+        } catch (SQLException | UncheckedIOException | FlywayException e) {
+            throw new StateStoreException("the store in " + folder + " cannot be opened: " + e.getMessage(), false, e);
+        }
     }
 
     /// Creates the tables of durable states and timers, or brings them up to date. Their names begin with
@@ -51,7 +77,7 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
     /// @param source of connections whose user may create tables. In H2 it has to be the administrator, because
     ///     the database is also told to write each commit at once
     public static void migrate(DataSource source) {
-        StateMigration.migrate(source);
+        DurableSchema.migrate(source);
     }
 
     /// Opens a store whose tables exist ([#migrate]). The database may be unavailable for the moment.
@@ -63,11 +89,7 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
 
     /// As [#open(DataSource)], with other limits.
     public static SqlStateStore open(DataSource source, BatchConfig config) {
-        Host host = Host.jvm();
-        return new SqlStateStore(
-                host,
-                source,
-                BatchWriter.start(host, "the store of durable states", source, new StateTable(FENCE), config));
+        return new SqlStateStore(source, config, null);
     }
 
     @Override
@@ -164,8 +186,8 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
     /// The messages of errors that blame a row quote it, so only their SQLState is reported.
     private static String describe(WriteException e) {
         return switch (e.getCause()) {
-            case SQLException error when SqlErrors.blamesRow(error) -> "SQLState " + error.getSQLState();
-            case Exception cause -> e.getMessage() + ": " + Failures.line(cause);
+            case SQLException error when SqlErrors.blamesRow(error) -> "SQLState " + SqlErrors.state(error);
+            case Exception cause -> e.getMessage() + ": " + SqlFailures.line(cause);
             case null, default -> Objects.requireNonNullElse(e.getMessage(), "");
         };
     }
@@ -181,6 +203,13 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
     public void close() {
         writer.close();
         host.scheduler().close();
+        if (keepAlive != null) {
+            try {
+                keepAlive.close();
+            } catch (SQLException e) {
+                throw new StateStoreException("the embedded store cannot be closed: " + e.getMessage(), false, e);
+            }
+        }
     }
 
     BatchWriter<?, ?> writer() {

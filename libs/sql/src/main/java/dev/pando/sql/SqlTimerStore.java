@@ -13,9 +13,10 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 
-/// Keeps timers in PostgreSQL or H2. The cause of each [StateStoreException] is an [SQLException].
+/// Keeps timers in a SQL database. The cause of each [StateStoreException] is an [SQLException].
 ///
 /// All callers that set, cancel or look at timers share four connections. Each [TimerDispatcher] uses one more, so
 /// that those callers never delay it.
@@ -37,6 +38,11 @@ final class SqlTimerStore implements TimerStore {
     @FunctionalInterface
     private interface Work<T> {
         T run(TimerTable table) throws SQLException;
+    }
+
+    @FunctionalInterface
+    private interface Transaction<T> {
+        T run() throws Transactions.Failure;
     }
 
     private final Transactions transactions;
@@ -70,14 +76,14 @@ final class SqlTimerStore implements TimerStore {
 
     @Override
     public Optional<Instant> dueAt(String application, String id) {
-        return runShared(
+        return shared(() -> read(
                 application,
-                table -> Optional.ofNullable(table.dueTimes(List.of(id)).get(id)));
+                table -> Optional.ofNullable(table.dueTimes(List.of(id)).get(id))));
     }
 
     @Override
     public DuePage due(String application, Instant time, Optional<Position> after, int max) {
-        return run(application, table -> new TimerQueues(table).due(time, after, max));
+        return read(application, table -> new TimerQueues(table).due(time, after, max));
     }
 
     @Override
@@ -93,7 +99,7 @@ final class SqlTimerStore implements TimerStore {
 
     @Override
     public List<DeadLetter> deadLetters(String application, long after, int max) {
-        return runShared(application, table -> new DeadLetterTable(table).list(after, max));
+        return shared(() -> read(application, table -> new DeadLetterTable(table).list(after, max)));
     }
 
     @Override
@@ -107,6 +113,10 @@ final class SqlTimerStore implements TimerStore {
     }
 
     private <T> T runShared(String application, Work<T> work) {
+        return shared(() -> run(application, work));
+    }
+
+    private <T> T shared(Supplier<T> transaction) {
         try {
             if (!connections.tryAcquire(CONNECTION_WAIT.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw noConnection("no connection for timers was free within " + CONNECTION_WAIT.toSeconds() + " s");
@@ -116,7 +126,7 @@ final class SqlTimerStore implements TimerStore {
             throw noConnection("interrupted while waiting for a connection");
         }
         try {
-            return run(application, work);
+            return transaction.get();
         } finally {
             connections.release();
         }
@@ -127,16 +137,27 @@ final class SqlTimerStore implements TimerStore {
     }
 
     private <T> T run(String application, Work<T> work) {
+        return retry(() -> transactions.run(on(application, work)));
+    }
+
+    private <T> T read(String application, Work<T> work) {
+        return retry(() -> transactions.read(on(application, work)));
+    }
+
+    private static <T> Transactions.Work<T> on(String application, Work<T> work) {
+        return (connection, dialect) -> work.run(new TimerTable(connection, dialect, application));
+    }
+
+    private static <T> T retry(Transaction<T> transaction) {
         for (int attempt = 1; ; attempt++) {
             try {
-                return transactions.run(
-                        (connection, dialect) -> work.run(new TimerTable(connection, dialect, application)));
+                return transaction.run();
             } catch (Transactions.Failure e) {
                 String state = Objects.requireNonNullElse(e.getSQLState(), "");
-                boolean conflict = e.fault() == Dialect.Fault.CONFLICT || state.equals(UNIQUE_VIOLATION);
+                boolean conflict = e.fault() == Fault.CONFLICT || state.equals(UNIQUE_VIOLATION);
                 if (!conflict || attempt == CONFLICT_ATTEMPTS) {
                     String hint = state.startsWith(SYNTAX_OR_ACCESS) ? "; call SqlStateStore.migrate first" : "";
-                    throw new StateStoreException(e.getMessage() + hint, conflict || e.fault() != Dialect.Fault.ROW, e);
+                    throw new StateStoreException(e.getMessage() + hint, conflict || e.fault() != Fault.ROW, e);
                 }
             }
         }

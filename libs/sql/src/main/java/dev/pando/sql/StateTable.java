@@ -106,32 +106,37 @@ record StateTable(TokenFence fence) implements FencedTable<StateRequest, Outcome
         if (keys.isEmpty()) {
             return Map.of();
         }
-        if (connection.getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED) {
+        Dialect dialect = Dialect.of(connection);
+        // On SQLite the transaction has taken the write lock before its first read.
+        if (!(dialect instanceof SqliteDialect)
+                && connection.getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED) {
             // The transaction would not see what the predecessor has written while this one waited for its lock.
             throw new IllegalStateException("durable states need connections with the isolation READ COMMITTED");
         }
         Map<String, byte[]> states = new LinkedHashMap<>();
-        try (PreparedStatement select =
-                connection.prepareStatement("select state_key, state from durable_state where state_key = any(?)")) {
-            SqlArrays.setTexts(select, 1, keys, key -> key);
+        try (PreparedStatement select = connection.prepareStatement(
+                "select state_key, state from durable_state where " + dialect.isAnyOf("state_key"))) {
+            dialect.setTexts(select, 1, keys);
             try (ResultSet row = select.executeQuery()) {
                 while (row.next()) {
                     states.put(row.getString(1), row.getBytes(2));
                 }
             }
         }
-        Map<String, List<byte[]>> answers = answers(connection, keys);
+        Map<String, List<byte[]>> answers = answers(connection, dialect, keys);
         Map<String, Opening.Opened> opened = new LinkedHashMap<>();
         keys.forEach(key -> opened.put(
                 key, new Opening.Opened(Optional.ofNullable(states.get(key)), answers.getOrDefault(key, List.of()))));
         return opened;
     }
 
-    private static Map<String, List<byte[]>> answers(Connection connection, List<String> keys) throws SQLException {
+    private static Map<String, List<byte[]>> answers(Connection connection, Dialect dialect, List<String> keys)
+            throws SQLException {
         Map<String, List<byte[]>> answers = new LinkedHashMap<>();
-        try (PreparedStatement select = connection.prepareStatement(
-                "select state_key, answer from durable_answer where state_key = any(?) order by nr")) {
-            SqlArrays.setTexts(select, 1, keys, key -> key);
+        try (PreparedStatement select =
+                connection.prepareStatement("select state_key, answer from durable_answer where "
+                        + dialect.isAnyOf("state_key") + " order by nr")) {
+            dialect.setTexts(select, 1, keys);
             try (ResultSet row = select.executeQuery()) {
                 while (row.next()) {
                     answers.computeIfAbsent(row.getString(1), _ -> new ArrayList<>())
@@ -142,13 +147,26 @@ record StateTable(TokenFence fence) implements FencedTable<StateRequest, Outcome
         return answers;
     }
 
-    /// The collation "C" is that of the index `durable_state_prefix`.
     private static List<String> keys(Connection connection, Keys page) throws SQLException {
-        String key = Dialect.of(connection) == Dialect.POSTGRES ? "state_key collate \"C\"" : "state_key";
-        try (PreparedStatement select = connection.prepareStatement("""
-            select state_key from durable_state where %1$s like ? escape '!' and %1$s > ? order by %1$s limit ?
-            """.formatted(key))) {
-            select.setString(1, page.prefix().replaceAll("[!%_]", "!$0") + "%");
+        Dialect dialect = Dialect.of(connection);
+        String condition = switch (dialect) {
+            // The collation "C" is that of the index `durable_state_prefix`.
+            case PostgresDialect _ -> """
+                state_key collate "C" like ? escape '!' and state_key collate "C" > ? order by state_key collate "C"
+                """;
+            case H2Dialect _ -> "state_key like ? escape '!' and state_key > ? order by state_key";
+            // Its `like` ignores case. No byte of UTF-8 is as high as 0xFF.
+            case SqliteDialect _ -> """
+                state_key >= max(?1, ?2) and state_key < ?1 || x'ff' and state_key <> ?2 order by state_key
+                """;
+        };
+        try (PreparedStatement select =
+                connection.prepareStatement("select state_key from durable_state where " + condition + " limit ?")) {
+            select.setString(
+                    1,
+                    dialect instanceof SqliteDialect
+                            ? page.prefix()
+                            : page.prefix().replaceAll("[!%_]", "!$0") + "%");
             select.setString(2, page.after());
             select.setInt(3, page.max());
             List<String> keys = new ArrayList<>();

@@ -10,14 +10,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Writes the states and answers of a batch. PostgreSQL gets one statement for all rows, H2 a JDBC batch.
+/// Writes the states and answers of a batch. PostgreSQL gets one statement for all rows, the others a JDBC batch.
 record StateWrites(Connection connection, Dialect dialect) {
 
     /// The parameters of a statement for one row: texts first, then the content if there is any.
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
     private record Row(List<String> texts, byte[]... content) {}
 
-    private record Sql(String postgres, String h2) {}
+    private record Sql(String postgres, String h2, String sqlite) {}
 
     private static final Sql PUT_STATES = new Sql("""
         insert into durable_state (state_key, state, written_at)
@@ -25,7 +25,10 @@ record StateWrites(Connection connection, Dialect dialect) {
         on conflict (state_key) do update set state = excluded.state, written_at = excluded.written_at
         """, """
             merge into durable_state (state_key, state, written_at) key (state_key) values (?, ?, current_timestamp)
-            """);
+            """, """
+                insert into durable_state (state_key, state) values (?, ?)
+                on conflict (state_key) do update set state = excluded.state, written_at = excluded.written_at
+                """);
 
     private static final Sql PUT_ANSWERS = new Sql("""
         insert into durable_answer (state_key, request, answer)
@@ -33,7 +36,12 @@ record StateWrites(Connection connection, Dialect dialect) {
         on conflict (state_key, request) do update set answer = excluded.answer
         """, """
             merge into durable_answer (state_key, request, answer) key (state_key, request) values (?, ?, ?)
-            """);
+            """, """
+                insert into durable_answer (state_key, request, answer) values (?, ?, ?)
+                on conflict (state_key, request) do update set answer = excluded.answer
+                """);
+
+    private static final String FORGET_ANSWER = "delete from durable_answer where state_key = ? and request = ?";
 
     /// A join would leave it to the planner whether it reads the whole index. The subquery is one lookup for each
     /// row.
@@ -41,9 +49,7 @@ record StateWrites(Connection connection, Dialect dialect) {
         delete from durable_answer where ctid = any(array(
             select (select ctid from durable_answer where state_key = old.state_key and request = old.request)
             from unnest(?::varchar[], ?::varchar[]) as old (state_key, request)))
-        """, """
-            delete from durable_answer where state_key = ? and request = ?
-            """);
+        """, FORGET_ANSWER, FORGET_ANSWER);
 
     void write(List<Write> writes) throws SQLException {
         List<Row> states = new ArrayList<>();
@@ -68,8 +74,9 @@ record StateWrites(Connection connection, Dialect dialect) {
             return;
         }
         switch (dialect) {
-            case POSTGRES -> executeOnArrays(sql.postgres(), rows);
-            case H2 -> executeBatch(sql.h2(), rows);
+            case PostgresDialect _ -> executeOnArrays(sql.postgres(), rows);
+            case H2Dialect _ -> executeBatch(sql.h2(), rows);
+            case SqliteDialect _ -> executeBatch(sql.sqlite(), rows);
         }
     }
 

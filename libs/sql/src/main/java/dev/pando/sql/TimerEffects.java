@@ -41,7 +41,7 @@ final class TimerEffects {
             return;
         }
         Dialect dialect = Dialect.of(connection);
-        Map<String, String> applied = lastApplied(connection, byKey.keySet());
+        Map<String, String> applied = lastApplied(connection, dialect, byKey.keySet());
         Map<String, List<Change>> byApplication = new TreeMap<>();
         byKey.forEach((key, changes) -> {
             int done = changes.stream().map(TimerEffects::idOf).toList().indexOf(applied.getOrDefault(key, "")) + 1;
@@ -88,11 +88,12 @@ final class TimerEffects {
         table.put(List.copyOf(put.values()));
     }
 
-    private static Map<String, String> lastApplied(Connection connection, Set<String> keys) throws SQLException {
+    private static Map<String, String> lastApplied(Connection connection, Dialect dialect, Set<String> keys)
+            throws SQLException {
         Map<String, String> applied = new LinkedHashMap<>();
         try (PreparedStatement select = connection.prepareStatement(
-                "select state_key, change_id from durable_effect where state_key = any(?)")) {
-            select.setArray(1, connection.createArrayOf("varchar", keys.toArray()));
+                "select state_key, change_id from durable_effect where " + dialect.isAnyOf("state_key"))) {
+            dialect.setTexts(select, 1, keys);
             try (ResultSet row = select.executeQuery()) {
                 while (row.next()) {
                     applied.put(row.getString(1), row.getString(2));
@@ -105,17 +106,24 @@ final class TimerEffects {
     private static void record(Connection connection, Dialect dialect, Map<String, List<Change>> byKey)
             throws SQLException {
         String sql = switch (dialect) {
-            case POSTGRES ->
+            case PostgresDialect _ ->
                 "insert into durable_effect (state_key, change_id) select * from unnest(?::varchar[], ?::varchar[])"
                         + " on conflict (state_key) do update set change_id = excluded.change_id";
-            case H2 -> "merge into durable_effect (state_key, change_id) key (state_key) select * from unnest(?, ?)";
+            case H2Dialect _ ->
+                "merge into durable_effect (state_key, change_id) key (state_key) select * from unnest(?, ?)";
+            // Materialized, or else the second array is parsed again for each key.
+            case SqliteDialect _ -> """
+                with state as (select key, value from json_each(?)),
+                    change as materialized (select key, value from json_each(?))
+                replace into durable_effect (state_key, change_id)
+                select state.value, change.value from state join change using (key)
+                """;
         };
-        Object[] last =
-                byKey.values().stream().map(changes -> idOf(changes.getLast())).toArray();
+        List<String> last =
+                byKey.values().stream().map(changes -> idOf(changes.getLast())).toList();
         try (PreparedStatement upsert = connection.prepareStatement(sql)) {
-            upsert.setArray(
-                    1, connection.createArrayOf("varchar", byKey.keySet().toArray()));
-            upsert.setArray(2, connection.createArrayOf("varchar", last));
+            dialect.setTexts(upsert, 1, byKey.keySet());
+            dialect.setTexts(upsert, 2, last);
             upsert.executeUpdate();
         }
     }

@@ -1,8 +1,5 @@
 package dev.pando.sql;
 
-import static dev.pando.sql.TimerTable.instant;
-import static dev.pando.sql.TimerTable.time;
-
 import dev.pando.core.TimerStore;
 import dev.pando.core.TimerStore.Claimed;
 import dev.pando.core.TimerStore.DuePage;
@@ -26,7 +23,7 @@ import java.util.Set;
 /// Finds and claims the due timers of one application, within a transaction of the caller.
 ///
 /// Each query reads a bounded range of one index in that index's order. No other plan is left to the database:
-/// PostgreSQL may neither sort nor use a bitmap, and H2 is told the index.
+/// PostgreSQL may neither sort nor use a bitmap, and the others get an index hint.
 ///
 /// A claim waits for no lock. It reads the head of each queue, locks those rows with `skip locked`, and keeps the ones
 /// before the first gap. Of two nodes that race for a receiver, only the one that locks the head gets any timers.
@@ -71,27 +68,31 @@ record TimerQueues(TimerTable table) {
     /// Two queries, because H2 does not seek an index by a row value.
     private List<Available> available(Instant time, Optional<Position> after) throws SQLException {
         if (after.isEmpty()) {
-            return available("taken_until <= ?", time(time));
+            return available("taken_until <= ?", time);
         }
         Position last = after.get();
-        List<Available> ties = available("taken_until = ? and nr > ?", time(last.time()), last.number());
-        return ties.isEmpty() ? available("taken_until > ? and taken_until <= ?", time(last.time()), time(time)) : ties;
+        List<Available> ties = available("taken_until = ? and nr > ?", last.time(), last.number());
+        return ties.isEmpty() ? available("taken_until > ? and taken_until <= ?", last.time(), time) : ties;
     }
 
     private List<Available> available(String range, Object... bounds) throws SQLException {
         String sql = "select receiver, taken_until, nr from " + through("available") + " where application = ? and "
-                + range + " order by application, taken_until, nr fetch first " + ROWS_PER_QUERY + " rows only";
+                + range + " order by application, taken_until, nr limit " + ROWS_PER_QUERY;
         try (PreparedStatement select = table.connection().prepareStatement(sql)) {
             select.setString(1, table.application());
             for (int i = 0; i < bounds.length; i++) {
-                select.setObject(2 + i, bounds[i]);
+                if (bounds[i] instanceof Instant time) {
+                    table.dialect().setTime(select, 2 + i, time);
+                } else {
+                    select.setObject(2 + i, bounds[i]);
+                }
             }
             List<Available> rows = new ArrayList<>();
             try (ResultSet row = select.executeQuery()) {
                 while (row.next()) {
                     rows.add(new Available(
                             table.unqualified(row.getString("receiver")),
-                            new Position(instant(row, "taken_until"), row.getLong("nr"))));
+                            new Position(table.instant(row, "taken_until"), row.getLong("nr"))));
                 }
             }
             return rows;
@@ -143,9 +144,9 @@ record TimerQueues(TimerTable table) {
             throws SQLException {
         String head = "select id, receiver, claimed, due_at, nr, taken_until, holder from " + through("queue")
                 + " where receiver = %s and claimed = %s and due_at <= ?"
-                + " order by receiver, claimed, due_at, nr fetch first %s rows only";
+                + " order by receiver, claimed, due_at, nr limit %s";
         List<Candidate> candidates = new ArrayList<>();
-        if (table.dialect() == Dialect.POSTGRES) {
+        if (table.dialect() instanceof PostgresDialect) {
             // One statement, so that both parts come from one snapshot.
             String sql = ("select head.* from unnest(?::varchar[], ?::integer[]) as wanted (name, size),"
                             + " lateral ((%s) union all (%s)) head")
@@ -153,23 +154,26 @@ record TimerQueues(TimerTable table) {
                             head.formatted("wanted.name", true, "(wanted.size)"),
                             head.formatted("wanted.name", false, "(wanted.size)"));
             try (PreparedStatement select = table.connection().prepareStatement(sql)) {
-                select.setArray(1, table.array(receivers.keySet()));
+                table.setQualified(select, 1, receivers.keySet());
                 select.setArray(
                         2,
                         table.connection()
                                 .createArrayOf("integer", receivers.values().toArray()));
-                select.setObject(3, time(now));
-                select.setObject(4, time(now));
+                table.dialect().setTime(select, 3, now);
+                table.dialect().setTime(select, 4, now);
                 read(select, holder, now, candidates);
             }
             return candidates;
         }
-        String sql = "(%s) union all (%s)".formatted(head.formatted("?", true, "?"), head.formatted("?", false, "?"));
+        String both = table.dialect() instanceof SqliteDialect
+                ? "select * from (%s) union all select * from (%s)"
+                : "(%s) union all (%s)";
+        String sql = both.formatted(head.formatted("?", true, "?"), head.formatted("?", false, "?"));
         try (PreparedStatement select = table.connection().prepareStatement(sql)) {
             for (Map.Entry<String, Integer> wanted : receivers.entrySet()) {
                 for (int first : new int[] {1, 4}) {
                     select.setString(first, table.qualified(wanted.getKey()));
-                    select.setObject(first + 1, time(now));
+                    table.dialect().setTime(select, first + 1, now);
                     select.setInt(first + 2, wanted.getValue());
                 }
                 read(select, holder, now, candidates);
@@ -185,21 +189,19 @@ record TimerQueues(TimerTable table) {
                         table.unqualified(row.getString("id")),
                         table.unqualified(row.getString("receiver")),
                         row.getBoolean("claimed"),
-                        instant(row, "due_at"),
+                        table.instant(row, "due_at"),
                         row.getLong("nr"),
-                        isFree(instant(row, "taken_until"), row.getLong("holder"), holder, now)));
+                        isFree(table.instant(row, "taken_until"), row.getLong("holder"), holder, now)));
             }
         }
     }
 
     private String through(String index) {
-        return table.dialect() == Dialect.H2
-                ? "%s use index (%s_%s)".formatted(table.name(), table.name(), index)
-                : table.name();
+        return table.dialect().withIndex(table.name(), table.name() + "_" + index);
     }
 
     private void forbidOtherPlans() throws SQLException {
-        if (table.dialect() == Dialect.POSTGRES) {
+        if (table.dialect() instanceof PostgresDialect) {
             try (Statement statement = table.connection().createStatement()) {
                 statement.execute("select set_config('enable_sort', 'off', true),"
                         + " set_config('enable_incremental_sort', 'off', true),"

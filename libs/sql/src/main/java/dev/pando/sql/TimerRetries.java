@@ -82,7 +82,7 @@ record TimerRetries(int failuresMax, BackOff backOff) {
         return switch (thrown) {
             case ExitException exit -> isOutage(exit.reason());
             case StateStoreException store -> store.isTemporary();
-            case SQLException error -> Dialect.POSTGRES.classify(error) != Dialect.Fault.ROW;
+            case SQLException error -> Fault.of(error) != Fault.ROW;
             default -> false;
         };
     }

@@ -6,15 +6,11 @@ import dev.pando.core.TimerStore.NextRun;
 import dev.pando.core.TimerStore.Retries;
 import dev.pando.core.TimerStore.Settlement;
 import dev.pando.core.TimerStore.Timer;
-import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Types;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -53,9 +49,9 @@ record TimerTable(Connection connection, Dialect dialect, String application) {
         return application.isEmpty() ? text : text.substring(application.length() + 1);
     }
 
-    Array array(Collection<String> texts) throws SQLException {
-        return connection.createArrayOf(
-                "varchar", texts.stream().map(this::qualified).toArray());
+    /// Binds ids or receivers to one parameter.
+    void setQualified(PreparedStatement statement, int index, Collection<String> texts) throws SQLException {
+        dialect.setTexts(statement, index, texts.stream().map(this::qualified).toList());
     }
 
     // ---- setting and cancelling
@@ -70,7 +66,7 @@ record TimerTable(Connection connection, Dialect dialect, String application) {
                 replacing.add(timer);
             }
         }
-        if (dialect == Dialect.H2) {
+        if (dialect instanceof H2Dialect) {
             // Its `merge` cannot draw a new `nr` for an existing row.
             delete(replacing.stream().map(Timer::id).toList());
         }
@@ -84,8 +80,8 @@ record TimerTable(Connection connection, Dialect dialect, String application) {
 
     private void bind(PreparedStatement insert, Timer timer) throws SQLException {
         insert.setString(1, qualified(timer.id()));
-        insert.setObject(2, time(timer.due()));
-        insert.setObject(3, time(timer.due()));
+        dialect.setTime(insert, 2, timer.due());
+        dialect.setTime(insert, 3, timer.due());
         insert.setString(4, qualified(timer.receiver()));
         insert.setBytes(5, timer.request());
         insert.setBytes(6, timer.requestId());
@@ -107,14 +103,15 @@ record TimerTable(Connection connection, Dialect dialect, String application) {
     /// The condition is for a node that has inserted the same schedule since [#updateIfSameSchedule].
     private String upsert() {
         return switch (dialect) {
-            case POSTGRES -> """
+            case PostgresDialect _ -> """
                 insert into %s as t (%s) values (%s)
                 on conflict (id) do update set due_at = excluded.due_at, taken_until = excluded.taken_until,
                     receiver = excluded.receiver, request = excluded.request, request_id = excluded.request_id,
                     schedule = excluded.schedule, nr = excluded.nr, %s
                 where t.schedule = '' or t.schedule <> excluded.schedule
                 """.formatted(name(), COLUMNS, VALUES, NEW_RUN);
-            case H2 -> "merge into %s (%s) key (id) values (%s)".formatted(name(), COLUMNS, VALUES);
+            case H2Dialect _ -> "merge into %s (%s) key (id) values (%s)".formatted(name(), COLUMNS, VALUES);
+            case SqliteDialect _ -> "replace into %s (%s) values (%s)".formatted(name(), COLUMNS, VALUES);
         };
     }
 
@@ -123,15 +120,19 @@ record TimerTable(Connection connection, Dialect dialect, String application) {
         if (ids.isEmpty()) {
             return 0;
         }
-        try (PreparedStatement delete = connection.prepareStatement("delete from " + name() + " where id = any(?)")) {
-            delete.setArray(1, array(ids));
+        try (PreparedStatement delete =
+                connection.prepareStatement("delete from " + name() + " where " + dialect.isAnyOf("id"))) {
+            setQualified(delete, 1, ids);
             return delete.executeUpdate();
         }
     }
 
     /// The due times of those timers that exist, by id. Waits for no lock.
     Map<String, Instant> dueTimes(Collection<String> ids) throws SQLException {
-        return select("select id, due_at from " + name() + " where id = any(?)", ids, row -> instant(row, "due_at"));
+        return select(
+                "select id, due_at from " + name() + " where " + dialect.isAnyOf("id"),
+                ids,
+                row -> instant(row, "due_at"));
     }
 
     // ---- leases
@@ -139,7 +140,7 @@ record TimerTable(Connection connection, Dialect dialect, String application) {
     /// Locks timers and returns them by id, except those that another transaction has locked.
     Map<String, Locked> tryLock(Collection<String> ids) throws SQLException {
         return select(
-                "select " + COLUMNS + " from " + name() + " where id = any(?) for update skip locked",
+                "select " + COLUMNS + " from " + name() + " where " + dialect.isAnyOf("id") + dialect.skipLocked(),
                 ids,
                 this::locked);
     }
@@ -152,11 +153,8 @@ record TimerTable(Connection connection, Dialect dialect, String application) {
                 row.getBytes("request"),
                 row.getBytes("request_id"),
                 row.getString("schedule"));
-        var retries = new Retries(
-                row.getInt("attempts"),
-                row.getInt("failures"),
-                Optional.ofNullable(row.getObject("unreadable_since", OffsetDateTime.class))
-                        .map(OffsetDateTime::toInstant));
+        var retries =
+                new Retries(row.getInt("attempts"), row.getInt("failures"), dialect.time(row, "unreadable_since"));
         return new Locked(new Claimed(timer, retries), instant(row, "taken_until"), row.getLong("holder"));
     }
 
@@ -165,11 +163,11 @@ record TimerTable(Connection connection, Dialect dialect, String application) {
         if (ids.isEmpty()) {
             return;
         }
-        try (PreparedStatement update = connection.prepareStatement(
-                "update " + name() + " set claimed = true, holder = ?, taken_until = ? where id = any(?)")) {
+        try (PreparedStatement update = connection.prepareStatement("update " + name()
+                + " set claimed = true, holder = ?, taken_until = ? where " + dialect.isAnyOf("id"))) {
             update.setLong(1, holder);
-            update.setObject(2, time(until));
-            update.setArray(3, array(ids));
+            dialect.setTime(update, 2, until);
+            setQualified(update, 3, ids);
             update.executeUpdate();
         }
     }
@@ -218,11 +216,10 @@ record TimerTable(Connection connection, Dialect dialect, String application) {
                 + " set holder = 0, taken_until = ?, attempts = ?, failures = ?, unreadable_since = ? where id = ?";
         batch(sql, released, (update, each) -> {
             Retries retries = each.retries();
-            update.setObject(1, time(each.availableAt()));
+            dialect.setTime(update, 1, each.availableAt());
             update.setInt(2, retries.attempts());
             update.setInt(3, retries.failures());
-            update.setObject(
-                    4, retries.unreadableSince().map(TimerTable::time).orElse(null), Types.TIMESTAMP_WITH_TIMEZONE);
+            dialect.setTime(update, 4, retries.unreadableSince().orElse(null));
             update.setString(5, qualified(each.timer().id()));
         });
     }
@@ -236,8 +233,8 @@ record TimerTable(Connection connection, Dialect dialect, String application) {
         String sql =
                 "update " + name() + " set due_at = ?, taken_until = ?, request_id = ?, " + NEW_RUN + " where id = ?";
         batch(sql, advanced.entrySet(), (update, each) -> {
-            update.setObject(1, time(each.getValue().due()));
-            update.setObject(2, time(each.getValue().due()));
+            dialect.setTime(update, 1, each.getValue().due());
+            dialect.setTime(update, 2, each.getValue().due());
             update.setBytes(3, each.getValue().requestId());
             update.setString(4, qualified(each.getKey()));
         });
@@ -274,7 +271,7 @@ record TimerTable(Connection connection, Dialect dialect, String application) {
             return found;
         }
         try (PreparedStatement select = connection.prepareStatement(sql)) {
-            select.setArray(1, array(ids));
+            setQualified(select, 1, ids);
             try (ResultSet row = select.executeQuery()) {
                 while (row.next()) {
                     found.put(unqualified(row.getString("id")), reader.read(row));
@@ -284,11 +281,7 @@ record TimerTable(Connection connection, Dialect dialect, String application) {
         return found;
     }
 
-    static OffsetDateTime time(Instant moment) {
-        return OffsetDateTime.ofInstant(moment, ZoneOffset.UTC);
-    }
-
-    static Instant instant(ResultSet row, String column) throws SQLException {
-        return row.getObject(column, OffsetDateTime.class).toInstant();
+    Instant instant(ResultSet row, String column) throws SQLException {
+        return dialect.time(row, column).orElseThrow();
     }
 }

@@ -62,7 +62,7 @@ public final class TokenFence {
         return new TokenFence(table);
     }
 
-    /// The statement that creates the table, for H2, PostgreSQL and whatever understands the same:
+    /// The statement that creates the table, for PostgreSQL, SQLite, H2 and whatever understands the same:
     /// for a migration, or to be run once.
     public String createTable() {
         return """
@@ -85,7 +85,7 @@ public final class TokenFence {
     /// @param key 1 to [#KEY_LENGTH_MAX] characters
     /// @throws SQLException if the database fails; with an isolation above `READ COMMITTED` also if
     ///     another writer was faster (SQLState 40001, in H2 also 90131), and the transaction is to
-    ///     be tried again
+    ///     be tried again. On SQLite, begin the transaction with [SqliteDatabase#beginWrite] to avoid that
     public Admission admit(Connection connection, String key, Token token) throws SQLException {
         return admitAll(connection, Collections.singletonMap(key, token))
                 .values()
@@ -102,14 +102,15 @@ public final class TokenFence {
     public SortedMap<String, Admission> admitAll(Connection connection, Map<String, Token> holders)
             throws SQLException {
         requireUsable(connection, holders.keySet());
-        return Dialect.of(connection).withIndexScans(connection, (_, _) -> admitWaiting(connection, holders));
+        return Dialect.of(connection)
+                .inApplicationTransaction(connection, table, (_, _) -> admitWaiting(connection, holders));
     }
 
     /// As [#admitAll], but on PostgreSQL the result leaves out the keys that another transaction has locked.
     SortedMap<String, Admission> admitUnlocked(Session session, SortedMap<String, Token> holders) throws SQLException {
         Connection connection = session.connection();
         requireUsable(connection, holders.keySet());
-        if (session.dialect() != Dialect.POSTGRES) {
+        if (!(session.dialect() instanceof PostgresDialect)) {
             return admitWaiting(connection, holders);
         }
         var rows = new PostgresFence(connection, table);
@@ -123,9 +124,10 @@ public final class TokenFence {
     /// The highest tokens of those keys that have one. Takes no lock.
     SortedMap<String, Token> highest(Connection connection, List<String> keys) throws SQLException {
         SortedMap<String, Token> highest = new TreeMap<>();
-        try (PreparedStatement select = connection.prepareStatement(
-                "select fence_key, stamp, node, incarnation from " + table + " where fence_key = any(?)")) {
-            SqlArrays.setTexts(select, 1, keys, key -> key);
+        Dialect dialect = Dialect.of(connection);
+        try (PreparedStatement select = connection.prepareStatement("select fence_key, stamp, node, incarnation from "
+                + table + " where " + dialect.isAnyOf("fence_key"))) {
+            dialect.setTexts(select, 1, keys);
             try (ResultSet row = select.executeQuery()) {
                 while (row.next()) {
                     highest.put(row.getString("fence_key"), token(row));
@@ -215,7 +217,8 @@ public final class TokenFence {
         int marks = keys.size() == 1 ? 1 : Integer.highestOneBit(keys.size() - 1) * 2;
         boolean found = false;
         try (PreparedStatement select = connection.prepareStatement("select fence_key, stamp, node, incarnation from "
-                + table + " where fence_key in (?" + ", ?".repeat(marks - 1) + ") order by fence_key for update")) {
+                + table + " where fence_key in (?" + ", ?".repeat(marks - 1) + ") order by fence_key"
+                + Dialect.of(connection).forUpdate())) {
             for (int i = 0; i < marks; i++) {
                 select.setString(i + 1, keys.get(Math.min(i, keys.size() - 1)));
             }
@@ -251,13 +254,13 @@ public final class TokenFence {
     /// PostgreSQL gives up a transaction that had an error. Others undo the statement, and do not
     /// know this clause.
     private static String otherwise(Connection connection) throws SQLException {
-        return Dialect.of(connection) == Dialect.POSTGRES ? " on conflict do nothing" : "";
+        return Dialect.of(connection) instanceof PostgresDialect ? " on conflict do nothing" : "";
     }
 
     /// A batch has an exception for each statement that failed.
     private static boolean violatesAConstraint(SQLException e) {
         for (SQLException one = e; one != null; one = one.getNextException()) {
-            if (one.getSQLState() == null || !one.getSQLState().startsWith("23")) {
+            if (!SqlErrors.state(one).startsWith("23")) {
                 return false;
             }
         }

@@ -26,16 +26,16 @@ record Transactions(Host host, DataSource source) {
 
         private static final long serialVersionUID = 1L;
 
-        private final Dialect.Fault fault;
+        private final Fault fault;
         private final boolean inDoubt;
 
-        private Failure(Exception cause, Dialect.Fault fault, boolean inDoubt) {
-            super(Failures.line(cause), cause instanceof SQLException error ? error.getSQLState() : null, cause);
+        private Failure(Exception cause, Fault fault, boolean inDoubt) {
+            super(SqlFailures.line(cause), cause instanceof SQLException error ? SqlErrors.state(error) : null, cause);
             this.fault = fault;
             this.inDoubt = inDoubt;
         }
 
-        Dialect.Fault fault() {
+        Fault fault() {
             return fault;
         }
 
@@ -56,9 +56,21 @@ record Transactions(Host host, DataSource source) {
                 session.commit();
                 return result;
             } catch (SQLException e) {
-                Exception cause = Failures.first(e);
-                Dialect.Fault fault = session.recover(cause);
-                throw new Failure(cause, fault, committing && fault == Dialect.Fault.UNAVAILABLE);
+                Exception cause = SqlFailures.first(e);
+                Fault fault = session.recover(cause);
+                throw new Failure(cause, fault, committing && fault == Fault.UNAVAILABLE);
+            }
+        }
+    }
+
+    /// As [#run], for work that changes nothing. On SQLite it does not wait for the writer.
+    <T> T read(Work<T> work) throws Failure {
+        try (Session session = open()) {
+            try {
+                session.beginRead(LOCK_TIMEOUT);
+                return work.run(session.connection(), session.dialect());
+            } catch (SQLException e) {
+                throw new Failure(e, session.recover(e), false);
             }
         }
     }
@@ -67,7 +79,7 @@ record Transactions(Host host, DataSource source) {
         try {
             return Session.open(host, source);
         } catch (SQLException e) {
-            throw new Failure(e, Dialect.Fault.UNAVAILABLE, false);
+            throw new Failure(e, Fault.UNAVAILABLE, false);
         }
     }
 }

@@ -6,6 +6,7 @@
 /// - [BatchWriter] commits the writes of many callers in one transaction, under their tokens. A [FencedTable]
 ///   says how a table is written. [BatchConfig] has the limits, and a [WriteException] says why a write did not
 ///   succeed.
+/// - [SqliteDatabase] is an embedded database that the JVMs of one machine can share.
 /// - [SqlErrors] says whether an error blames a row, another transaction or the database.
 ///
 /// Behind [DurableTimers], a `TimerServer` runs the `TimerDispatcher`, which has the design note. `DueReceivers`
@@ -14,8 +15,9 @@
 /// timers with a state.
 ///
 /// Behind [BatchWriter], callers share a `WriteQueue` with the writer's thread, which runs a `BatchTransaction` at a
-/// time. The `Backlog` has the design note on retries. A `Session` bounds every wait on a connection, and `Dialect`
-/// classifies errors.
+/// time. The `Backlog` has the design note on retries. A `Session` bounds every wait on a connection, a `Dialect` has
+/// the SQL that differs between databases, and `Fault` classifies errors. `SqliteLocks` has the design note on sharing
+/// a SQLite file.
 @NullMarked
 package dev.pando.sql;
 

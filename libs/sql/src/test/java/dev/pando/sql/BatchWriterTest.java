@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
-/// The same on H2 and on PostgreSQL.
+/// The same on SQLite, PostgreSQL and H2.
 class BatchWriterTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -44,6 +44,14 @@ class BatchWriterTest {
         @Override
         Database open() throws SQLException {
             return Database.h2();
+        }
+    }
+
+    @Nested
+    class OnSqlite extends Promises {
+        @Override
+        Database open() {
+            return Database.sqlite();
         }
     }
 

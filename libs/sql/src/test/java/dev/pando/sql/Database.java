@@ -3,11 +3,17 @@ package dev.pando.sql;
 import dev.pando.postgres.PostgresServer;
 import dev.pando.postgres.SharedPostgres;
 import dev.pando.tools.Tools;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.UUID;
+import org.junit.jupiter.api.Assumptions;
 
 /// A database of a test's own, reached as several JVMs would: by a connection each.
 interface Database extends AutoCloseable {
@@ -47,6 +53,39 @@ interface Database extends AutoCloseable {
             @Override
             public void close() throws SQLException {
                 keptOpen.close();
+            }
+        };
+    }
+
+    /// In a temporary file, with the driver's own settings, as an application's `jdbc:sqlite:` URL gives them.
+    static Database sqlite() {
+        Path folder;
+        try {
+            folder = Files.createTempDirectory("pando-sqlite");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return new Database() {
+            @Override
+            public Connection connect() throws SQLException {
+                return DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("test.db") + "?busy_timeout=20000");
+            }
+
+            @Override
+            public String held() {
+                return Assumptions.abort("SQLite has no row locks");
+            }
+
+            @Override
+            public void close() {
+                try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+                    for (Path file : files) {
+                        Files.deleteIfExists(file);
+                    }
+                    Files.delete(folder);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
             }
         };
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/// The same on H2 and on PostgreSQL.
+/// The same on SQLite, PostgreSQL and H2.
 class DurableTimersTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -35,6 +35,14 @@ class DurableTimersTest {
         @Override
         Database open() throws SQLException {
             return Database.h2();
+        }
+    }
+
+    @Nested
+    class OnSqlite extends Promises {
+        @Override
+        Database open() {
+            return Database.sqlite();
         }
     }
 

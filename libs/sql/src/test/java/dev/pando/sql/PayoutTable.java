@@ -16,7 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// @param overtaken how many more times another node writes a row first that a write needs
 record PayoutTable(TokenFence fence, AtomicInteger overtaken) implements FencedTable<PayoutTable.Payout, String> {
 
-    static final String CREATE = "create table payout (id varchar(20) primary key, cents bigint check (cents > 0),"
+    static final String CREATE = "create table payout (id varchar(20) primary key check (length(id) <= 20),"
+            + " cents bigint check (cents > 0),"
             + " payer varchar(20) not null)";
 
     /// Writing what this payer pays ends with an error of the JVM.

@@ -57,7 +57,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// What a durable server promises, on H2 and on PostgreSQL.
+/// What a durable server promises, on SQLite, PostgreSQL and H2.
 class SqlStateStoreTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -69,6 +69,14 @@ class SqlStateStoreTest {
         @Override
         Database open() throws SQLException {
             return Database.h2();
+        }
+    }
+
+    @Nested
+    class OnSqlite extends Promises {
+        @Override
+        Database open() {
+            return Database.sqlite();
         }
     }
 
@@ -539,6 +547,21 @@ class SqlStateStoreTest {
 
         private static Token stamped(long stamp) {
             return new Token(stamp, NodeName.of("alpha"), 1);
+        }
+
+        @Test
+        void keysMayHaveQuotesControlCharactersAndAnyScript() {
+            List<String> keys = List.of("k\n", "k\"],[\"", "k\\u0041", "kקמפיין", "k👩");
+            try (SqlStateStore store = SqlStateStore.open(source)) {
+                keys.forEach(key -> put(store, key, 1));
+
+                assertThat(store.keys("k", "", 10, LIMIT)).containsExactlyElementsOf(keys);
+                assertThat(keys)
+                        .allSatisfy(key -> assertThat(store.open(key, stamped(2), LIMIT))
+                                .isInstanceOfSatisfying(
+                                        StateStore.Opening.Opened.class,
+                                        content -> assertThat(content.state()).isPresent()));
+            }
         }
 
         @Test

@@ -13,6 +13,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -163,8 +164,8 @@ class SqlTimerStoreTest {
                             "insert into durable_timer (id, due_at, taken_until, receiver, request, request_id,"
                                     + " schedule) values (?, ?, ?, ?, ?, ?, '')")) {
                 insert.setString(1, id);
-                insert.setObject(2, TimerTable.time(NOON));
-                insert.setObject(3, TimerTable.time(takenUntil));
+                insert.setObject(2, NOON.atOffset(ZoneOffset.UTC));
+                insert.setObject(3, takenUntil.atOffset(ZoneOffset.UTC));
                 insert.setString(4, receiver);
                 insert.setBytes(5, new byte[] {1});
                 insert.setBytes(6, new byte[] {2});
@@ -176,8 +177,8 @@ class SqlTimerStoreTest {
             try (Connection connection = database.connect();
                     PreparedStatement select = connection.prepareStatement(
                             "select * from durable_timer where due_at <= ? and taken_until <= ?")) {
-                select.setObject(1, TimerTable.time(NOON));
-                select.setObject(2, TimerTable.time(NOON));
+                select.setObject(1, NOON.atOffset(ZoneOffset.UTC));
+                select.setObject(2, NOON.atOffset(ZoneOffset.UTC));
                 List<String> ids = new ArrayList<>();
                 try (ResultSet row = select.executeQuery()) {
                     while (row.next()) {

@@ -172,7 +172,7 @@ class TimerDrainTest {
             try (Statement statement = connection.createStatement()) {
                 statement.execute("set enable_seqscan = off");
             }
-            new TimerTable(connection, Dialect.POSTGRES, "").put(timers);
+            new TimerTable(connection, new PostgresDialect(), "").put(timers);
             connection.commit();
         }
     }

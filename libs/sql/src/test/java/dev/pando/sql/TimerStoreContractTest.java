@@ -46,7 +46,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/// What each [TimerStore] does: on H2, on PostgreSQL, through PgBouncer, and in the test kit.
+/// What each [TimerStore] does: on SQLite, on H2, on PostgreSQL, through PgBouncer, and in the test kit.
 class TimerStoreContractTest {
 
     private static final Instant NOON = Instant.parse("2030-05-06T12:00:00Z");
@@ -63,6 +63,14 @@ class TimerStoreContractTest {
         @Override
         StateStore open() throws SQLException {
             return open(Database.h2());
+        }
+    }
+
+    @Nested
+    class OnSqlite extends Contract {
+        @Override
+        StateStore open() {
+            return open(Database.sqlite());
         }
     }
 

@@ -3,6 +3,7 @@ package dev.pando.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.pando.core.NodeName;
 import dev.pando.core.Token;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The same on H2 and on PostgreSQL.
+/// The same on SQLite, PostgreSQL and H2.
 class TokenFenceTest {
 
     @Nested
@@ -39,6 +40,14 @@ class TokenFenceTest {
         @Override
         Database open() throws SQLException {
             return Database.h2();
+        }
+    }
+
+    @Nested
+    class OnSqlite extends Promises {
+        @Override
+        Database open() {
+            return Database.sqlite();
         }
     }
 
@@ -86,8 +95,13 @@ class TokenFenceTest {
         void openDatabase() throws SQLException {
             database = open();
             database.run(FENCE.createTable());
-            database.run("create table effect (nr serial primary key, fence_key varchar(300), stamp bigint,"
+            database.run("create table effect (nr " + (isSqlite() ? "integer" : "serial")
+                    + " primary key, fence_key varchar(300), stamp bigint,"
                     + " node varchar(320), incarnation bigint)");
+        }
+
+        private boolean isSqlite() {
+            return this instanceof OnSqlite;
         }
 
         @AfterAll
@@ -190,6 +204,7 @@ class TokenFenceTest {
 
         @Test
         void theTransactionGoesOnAfterARefusalAndAfterALostRace() throws Exception {
+            assumeFalse(isSqlite(), "SQLite has one writer at a time");
             write("d-1", token(6));
             try (Connection connection = transaction();
                     Connection faster = transaction();
@@ -238,6 +253,7 @@ class TokenFenceTest {
 
         @Test
         void aTableInASchemaWillDo() throws SQLException {
+            assumeFalse(isSqlite(), "SQLite has no schemas");
             TokenFence fence = TokenFence.in("ledger.fence");
             database.run("create schema ledger");
             database.run(fence.createTable());

@@ -117,7 +117,7 @@ final class Demo implements AutoCloseable {
     /// @param guard sees the ledger before any node starts
     void start(@Nullable Path ledgerFolder, Consumer<Ledger> guard) throws IOException, InterruptedException {
         Runtime.getRuntime().addShutdownHook(shutdown);
-        LedgerServer server = keep(ledgerFolder == null ? LedgerServer.inMemory() : LedgerServer.at(ledgerFolder));
+        LedgerServer server = keep(ledgerFolder == null ? LedgerServer.temporary() : LedgerServer.at(ledgerFolder));
         Ledger ledger = keep(Ledger.open(server.config()));
         guard.accept(ledger);
         List<Integer> taken = FreePorts.take(2 * size + 1);

@@ -7,8 +7,6 @@ import dev.pando.donations.Ledger;
 import dev.pando.donations.LedgerConfig;
 import dev.pando.donations.LedgerException;
 import dev.pando.donations.LedgerServer;
-import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -98,18 +96,14 @@ public final class CommandLedger {
     }
 
     private static boolean hasLedger(Given<String> place) {
-        Path folder = place.use(Path::of);
-        if (!Files.isDirectory(folder)) {
-            return false;
-        }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "ledger.{db,sqlite,mv.db}")) {
-            return files.iterator().hasNext();
-        } catch (IOException e) {
-            throw place.refused(folder + " cannot be read: " + e);
-        }
+        return LedgerServer.holdsLedger(place.use(Path::of));
     }
 
     private static boolean hasLedger(Given<String> place, LedgerConfig config) {
+        Optional<Path> file = config.sqliteFile();
+        if (file.isPresent()) {
+            return Files.isRegularFile(file.get());
+        }
         try (Connection connection = DriverManager.getConnection(config.url(), config.user(), config.password());
                 Statement statement = connection.createStatement()) {
             statement.execute("select id from donation where 1 = 0");

@@ -80,7 +80,8 @@ public final class LedgerOptions {
     private static OpenLedger ofFolder(Given<String> place, boolean hasCluster) {
         if (hasCluster) {
             throw place.refused(place.value() + " is a folder of this machine, and all nodes of a cluster need the same"
-                    + " ledger; give a URL such as jdbc:postgresql://db.example.org/donations");
+                    + " ledger; give a URL such as jdbc:postgresql://db.example.org/donations, or"
+                    + " jdbc:sqlite:FOLDER/ledger.db if all nodes run on this machine");
         }
         LedgerServer server = place.use(folder -> LedgerServer.at(Path.of(folder)));
         return new OpenLedger(Ledger.open(settings(server.config())), Optional.of(server), place.value());
@@ -95,12 +96,12 @@ public final class LedgerOptions {
         return url.value().replaceFirst("[?;].*", "");
     }
 
-    /// How to reach a database server.
+    /// How to reach the database of a URL.
     LedgerConfig server(Given<String> place, NodeFile file) {
         String url = place.value();
-        if (!url.startsWith("jdbc:postgresql:") && !url.startsWith("jdbc:h2:tcp:") && !url.startsWith("jdbc:h2:ssl:")) {
-            throw place.refused("the URL is none of a PostgreSQL or H2 server; it begins with jdbc:postgresql:,"
-                    + " jdbc:h2:tcp: or jdbc:h2:ssl:");
+        if (!url.matches("(?s)jdbc:(postgresql|sqlite|h2:tcp|h2:ssl):.*")) {
+            throw place.refused("the URL is none of a PostgreSQL or H2 server or of a SQLite file; it begins with"
+                    + " jdbc:postgresql:, jdbc:h2:tcp:, jdbc:h2:ssl: or jdbc:sqlite:");
         }
         String name = Given.first(
                         "--ledger-user", user, "ledger_user", file.service().ledgerUser())

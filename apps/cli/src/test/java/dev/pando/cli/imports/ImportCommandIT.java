@@ -69,7 +69,7 @@ class ImportCommandIT {
                         .mapToObj(i -> "donor " + i + ",1,EUR,x\n")
                         .collect(Collectors.joining("", "donor,amount,currency,region\n", "")));
         try (Terminal terminal = Terminal.start(folder, "import", command(rows))) {
-            Path database = ledger(rows).resolve("ledger.mv.db");
+            Path database = ledger(rows).resolve("ledger.db-wal");
             long deadline = System.nanoTime() + LIMIT.toNanos();
             while (terminal.process.isAlive() && (Files.notExists(database) || Files.size(database) < SOME_BYTES)) {
                 assertThat(System.nanoTime() - deadline).isNegative();

@@ -6,15 +6,15 @@ import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.util.Objects;
 
-/// Unwraps and describes the errors of a database. [Dialect] classifies them.
-final class Failures {
+/// Unwraps and describes the errors of a database. [Fault] classifies them.
+final class SqlFailures {
 
     private static final String UNIQUE_VIOLATION = "23505";
 
     /// A driver closes its connection after a timeout, and reports this state for each later use.
     private static final String CLOSED_BY_CLIENT = "08003";
 
-    private Failures() {}
+    private SqlFailures() {}
 
     /// What has failed, as an exception. Of a batch it is the first failure: the exception of the batch itself can
     /// quote all values of a row.
@@ -29,7 +29,7 @@ final class Failures {
     /// How often to try writes whose row the database blames. A unique violation may only mean that another node was
     /// faster, and each try can meet another row that a node has just written.
     static int triesOf(Exception failure) {
-        return failure instanceof SQLException e && UNIQUE_VIOLATION.equals(e.getSQLState()) ? 5 : 1;
+        return failure instanceof SQLException e && UNIQUE_VIOLATION.equals(SqlErrors.state(e)) ? 5 : 1;
     }
 
     /// Whether a timeout on this side is all that is known: the database has neither refused nor said anything.

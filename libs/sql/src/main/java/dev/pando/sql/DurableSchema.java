@@ -16,22 +16,40 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Creates the tables of durable states and timers, or brings them up to date.
-final class StateMigration {
+final class DurableSchema {
 
     private static final Logger log = LoggerFactory.getLogger(SqlStateStore.class);
 
-    private StateMigration() {}
+    private DurableSchema() {}
 
     static void migrate(DataSource source) {
         Dialect dialect = dialect(source);
+        switch (dialect) {
+            case PostgresDialect _ -> runScripts(source, dialect);
+            case H2Dialect _ -> {
+                runScripts(source, dialect);
+                configureH2(source);
+            }
+            case SqliteDialect _ -> {
+                try {
+                    SqliteDatabase.migrate(source, () -> runScripts(source, dialect));
+                } catch (SQLException e) {
+                    throw new FlywayException("cannot migrate the database: " + SqlFailures.line(e), e);
+                }
+            }
+        }
+    }
+
+    private static void runScripts(DataSource source, Dialect dialect) {
         try (var unnamed = new WithoutNamedStatements(source)) {
             Flyway flyway = Flyway.configure(SqlStateStore.class.getClassLoader())
                     .dataSource(unnamed)
-                    .locations("classpath:db/durable")
+                    .locations(
+                            dialect instanceof SqliteDialect ? "classpath:db/sqlite/durable" : "classpath:db/durable")
                     .table("durable_history")
                     .baselineOnMigrate(true)
                     .baselineVersion("0")
-                    .placeholders(Collections.singletonMap("postgres", dialect == Dialect.POSTGRES ? "" : "--"))
+                    .placeholders(Collections.singletonMap("postgres", dialect instanceof PostgresDialect ? "" : "--"))
                     .loggers("slf4j")
                     .load();
             try {
@@ -42,16 +60,13 @@ final class StateMigration {
                 flyway.migrate();
             }
         }
-        if (dialect == Dialect.H2) {
-            configureH2(source);
-        }
     }
 
     private static Dialect dialect(DataSource source) {
         try (Connection connection = source.getConnection()) {
             return Dialect.of(connection);
         } catch (SQLException e) {
-            throw new FlywayException("cannot connect to the database: " + Failures.line(e), e);
+            throw new FlywayException("cannot connect to the database: " + SqlFailures.line(e), e);
         }
     }
 
@@ -74,7 +89,7 @@ final class StateMigration {
                 + " where setting_name = 'REUSE_SPACE' and database_path() is not null")) {
             if (row.next() && row.getBoolean(1)) {
                 log.warn("H2 can lose the last changes of durable states when its process is killed."
-                        + " Add ;REUSE_SPACE=FALSE to its URL, or use PostgreSQL");
+                        + " Add ;REUSE_SPACE=FALSE to its URL, or use SQLite or PostgreSQL");
             }
         }
     }

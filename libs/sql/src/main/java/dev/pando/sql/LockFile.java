@@ -1,0 +1,68 @@
+package dev.pando.sql;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// A mutex among the threads and processes of one machine. The operating system releases it when its holder dies.
+final class LockFile implements AutoCloseable {
+
+    /// Closing any descriptor of a file releases all POSIX locks of the process on it, so one thread at a time opens
+    /// the file. Threads take their turns in the order of their arrival.
+    private static final Map<Path, Semaphore> TURNS = new ConcurrentHashMap<>();
+
+    private final Path file;
+    private final Semaphore turn;
+    private boolean hasTurn;
+    private @Nullable FileChannel channel;
+
+    /// @param file without symbolic links; it is created if it is missing, and never deleted
+    LockFile(Path file) {
+        this.file = file;
+        this.turn = TURNS.computeIfAbsent(file, _ -> new Semaphore(1, true));
+    }
+
+    /// Waits for the threads of this JVM that came earlier.
+    boolean awaitTurn(Duration timeout) throws InterruptedException {
+        hasTurn = turn.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        return hasTurn;
+    }
+
+    /// Waits for other processes. Call [#awaitTurn] first.
+    boolean lock(Duration timeout) throws IOException, SQLException, InterruptedException {
+        FileChannel opened = FileChannel.open(
+                file, EnumSet.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), OwnerOnly.file(file));
+        channel = opened;
+        return Deadline.after(timeout).poll(() -> {
+            try {
+                return opened.tryLock() != null;
+            } catch (OverlappingFileLockException _) {
+                // A copy of this class in another class loader has it.
+                return false;
+            }
+        });
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            if (channel != null) {
+                channel.close();
+            }
+        } finally {
+            if (hasTurn) {
+                turn.release();
+            }
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package dev.pando.sql;
+
+import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/// The permissions of new files and folders that only their owner may use. Without POSIX permissions they inherit
+/// those of their folder.
+final class OwnerOnly {
+
+    private OwnerOnly() {}
+
+    static FileAttribute<?>[] file(Path path) {
+        return permissions(path, "rw-------");
+    }
+
+    static FileAttribute<?>[] folder(Path path) {
+        return permissions(path, "rwx------");
+    }
+
+    private static FileAttribute<?>[] permissions(Path path, String permissions) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix")
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
+                }
+                : new FileAttribute<?>[0];
+    }
+}

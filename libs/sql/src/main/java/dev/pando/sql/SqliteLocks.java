@@ -1,0 +1,203 @@
+package dev.pando.sql;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLNonTransientException;
+import java.sql.SQLTransientException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.sqlite.SQLiteConnection;
+
+/// Waits for the locks of a SQLite file that several JVMs share.
+///
+/// **Problem.** SQLite's busy handler sleeps in native code, which pins the carrier of a virtual thread. It also has no
+/// queue: a writer that begins its next transaction at once starves one that polls.
+///
+/// **Approach.** The busy handler is off while we wait, and we poll from Java. A writer holds a [LockFile], the
+/// turnstile, while it waits for the write lock, and releases it when it has that lock. So the previous writer cannot
+/// begin again before the waiting one has had its turn.
+///
+/// **Invariant.** Only SQLite's own lock protects the data. A writer passes a turnstile that stays locked, so a frozen
+/// process that holds it slows the others down and does not stop them.
+final class SqliteLocks {
+
+    /// SQLite truncates the write-ahead log to this size whenever it restarts the log.
+    static final long WAL_BYTES_KEPT = 16L << 20;
+
+    private static final Logger log = LoggerFactory.getLogger(SqliteDatabase.class);
+
+    private static final Duration TURNSTILE_TIMEOUT = Duration.ofMillis(250);
+    private static final Duration MIGRATION_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration READERS_TIMEOUT = Duration.ofMillis(250);
+    private static final long WAL_BYTES_MAX = 64L << 20;
+
+    /// Class 57, "resource not available". It is no conflict, because smaller batches would not help.
+    private static final String UNAVAILABLE = "57000";
+
+    private static final String NO_DATABASE = "3D000";
+
+    /// The size of each log that a reader has kept from being truncated, at the last attempt.
+    private static final Map<Path, Long> BLOCKED_LOGS = new ConcurrentHashMap<>();
+
+    /// Without the proxy of a pool, which might take a busy database for a broken connection.
+    private final SQLiteConnection connection;
+
+    private final Path file;
+
+    SqliteLocks(Connection connection) throws SQLException {
+        this.connection = connection.unwrap(SQLiteConnection.class);
+        this.file = fileOf(this.connection);
+    }
+
+    private static Path fileOf(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet main = statement.executeQuery("pragma database_list")) {
+            String name = main.next() ? main.getString("file") : "";
+            if (name.isEmpty()) {
+                throw new SQLNonTransientException(
+                        "an in-memory or temporary SQLite database keeps nothing; name a file in its URL", NO_DATABASE);
+            }
+            return Path.of(name);
+        }
+    }
+
+    /// Switching to WAL needs an exclusive lock, for which SQLite does not call the busy handler.
+    void switchToWal() throws SQLException {
+        Deadline deadline = Deadline.after(SqliteDatabase.BUSY_TIMEOUT);
+        awaitWithoutBusyHandler(
+                SqliteDatabase.BUSY_TIMEOUT, () -> deadline.poll(() -> tryTo("pragma journal_mode = wal")));
+        if (!Dialect.text(connection, "pragma journal_mode").equals("wal")) {
+            throw new SQLNonTransientException(
+                    file + " cannot use a write-ahead log; put it on a local disk, and remove options from its URL",
+                    NO_DATABASE);
+        }
+    }
+
+    /// Replaces the driver's empty, deferred transaction by one that has the write lock.
+    void beginImmediate(Duration timeout) throws SQLException {
+        Dialect.execute(connection, "commit");
+        boolean begun = false;
+        try {
+            awaitWithoutBusyHandler(timeout, () -> beginInTurn(Deadline.after(timeout)));
+            begun = true;
+        } finally {
+            if (!begun) {
+                new SqliteDialect().rollBack(connection);
+            }
+        }
+    }
+
+    private boolean beginInTurn(Deadline deadline) throws IOException, SQLException, InterruptedException {
+        // SQLite would go on writing into a deleted file.
+        if (Files.notExists(file)) {
+            throw new SQLTransientException(file + " was deleted or moved", UNAVAILABLE);
+        }
+        try (var turnstile = new LockFile(Path.of(file + "-writer.lock"))) {
+            if (!turnstile.awaitTurn(deadline.left())) {
+                return false;
+            }
+            var _ = turnstile.lock(TURNSTILE_TIMEOUT);
+            limitLog();
+            return deadline.poll(() -> tryTo("begin immediate"));
+        }
+    }
+
+    /// SQLite restarts the log only when no reader uses it, which never happens if readers overlap. So writers
+    /// pause until the current readers are done. After a reader that takes longer, the next attempt comes when the
+    /// log has doubled.
+    private void limitLog() throws IOException, SQLException, InterruptedException {
+        long size = logSize();
+        if (size <= WAL_BYTES_MAX) {
+            BLOCKED_LOGS.remove(file);
+        } else if (size > 2 * BLOCKED_LOGS.getOrDefault(file, 0L)
+                && !Deadline.after(READERS_TIMEOUT).poll(this::tryToTruncateLog)) {
+            BLOCKED_LOGS.put(file, size);
+            log.warn(
+                    "the write-ahead log of {} has {} MB, and grows until a long read transaction ends",
+                    file,
+                    size >> 20);
+        }
+    }
+
+    private long logSize() throws IOException {
+        try {
+            return Files.size(Path.of(file + "-wal"));
+        } catch (NoSuchFileException _) {
+            return 0;
+        }
+    }
+
+    /// The first column says whether the checkpoint was blocked.
+    private boolean tryToTruncateLog() throws SQLException {
+        return Dialect.text(connection, "pragma wal_checkpoint(truncate)").equals("0");
+    }
+
+    Path file() {
+        return file;
+    }
+
+    /// Holds no connection, because the migration may need the only one of a pool.
+    static void migrate(Path file, Runnable migration) throws SQLException {
+        await(file, MIGRATION_TIMEOUT, () -> {
+            try (var mutex = new LockFile(Path.of(file + "-migration.lock"))) {
+                boolean locked = mutex.awaitTurn(MIGRATION_TIMEOUT) && mutex.lock(MIGRATION_TIMEOUT);
+                if (locked) {
+                    migration.run();
+                }
+                return locked;
+            }
+        });
+    }
+
+    @FunctionalInterface
+    private interface Wait {
+        boolean endsInTime() throws IOException, SQLException, InterruptedException;
+    }
+
+    private void awaitWithoutBusyHandler(Duration timeout, Wait wait) throws SQLException {
+        int busyTimeout = connection.getBusyTimeout();
+        connection.setBusyTimeout(0);
+        try {
+            await(file, timeout, wait);
+        } finally {
+            connection.setBusyTimeout(busyTimeout);
+        }
+    }
+
+    private static void await(Path file, Duration timeout, Wait wait) throws SQLException {
+        try {
+            if (!wait.endsInTime()) {
+                throw new SQLTransientException(
+                        "another connection has kept " + file + " locked for " + timeout.toMillis() + " ms",
+                        UNAVAILABLE);
+            }
+        } catch (IOException e) {
+            throw new SQLTransientException(file + " cannot be locked for writing: " + e, UNAVAILABLE);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SQLTransientException("interrupted while waiting for a lock of " + file, UNAVAILABLE);
+        }
+    }
+
+    /// False if the database is busy.
+    private boolean tryTo(String sql) throws SQLException {
+        try {
+            Dialect.execute(connection, sql);
+            return true;
+        } catch (SQLException e) {
+            if (SqlErrors.isConflict(e)) {
+                return false;
+            }
+            throw e;
+        }
+    }
+}
