@@ -8,6 +8,7 @@ import { build, context } from "esbuild";
 
 const PAGES = [
     { module: "libs/observer", resources: "dev/pando/observer/console", libraries: { js: ["preact", "uplot"], css: ["uplot"] } },
+    { module: "apps/donations", resources: "dev/pando/donations/service/page", libraries: { js: ["preact"], css: [] } },
 ];
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));

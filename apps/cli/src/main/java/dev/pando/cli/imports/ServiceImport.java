@@ -3,7 +3,6 @@ package dev.pando.cli.imports;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.pando.cli.UsageException;
 import dev.pando.donations.FileImport;
-import dev.pando.donations.files.FileOptions;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.StringJoiner;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -22,11 +24,13 @@ final class ServiceImport implements Destination {
 
     private static final Duration PAUSE_MIN = Duration.ofMillis(50);
     private static final Duration PAUSE_MAX = Duration.ofSeconds(1);
-    private static final String SUFFIX = ".csv";
+    private static final int NAME_LENGTH_MAX = 190;
 
     private final ServiceClient client;
     private final ReadingOptions reading;
-    private final List<SentFile> files;
+
+    /// By the names under which they are sent.
+    private final Map<String, SentFile> files = new LinkedHashMap<>();
 
     /// @param name what messages call it
     record SentFile(String name, Path path) {}
@@ -34,7 +38,7 @@ final class ServiceImport implements Destination {
     ServiceImport(ServiceClient client, ReadingOptions reading, List<SentFile> files) {
         this.client = client;
         this.reading = reading;
-        this.files = List.copyOf(files);
+        files.forEach(this::add);
     }
 
     @Override
@@ -81,15 +85,26 @@ final class ServiceImport implements Destination {
         }
     }
 
-    /// The service need not know what the files are called here.
     private void pack(Path archive) throws IOException {
         try (var zip = new ZipOutputStream(Files.newOutputStream(archive))) {
-            for (int i = 0; i < files.size(); i++) {
-                zip.putNextEntry(new ZipEntry(i + SUFFIX));
-                Files.copy(files.get(i).path(), zip);
+            for (var file : files.entrySet()) {
+                zip.putNextEntry(new ZipEntry(file.getKey()));
+                Files.copy(file.getValue().path(), zip);
                 zip.closeEntry();
             }
         }
+    }
+
+    /// The service lists an import under the names of its files. It gets no folders, and no name that it would refuse
+    /// or take for a hidden file.
+    private void add(SentFile file) {
+        String base = file.name().replaceFirst("(?s).*[/\\\\]", "").replaceAll("^\\.|\\p{Cc}", "_");
+        String name = base.substring(Math.max(0, base.length() - NAME_LENGTH_MAX));
+        String unique = name;
+        for (int copy = 2; files.containsKey(unique); copy++) {
+            unique = "(" + copy + ") " + name;
+        }
+        files.put(unique, file);
     }
 
     private static ImportReport.Recorded result(JsonNode status) {
@@ -102,41 +117,27 @@ final class ServiceImport implements Destination {
     /// The places of an overlap, with the names that the files have here.
     private List<String> places(JsonNode status) {
         List<String> places = new ArrayList<>();
-        for (JsonNode place : status.path("overlapping")) {
-            String text = place.asText();
-            int end = text.indexOf(SUFFIX);
-            places.add(
-                    files.get(Integer.parseInt(text.substring(0, end))).name() + text.substring(end + SUFFIX.length()));
-        }
+        status.path("overlapping").forEach(place -> places.add(local(place.asText())));
         return places;
+    }
+
+    /// A text that begins with the name of a sent file, with the name that the user gave instead.
+    private String local(String text) {
+        return files.entrySet().stream()
+                .filter(file -> text.startsWith(file.getKey()))
+                .max(Comparator.comparingInt(file -> file.getKey().length()))
+                .map(file -> file.getValue().name() + text.substring(file.getKey().length()))
+                .orElse(text);
     }
 
     /// The parameters are called as the options.
     private String query(boolean dryRun) {
-        FileOptions options = reading.fileOptions();
         var query = new StringJoiner("&");
         add(query, "source", reading.source());
         add(query, "overlap", ReadingOptions.word(reading.overlap()));
         add(query, "dry-run", String.valueOf(dryRun));
-        options.donor().forEach(column -> add(query, "donor", column));
-        add(query, "amount", options.amount());
-        add(query, "currency", options.currency());
-        add(query, "region", options.region());
-        add(query, "time", options.time());
-        options.id().ifPresent(column -> add(query, "id", column));
-        options.delimiter().ifPresent(one -> add(query, "delimiter", one == '\t' ? "tab" : String.valueOf(one)));
-        options.charset().ifPresent(charset -> add(query, "charset", charset.name()));
-        options.decimal().ifPresent(mark -> add(query, "decimal", ReadingOptions.word(mark)));
-        options.dates().ifPresent(order -> add(query, "dates", ReadingOptions.word(order)));
+        reading.options().asMap().forEach((name, values) -> values.forEach(value -> add(query, name, value)));
         return query.toString();
-    }
-
-    private static void add(StringJoiner query, String name, FileOptions.Value value) {
-        switch (value) {
-            case FileOptions.Fixed(String text) -> add(query, name, text);
-            case FileOptions.Column(String column) -> add(query, name + "-column", column);
-            case FileOptions.Unknown() -> {}
-        }
     }
 
     private static void add(StringJoiner query, String name, String value) {

@@ -1,6 +1,8 @@
 package dev.pando.donations.service;
 
+import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
+import io.helidon.http.Method;
 import io.helidon.http.Status;
 import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.ServerRequest;
@@ -20,6 +22,7 @@ record Cors(List<String> origins) {
             "Authorization, Content-Type, Idempotency-Key, traceparent, tracestate";
     private static final String RESPONSE_HEADERS = "Location, Retry-After";
     private static final String PREFLIGHT_CACHE_SECONDS = "600";
+    private static final HeaderName FETCH_SITE = HeaderNames.create("Sec-Fetch-Site");
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
 
@@ -51,9 +54,26 @@ record Cors(List<String> origins) {
         return (request, response) -> {
             if (allow(request, response)) {
                 response.header(HeaderNames.ACCESS_CONTROL_EXPOSE_HEADERS, RESPONSE_HEADERS);
+            } else if (isCrossSitePost(request)) {
+                throw notAllowed();
             }
             handler.handle(request, response);
         };
+    }
+
+    /// A browser sends a POST without a body, such as an undo, with no preflight. Without this check any web page could
+    /// send one to a service that has no tokens (CSRF).
+    private static boolean isCrossSitePost(ServerRequest request) {
+        return request.prologue().method().equals(Method.POST)
+                && !request.headers().contains(HeaderNames.AUTHORIZATION)
+                && request.headers()
+                        .first(FETCH_SITE)
+                        .filter(List.of("cross-site", "same-site")::contains)
+                        .isPresent();
+    }
+
+    private static Problem notAllowed() {
+        return Problem.of(Problem.FORBIDDEN, "this origin is not allowed; name it with pando serve --cors-origin");
     }
 
     /// Answers the preflight requests for a path. They carry no token.
@@ -68,8 +88,7 @@ record Cors(List<String> origins) {
                         .header(HeaderNames.ACCESS_CONTROL_MAX_AGE, PREFLIGHT_CACHE_SECONDS)
                         .send();
             } else {
-                throw Problem.of(
-                        Problem.FORBIDDEN, "this origin is not allowed; name it with pando serve --cors-origin");
+                throw notAllowed();
             }
         };
     }

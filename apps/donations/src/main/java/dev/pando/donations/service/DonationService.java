@@ -209,6 +209,7 @@ public final class DonationService implements Supervisable {
             Mounted mounted = new Mounted(path, handler);
             routing.any(mounted.pattern(), mounted);
         });
+        Page.route(routing);
         routing.any((request, response) -> Responses.send(
                 request,
                 response,

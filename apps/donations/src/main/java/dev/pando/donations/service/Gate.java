@@ -26,6 +26,7 @@ final class Gate {
     private static final int SKIPPED_MAX = 1 << 20;
     private static final Tokens.Client<Role> ANYONE = new Tokens.Client<>("anyone", Role.ADMIN);
     private static final ScopedValue<Optional<String>> CLIENT_NAME = ScopedValue.newInstance();
+    private static final ScopedValue<Role> CLIENT_ROLE = ScopedValue.newInstance();
 
     private final Clock clock;
     private final Tokens<Role> tokens;
@@ -46,6 +47,16 @@ final class Gate {
     /// The name of the client whose request the calling thread handles; empty if the service has no tokens.
     static Optional<String> clientName() {
         return CLIENT_NAME.get();
+    }
+
+    /// The client's name as the ledger and the audit log record it.
+    static String author() {
+        return clientName().orElse("a local client");
+    }
+
+    /// The role of the client whose request the calling thread handles.
+    static Role clientRole() {
+        return CLIENT_ROLE.get();
     }
 
     /// Refuses all requests that need a role, and waits until those under way are answered.
@@ -129,6 +140,7 @@ final class Gate {
         try {
             Optional<String> name = tokens.areNeeded() ? Optional.of(client.name()) : Optional.empty();
             return ScopedValue.where(CLIENT_NAME, name)
+                    .where(CLIENT_ROLE, client.role())
                     .call(() -> operation.handler().answer(request));
         } finally {
             room.release();

@@ -1,79 +1,89 @@
 package dev.pando.donations.service;
 
 import dev.pando.donations.FileImport.Overlap;
-import dev.pando.donations.files.DateOrder;
-import dev.pando.donations.files.DecimalMark;
-import dev.pando.donations.files.FileOptions;
-import dev.pando.donations.files.FileOptions.Column;
-import dev.pando.donations.files.FileOptions.Fixed;
-import dev.pando.donations.files.FileOptions.Unknown;
+import dev.pando.donations.files.ReadOptions;
+import dev.pando.donations.files.ReadOptions.Option;
 import io.helidon.webserver.http.ServerRequest;
-import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// How to read a file that is sent. The parameters are called as the options of `pando import`.
+/// The parameters of `POST /imports`. They are named after the options of `pando import`.
 ///
+/// @param name the name of the uploaded file
 /// @param source where the donations come from
 /// @param overlap what it means that some of them are recorded already
-/// @param dryRun whether nothing is to be recorded
-record ImportQuery(String source, Overlap overlap, boolean dryRun, FileOptions options) {
+/// @param dryRun whether to record nothing
+record ImportQuery(Optional<String> name, String source, Overlap overlap, boolean dryRun, ReadOptions options) {
 
-    private static final String[] NAMES = {
-        "source",
-        "donor",
-        "amount",
-        "currency",
-        "currency-column",
-        "region",
-        "region-column",
-        "time",
-        "time-column",
-        "id",
-        "delimiter",
-        "charset",
-        "decimal",
-        "dates",
-        "overlap",
-        "dry-run"
-    };
+    private static final Option SOURCE = new Option(
+            "source",
+            "NAME",
+            false,
+            List.of(),
+            "Where the donations come from. Use the same name for all files of one origin.");
+    private static final Option OVERLAP = new Option(
+            "overlap",
+            "MEANING",
+            false,
+            Stream.of(Overlap.values()).map(ImportQuery::word).toList(),
+            "Whether donations that look like recorded ones are the same or other ones. Default: ask.");
 
-    /// @throws Problem if a parameter is unknown or cannot be used
+    /// The options that a user can set: all parameters except `name` and `dry-run`.
+    static List<Option> known() {
+        return Stream.concat(ReadOptions.known().stream(), Stream.of(SOURCE, OVERLAP))
+                .toList();
+    }
+
+    /// @throws Problem if a parameter is unknown or invalid
     static ImportQuery of(ServerRequest request) {
-        Parameters given = Parameters.ofLists(request, List.of("donor"), NAMES);
+        Parameters given = Parameters.ofLists(
+                request,
+                known().stream().filter(Option::repeatable).map(Option::name).toList(),
+                Stream.concat(known().stream().map(Option::name), Stream.of("name", "dry-run"))
+                        .toArray(String[]::new));
         String source = given.text("source")
                 .orElseThrow(() -> Problem.field("source", "is missing; say where the donations come from"));
-        FileOptions options = new FileOptions(
-                given.has("donor") ? given.all("donor") : List.of("donor"),
-                given.text("amount").orElse("amount"),
-                value(given, "currency").orElse(new Column("currency")),
-                value(given, "region").orElse(new Column("region")),
-                value(given, "time").orElse(new Unknown()),
-                given.text("id"),
-                given.text("delimiter").map(ImportQuery::delimiter),
-                given.text("charset").map(name -> StrictJson.checked("charset", name, ImportQuery::charset)),
-                constant(given, "decimal", DecimalMark.values()),
-                constant(given, "dates", DateOrder.values()));
         return new ImportQuery(
+                given.text("name").map(ImportQuery::fileName),
                 source,
-                constant(given, "overlap", Overlap.values()).orElse(Overlap.ASK),
-                given.text("dry-run").map(ImportQuery::isTrue).orElse(false),
-                options);
+                given.text("overlap").map(ImportQuery::overlap).orElse(Overlap.ASK),
+                given.text("dry-run").map(ImportQuery::isDryRun).orElse(false),
+                options(given));
     }
 
-    private static Optional<FileOptions.Value> value(Parameters given, String name) {
-        Optional<FileOptions.Value> fixed = given.text(name).map(Fixed::new);
-        Optional<FileOptions.Value> column = given.text(name + "-column").map(Column::new);
-        if (fixed.isPresent() && column.isPresent()) {
-            throw Problem.field(name, "is given, and so is " + name + "-column; send one of them");
+    private static ReadOptions options(Parameters given) {
+        ReadOptions options = ReadOptions.none();
+        for (Option option : ReadOptions.known()) {
+            String name = option.name();
+            for (String value : values(given, name)) {
+                try {
+                    options = options.with(name, value);
+                } catch (IllegalArgumentException e) {
+                    throw Problem.field(name, String.valueOf(e.getMessage()).substring((name + ": ").length()));
+                }
+            }
         }
-        return fixed.or(() -> column);
+        return options;
     }
 
-    private static boolean isTrue(String text) {
+    /// A parameter without a value is an empty text, which is an error, and never the default.
+    private static List<String> values(Parameters given, String name) {
+        if (!given.has(name)) {
+            return List.of();
+        }
+        return given.all(name).isEmpty() ? List.of("") : given.all(name);
+    }
+
+    private static String fileName(String name) {
+        if (!Upload.isFileName(name)) {
+            throw Problem.field("name", "is not one line of 1 to " + Upload.NAME_LENGTH_MAX + " characters");
+        }
+        return name;
+    }
+
+    private static boolean isDryRun(String text) {
         return switch (text) {
             case "true" -> true;
             case "false" -> false;
@@ -81,37 +91,14 @@ record ImportQuery(String source, Overlap overlap, boolean dryRun, FileOptions o
         };
     }
 
-    private static char delimiter(String text) {
-        if (text.equals("tab")) {
-            return '\t';
-        }
-        if (text.length() != 1 || text.equals("\"")) {
-            throw Problem.field("delimiter", "is not one character, nor tab");
-        }
-        return text.charAt(0);
+    private static Overlap overlap(String text) {
+        return Stream.of(Overlap.values())
+                .filter(overlap -> word(overlap).equals(text))
+                .findFirst()
+                .orElseThrow(() -> Problem.field("overlap", "is none of " + String.join(", ", OVERLAP.choices())));
     }
 
-    private static Charset charset(String name) {
-        if (!name.matches("[A-Za-z0-9._:+-]{1,40}") || !Charset.isSupported(name)) {
-            throw new IllegalArgumentException("is unknown; try UTF-8 or windows-1252");
-        }
-        return Charset.forName(name);
-    }
-
-    private static <E extends Enum<E>> Optional<E> constant(Parameters given, String name, E[] constants) {
-        return given.text(name)
-                .map(text -> Stream.of(constants)
-                        .filter(one -> word(one).equals(text))
-                        .findFirst()
-                        .orElseThrow(() -> Problem.field(
-                                name,
-                                "is none of "
-                                        + Stream.of(constants)
-                                                .map(ImportQuery::word)
-                                                .collect(Collectors.joining(", ")))));
-    }
-
-    private static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
     }
 }

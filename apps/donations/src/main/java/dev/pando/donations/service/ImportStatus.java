@@ -4,17 +4,18 @@ import dev.pando.donations.ImportRun.Counts;
 import java.util.List;
 import java.util.Optional;
 
-/// How far an import has come.
+/// The progress and the result of an import. It is sent between nodes, those of release 0.2 included.
 ///
 /// @param donations how many the files have
 /// @param recorded those that were not in the ledger before
 /// @param known those that were
 /// @param different those whose id the ledger has with another donation
-/// @param rejected rows that are no donation
+/// @param rejected rows that cannot be read
 /// @param rejects the first of them
-/// @param problem why it has failed
-/// @param overlapping if somebody has to say what the overlap with the ledger means: where the first donations stand
-///     that the ledger has, each as `FILE:LINE`
+/// @param problem why the import has failed
+/// @param overlapping if the overlap with the ledger is in question: the first such donations, each as `FILE:LINE`
+/// @param report more fields of the response, as a JSON object. Text keeps the reader's types out of the wire format.
+/// @param previews likewise the fields that quote the files, and so may name donors
 record ImportStatus(
         String id,
         State state,
@@ -25,7 +26,9 @@ record ImportStatus(
         long rejected,
         List<Reject> rejects,
         Optional<String> problem,
-        List<String> overlapping) {
+        List<String> overlapping,
+        Optional<String> report,
+        Optional<String> previews) {
 
     enum State {
         READING,
@@ -38,50 +41,66 @@ record ImportStatus(
     record Reject(String file, long line, String reason) {}
 
     static ImportStatus begun(String id) {
-        return new ImportStatus(id, State.READING, 0, 0, 0, 0, 0, List.of(), Optional.empty(), List.of());
+        return new Draft(id).status();
     }
 
-    ImportStatus found(long gifts, long rows, List<Reject> first) {
-        return new ImportStatus(id, state, gifts, 0, 0, 0, rows, List.copyOf(first), problem, overlapping);
-    }
-
-    ImportStatus counted(State now, Counts counts) {
+    ImportStatus withoutPreviews() {
         return new ImportStatus(
                 id,
-                now,
-                donations,
-                counts.recorded(),
-                counts.known(),
-                counts.different(),
-                rejected,
-                rejects,
-                problem,
-                overlapping);
-    }
-
-    ImportStatus failed(String why) {
-        return new ImportStatus(
-                id,
-                State.FAILED,
+                state,
                 donations,
                 recorded,
                 known,
                 different,
                 rejected,
                 rejects,
-                Optional.of(why),
-                overlapping);
-    }
-
-    ImportStatus inDoubt(long there, List<String> places) {
-        String why = there + " of " + donations + " donations are in the ledger already, and nothing was recorded; send"
-                + " the file again with overlap=same if these are the same, or with overlap=other if they are other"
-                + " donations that look the same";
-        return new ImportStatus(
-                id, State.FAILED, donations, 0, there, 0, rejected, rejects, Optional.of(why), List.copyOf(places));
+                problem,
+                overlapping,
+                report,
+                Optional.empty());
     }
 
     boolean hasEnded() {
         return state == State.DONE || state == State.FAILED;
+    }
+
+    /// Crash reports and the console show this text, so it leaves out the previews.
+    @Override
+    public String toString() {
+        return "import " + id + ": " + state;
+    }
+
+    /// The status while an [ImportJob] fills it in. Not thread-safe.
+    static final class Draft {
+        final String id;
+        State state = State.READING;
+        long donations;
+        Counts counts = new Counts(0, 0, 0);
+        long rejected;
+        List<Reject> rejects = List.of();
+        Optional<String> problem = Optional.empty();
+        List<String> overlapping = List.of();
+        Optional<String> report = Optional.empty();
+        Optional<String> previews = Optional.empty();
+
+        Draft(String id) {
+            this.id = id;
+        }
+
+        ImportStatus status() {
+            return new ImportStatus(
+                    id,
+                    state,
+                    donations,
+                    counts.recorded(),
+                    counts.known(),
+                    counts.different(),
+                    rejected,
+                    rejects,
+                    problem,
+                    overlapping,
+                    report,
+                    previews);
+        }
     }
 }

@@ -10,16 +10,20 @@ import dev.pando.core.NodeName;
 import dev.pando.core.Protocols;
 import dev.pando.core.Step;
 import dev.pando.core.Supervisable;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// How far the imports of each node have come. The id of an import names its node, so every node can ask there.
+/// Keeps the status of this node's latest imports. The id of an import names its node, so any node can look it up.
 final class Imports implements Supervisable {
 
     private static final Name DESK = new Name("donations.imports");
     private static final int KEPT = 100;
     private static final char BEFORE_NODE = '-';
+
+    /// Previews name donors, and an erasure does not reach them.
+    private static final Duration PREVIEW_RETENTION = Duration.ofMinutes(10);
 
     private final Node node;
 
@@ -33,23 +37,26 @@ final class Imports implements Supervisable {
         return ChildSpec.of(DESK.value(), new Desk()).name(DESK);
     }
 
-    /// Registers an import, unless another one is under way on this node.
+    /// Registers an import, unless another one is running on this node.
     Optional<ImportStatus> begin() {
         var begun = ImportStatus.begun(
                 Long.toString(node.nextToken().stamp(), Character.MAX_RADIX) + BEFORE_NODE + node.name());
         return node.call(DESK, new Begin(begun)) ? Optional.of(begun) : Optional.empty();
     }
 
-    /// Whether an import is under way on this node.
+    /// Whether an import is running on this node.
     boolean isBusy() {
         return node.call(DESK, new IsBusy());
     }
 
     void update(ImportStatus status) {
         node.cast(DESK, new Update(status));
+        if (status.hasEnded() && status.previews().isPresent()) {
+            node.sendAfter(PREVIEW_RETENTION, DESK, new Update(status.withoutPreviews()));
+        }
     }
 
-    /// @throws dev.pando.core.ExitException if the import's node is out of reach
+    /// @throws dev.pando.core.ExitException if the import's node is unreachable
     Optional<ImportStatus> status(String id) {
         try {
             NodeName owner = NodeName.of(id.substring(id.indexOf(BEFORE_NODE) + 1));

@@ -1,21 +1,19 @@
 package dev.pando.donations.service;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.pando.observer.http.Probes;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.helidon.webserver.http.ServerRequest;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeMap;
 
-/// What says how the node is, and what it can do. Anyone may read it.
+/// Serves the probes, the OpenAPI document, and the name and role of the caller.
 final class MetaApi {
 
     private static final int OK = 200;
 
     private final Probes probes;
-    private final String description = description();
+    private final Reply description = Reply.resource("openapi.json", Reply.JSON);
 
     MetaApi(Probes probes) {
         this.probes = probes;
@@ -25,7 +23,8 @@ final class MetaApi {
         return List.of(
                 Operation.open("/live", _ -> probe("alive", probes.notLive())),
                 Operation.open("/ready", _ -> probe("ready", probes.notReady())),
-                Operation.open("/openapi.json", _ -> new Reply(OK, Reply.JSON, description, new TreeMap<>())));
+                Operation.open("/openapi.json", _ -> description),
+                Operation.get("/session", Role.READ, MetaApi::session));
     }
 
     private static Reply probe(String good, Optional<String> problem) {
@@ -33,14 +32,10 @@ final class MetaApi {
                 .header("Cache-Control", "no-store");
     }
 
-    private static String description() {
-        try (InputStream file = MetaApi.class.getResourceAsStream("openapi.json")) {
-            if (file == null) {
-                throw new IllegalStateException("openapi.json is missing in the jar");
-            }
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private static Reply session(ServerRequest request) {
+        Parameters.none(request);
+        ObjectNode body = Reply.object().put("role", Gate.clientRole().name().toLowerCase(Locale.ROOT));
+        Gate.clientName().ifPresent(name -> body.put("name", name));
+        return Reply.ok(body);
     }
 }

@@ -4,6 +4,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.helidon.http.Status;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,6 +33,18 @@ record Reply(int status, String type, String body, SortedMap<String, String> hea
         return new Reply(status, "text/plain; charset=utf-8", text + "\n", new TreeMap<>());
     }
 
+    /// A text file beside this class.
+    static Reply resource(String name, String type) {
+        try (InputStream file = Reply.class.getResourceAsStream(name)) {
+            if (file == null) {
+                throw new IllegalStateException(name + " is missing in the jar");
+            }
+            return new Reply(OK, type, new String(file.readAllBytes(), StandardCharsets.UTF_8), new TreeMap<>());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     static Reply of(Problem problem) {
         ObjectNode body = object().put("title", Status.create(problem.status()).reasonPhrase())
                 .put("status", problem.status())
@@ -44,13 +60,22 @@ record Reply(int status, String type, String body, SortedMap<String, String> hea
         return MAPPER.createObjectNode();
     }
 
+    /// The inverse of [#text(ObjectNode)].
+    static ObjectNode object(String json) {
+        try {
+            return MAPPER.readValue(json, ObjectNode.class);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("a node has written this JSON", e);
+        }
+    }
+
     Reply header(String name, String value) {
         SortedMap<String, String> more = new TreeMap<>(headers);
         more.put(name, value);
         return new Reply(status, type, body, more);
     }
 
-    private static String text(ObjectNode body) {
+    static String text(ObjectNode body) {
         try {
             return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(body) + "\n";
         } catch (JsonProcessingException e) {

@@ -1,5 +1,6 @@
 package dev.pando.donations.service;
 
+import dev.pando.donations.files.Reading.Input;
 import io.helidon.webserver.http.ServerRequest;
 import java.io.EOFException;
 import java.io.IOException;
@@ -11,48 +12,56 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
-/// The files of a request: one CSV file, or several in a ZIP archive. They are in a folder that only its owner can
-/// read.
+/// The files of a request, in a folder that only its owner can read.
+///
+/// A body of type `application/zip` is a bundle of files and is unpacked here, within the service's limit. Any other
+/// body, and each file of a bundle, goes to the reader as it is: the reader detects CSV, `.xlsx` and ZIP by content.
 final class Upload implements AutoCloseable {
 
-    private static final String CSV = "text/csv";
+    static final int NAME_LENGTH_MAX = 255;
+
     private static final String ZIP = "application/zip";
-    private static final Duration TIME = Duration.ofMinutes(10);
+
+    /// None is a type that a page of another origin may send without a CORS preflight.
+    private static final String[] TYPES = {
+        "text/csv", ZIP, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "application/octet-stream"
+    };
+
+    /// Each `.xlsx` workbook is a ZIP archive with this entry.
+    private static final String WORKBOOK_ENTRY = "[Content_Types].xml";
+
+    private static final Duration UPLOAD_TIMEOUT = Duration.ofMinutes(10);
     private static final int FILES_MAX = 1_000;
-    private static final int NAME_LENGTH_MAX = 200;
-    private static final int BUFFER = 1 << 16;
+    private static final int BUFFER_BYTES = 1 << 16;
 
     private final Path folder;
     private final Path body;
-    private final List<NamedFile> files = new ArrayList<>();
-    private long room;
-
-    /// @param name what messages call it
-    record NamedFile(String name, Path path) {}
+    private final List<Input> files = new ArrayList<>();
+    private long bytesLeft;
 
     private Upload(Path folder, long bytesMax) {
         this.folder = folder;
         this.body = folder.resolve("body");
-        this.room = bytesMax;
+        this.bytesLeft = bytesMax;
     }
 
     /// Saves the body of a request.
     ///
+    /// @param name the name of the file, unless it is a bundle
     /// @param bytesMax how large all files may be together
-    /// @throws Problem if it is neither, or too large
-    static Upload receive(ServerRequest request, long bytesMax) throws IOException {
-        String type = RequestBody.requireType(request, CSV, ZIP);
+    /// @throws Problem if the body has another type, or is too large
+    static Upload receive(ServerRequest request, Optional<String> name, long bytesMax) throws IOException {
+        String type = RequestBody.requireType(request, TYPES);
         var upload = new Upload(Files.createTempDirectory("pando-import"), bytesMax);
         try {
-            RequestBody.save(request, upload.body, bytesMax, TIME);
-            if (type.equals(CSV)) {
-                upload.files.add(new NamedFile("the file", upload.body));
-            } else {
-                upload.unpack();
+            RequestBody.save(request, upload.body, bytesMax, UPLOAD_TIMEOUT);
+            if (!type.equals(ZIP) || !upload.unpack()) {
+                upload.files.add(new Input(upload.body, name.orElse("the file")));
             }
             return upload;
         } catch (IOException | RuntimeException e) {
@@ -61,9 +70,12 @@ final class Upload implements AutoCloseable {
         }
     }
 
-    /// Names of entries are never used as paths.
-    private void unpack() throws IOException {
+    /// Unpacks the body and returns true, unless it is a workbook. Names of entries are never used as paths.
+    private boolean unpack() throws IOException {
         try (ZipFile archive = new ZipFile(body.toFile())) {
+            if (archive.getEntry(WORKBOOK_ENTRY) != null) {
+                return false;
+            }
             for (ZipEntry entry : (Iterable<ZipEntry>) archive.stream().map(ZipEntry.class::cast)::iterator) {
                 // Those of macOS begin with a dot and describe the others.
                 if (!entry.isDirectory() && !lastPart(entry.getName()).startsWith(".")) {
@@ -76,6 +88,11 @@ final class Upload implements AutoCloseable {
         if (files.isEmpty()) {
             throw Problem.field("body", "is a ZIP archive without a file");
         }
+        return true;
+    }
+
+    static boolean isFileName(String name) {
+        return !name.isBlank() && name.length() <= NAME_LENGTH_MAX && name.codePoints().noneMatch(Character::isISOControl);
     }
 
     private static String lastPart(String name) {
@@ -87,17 +104,17 @@ final class Upload implements AutoCloseable {
         if (files.size() == FILES_MAX) {
             throw Problem.field("body", "has more than " + FILES_MAX + " files");
         }
-        if (name.length() > NAME_LENGTH_MAX || name.codePoints().anyMatch(Character::isISOControl)) {
+        if (!isFileName(name)) {
             throw Problem.field("body", "has a file whose name is too long, or more than a line");
         }
-        var file = new NamedFile(name, folder.resolve(files.size() + ".csv"));
+        var file = new Input(folder.resolve(String.valueOf(files.size())), name);
         files.add(file);
         try (InputStream in = archive.getInputStream(entry);
                 OutputStream out = Files.newOutputStream(file.path())) {
-            byte[] buffer = new byte[BUFFER];
+            byte[] buffer = new byte[BUFFER_BYTES];
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                room -= read;
-                if (room < 0) {
+                bytesLeft -= read;
+                if (bytesLeft < 0) {
                     throw Problem.of(Problem.TOO_LARGE, "the files of the archive are too large; send fewer at once");
                 }
                 out.write(buffer, 0, read);
@@ -105,7 +122,7 @@ final class Upload implements AutoCloseable {
         }
     }
 
-    List<NamedFile> files() {
+    List<Input> files() {
         return files;
     }
 
@@ -113,7 +130,7 @@ final class Upload implements AutoCloseable {
     public void close() {
         try {
             Files.deleteIfExists(body);
-            for (NamedFile file : files) {
+            for (Input file : files) {
                 Files.deleteIfExists(file.path());
             }
             Files.deleteIfExists(folder);

@@ -4,7 +4,9 @@
 /// - [Notices] are sent to all nodes of a region.
 /// - A request passes the `Gate`, which checks its token and the limits, and then the handler of its `Operation`:
 ///   `DonationsApi` records, `LedgerApi` shows, `CorrectionsApi` takes back and erases, `ImportsApi` takes files,
-///   `NoticesApi` tells, and `MetaApi` has the probes and the description.
+///   `NoticesApi` broadcasts, and `MetaApi` has the probes and the OpenAPI document.
+/// - An `ImportJob` imports one `Upload`. `Imports` keeps its `ImportStatus`, which any node can look up.
+/// - `Page` serves the treasurer's page, which uses only this API.
 /// - A handler returns a `Reply` or throws a `Problem`. `DonationBody` reads a donation from `StrictJson`.
 @NullMarked
 package dev.pando.donations.service;

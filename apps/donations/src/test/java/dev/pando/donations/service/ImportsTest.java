@@ -140,11 +140,10 @@ class ImportsTest {
                 .isEqualTo("dry-run");
         assertThat(send("?source=a&charset=none", FILE).body().get("field").textValue())
                 .isEqualTo("charset");
-        assertThat(send("?source=a&region=b&region-column=c", FILE)
-                        .body()
-                        .get("field")
-                        .textValue())
-                .isEqualTo("region");
+        assertThat(send("?source=a&name=a%0Ab", FILE).body().get("field").textValue())
+                .isEqualTo("name");
+        assertThat(send("?source=a&amount=", FILE).body().get("field").textValue())
+                .isEqualTo("amount");
         assertThat(service.get("/imports/none").status()).isEqualTo(404);
         assertThat(service.get("/imports/1-gone@nowhere.invalid").status()).isEqualTo(404);
     }

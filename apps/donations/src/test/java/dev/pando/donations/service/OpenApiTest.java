@@ -66,6 +66,15 @@ class OpenApiTest {
     }
 
     @Test
+    void eachImportOptionIsADescribedParameter() throws Exception {
+        Set<String> options = new TreeSet<>(Set.of("name", "dry-run"));
+        options.addAll(service.get("/import-options").body().findValuesAsText("name"));
+
+        assertThat(description.at("/paths/~1imports/post/parameters").findValuesAsText("name"))
+                .containsExactlyInAnyOrderElementsOf(options);
+    }
+
+    @Test
     void whatIsReferredToIsThere() {
         assertThat(description.findValuesAsText("$ref"))
                 .isNotEmpty()

@@ -1,0 +1,88 @@
+// The frame around the views: sign-in, navigation, and the role that decides what the page offers.
+
+import { useEffect } from "preact/hooks";
+import { Login } from "@shared/login";
+import { Refusal, signOut } from "@shared/request";
+import { link, useRoute } from "@shared/route";
+import { useImport } from "./import/flow";
+import { Loaded, useLoad } from "./load";
+import { Announcements } from "./parts/announce";
+import { periodParams } from "./parts/filters";
+import { useStoredZone, Zone } from "./time";
+import type { Session } from "./types";
+import { DonationsView } from "./views/donations";
+import { ImportView } from "./views/import";
+import { RefundsView } from "./views/refunds";
+import { TotalsView } from "./views/totals";
+
+const FORBIDDEN = 403;
+
+const VIEWS = [
+    { name: "", title: "Totals", view: TotalsView },
+    { name: "donations", title: "Donations", view: DonationsView },
+    { name: "refunds", title: "Refunds", view: RefundsView },
+    { name: "import", title: "Import", view: ImportView, adminOnly: true },
+];
+
+export function App() {
+    const session = useLoad<Session>("session");
+    const { view, params } = useRoute();
+    const isAdmin = session.value?.role === "admin";
+    // Here, so that an import goes on while the user looks at other views.
+    const flow = useImport();
+    const views = VIEWS.filter((each) => isAdmin || !each.adminOnly);
+    const { name, title, view: View } = views.find((each) => each.name === view) ?? views[0]!;
+
+    useEffect(() => void (document.title = `${title} · Pando donations`), [title]);
+    return (
+        <Zone.Provider value={useStoredZone()}>
+            <header class="top">
+                <a class="brand" href="#/">
+                    <img src="icon.svg" alt="" width="24" height="24" />
+                    Pando donations
+                </a>
+                <nav aria-label="Views">
+                    {session.value &&
+                        views.map((each) => (
+                            <a key={each.name} href={link(each.name, periodParams(params))} aria-current={each.name === name ? "page" : undefined}>
+                                {each.title}
+                            </a>
+                        ))}
+                </nav>
+                {session.value?.name && (
+                    <p class="who quiet">
+                        <bdi>{session.value.name}</bdi>
+                        {isAdmin ? "" : " (read only)"}{" "}
+                        <button type="button" class="link" onClick={signOut}>
+                            Sign out
+                        </button>
+                    </p>
+                )}
+            </header>
+            <main>
+                <h1 class="unseen">{title}</h1>
+                {session.error instanceof Refusal && session.error.status === FORBIDDEN ? (
+                    <Forbidden reason={session.error.message} />
+                ) : (
+                    <Loaded load={session} what="this page">
+                        {() => <View key={name} params={params} isAdmin={isAdmin} flow={flow} />}
+                    </Loaded>
+                )}
+            </main>
+            <Announcements />
+            <Login closed="You need a token to see the donations." giver="Your administrator" verb="Sign in" />
+        </Zone.Provider>
+    );
+}
+
+function Forbidden({ reason }: { reason: string }) {
+    return (
+        <div class="notice" role="alert">
+            <p class="headline">You may not see the donations</p>
+            <p>The service says: {reason}.</p>
+            <button type="button" onClick={signOut}>
+                Sign in with another token
+            </button>
+        </div>
+    );
+}

@@ -1,0 +1,100 @@
+// The file that the user has dropped: its progress, questions, preview and report.
+
+import { useEffect, useRef, useState } from "preact/hooks";
+import { link } from "@shared/route";
+import { Name } from "../parts/table";
+import { counted, sentence } from "../text";
+import type { ImportStatus } from "../types";
+import type { Flow, Run } from "./flow";
+import { OptionsDialog } from "./options";
+import { Previews } from "./preview";
+import { Questions } from "./questions";
+import { Report } from "./report";
+
+export function CurrentImport({ run, flow }: { run: Run; flow: Flow }) {
+    const { file, options, dryRun, status, ended } = run;
+    const [editing, setEditing] = useState(false);
+    const questions = status?.questions ?? [];
+    const isDone = status?.state === "done";
+    const problem = questions.length > 0 ? undefined : (run.error?.message ?? status?.problem);
+
+    // Each step replaces the button that had the focus.
+    const heading = useRef<HTMLHeadingElement>(null);
+    useEffect(() => heading.current!.focus(), [ended]);
+    return (
+        <section class="card current">
+            <header>
+                <div>
+                    <h2 ref={heading} tabIndex={-1}>
+                        {title(run)}
+                    </h2>
+                    <p class="quiet">
+                        <Name>{file.name}</Name>
+                    </p>
+                </div>
+                <div class="buttons">
+                    {ended && (dryRun || !isDone) && (
+                        <button type="button" onClick={() => setEditing(true)}>
+                            Reading options…
+                        </button>
+                    )}
+                    {(ended || dryRun) && (
+                        <button type="button" onClick={flow.reset}>
+                            {dryRun ? "Cancel" : "Import another file"}
+                        </button>
+                    )}
+                </div>
+            </header>
+            {!ended && <Progress run={run} />}
+            {problem && (
+                <div class="notice" role="alert">
+                    <p>{sentence(problem)}</p>
+                    <p>{dryRun ? "Nothing was recorded." : "A part of the file may be recorded. Try again to record the rest: nothing is recorded twice."}</p>
+                    <button type="button" onClick={() => (dryRun ? flow.check : flow.record)(file, options)}>
+                        Try again
+                    </button>
+                </div>
+            )}
+            {questions.length > 0 && <Questions questions={questions} options={options} onAnswer={(next) => flow.check(file, next)} />}
+            {isDone && <Report status={status} dryRun={dryRun} />}
+            {ended && status?.previews && <Previews previews={status.previews} isTentative={questions.length > 0} />}
+            {isDone && (dryRun ? <Confirm status={status} onConfirm={() => flow.record(file, options)} /> : <a href={link("")}>See the totals</a>)}
+            {editing && <OptionsDialog options={options} onApply={(next) => flow.check(file, next)} onClose={() => setEditing(false)} />}
+        </section>
+    );
+}
+
+function title({ dryRun, status, ended }: Run): string {
+    if (!ended) return dryRun ? "Checking the file" : "Importing";
+    if (status?.questions?.length) return status.questions.length === 1 ? "One question about this file" : "Some questions about this file";
+    if (status?.state === "done") return dryRun ? "Preview: nothing is recorded yet" : "Imported";
+    return dryRun ? "The file could not be checked" : "The import has stopped";
+}
+
+function Progress({ run: { uploaded, status } }: { run: Run }) {
+    const done = status ? status.recorded + status.known + status.different : 0;
+    const [text, value] = !status
+        ? ["Uploading…", uploaded]
+        : status.state === "recording"
+          ? [`${done.toLocaleString()} of ${counted(status.donations, "donation")}`, done / (status.donations || 1)]
+          : ["Reading…"];
+    return (
+        <label class="progress">
+            {text}
+            {value === undefined ? <progress key="unknown" /> : <progress value={value} />}
+        </label>
+    );
+}
+
+function Confirm({ status: { recorded, ledger }, onConfirm }: { status: ImportStatus; onConfirm: () => void }) {
+    const refunds = ledger?.refundsRecorded.rows ?? 0;
+    const parts = [recorded > 0 && counted(recorded, "donation"), refunds > 0 && counted(refunds, "refund")].filter(Boolean);
+    if (parts.length === 0) return <p class="notice info">This file has nothing new to record.</p>;
+    return (
+        <div class="buttons confirm">
+            <button type="button" class="primary" onClick={onConfirm}>
+                Import {parts.join(" and ")}
+            </button>
+        </div>
+    );
+}

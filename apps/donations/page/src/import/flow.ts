@@ -1,0 +1,102 @@
+// Runs an import: first as dry runs until no question is left, then for real.
+//
+// Each run uploads the file again, so any node behind a load balancer can take it, and the service keeps no file
+// between two runs. A repeated import records nothing twice, so "Try again" is always safe.
+
+import { useRef, useState } from "preact/hooks";
+import { authorized, get, Refusal } from "@shared/request";
+import { withQuery } from "../text";
+import type { ImportStatus, Options } from "../types";
+
+/** The default of `pando import`, so that the page recognises what the command line has recorded. */
+export const DEFAULT_SOURCE = "import";
+
+const POLL_MILLIS = { first: 100, max: 1_000 };
+const POLL_FAILURES_MAX = 10;
+const NOT_FOUND = 404;
+const TOO_LARGE = 413;
+
+export interface Run {
+    file: File;
+    options: Options;
+    dryRun: boolean;
+    /** The part of the file that is uploaded, from 0 to 1. */
+    uploaded: number;
+    status?: ImportStatus;
+    /** Why the page could not start or follow the run. */
+    error?: Error;
+    ended: boolean;
+}
+
+export type Flow = ReturnType<typeof useImport>;
+
+export function useImport() {
+    const [run, setRun] = useState<Run>();
+    const current = useRef<AbortController>(undefined);
+
+    const start = async (file: File, options: Options, dryRun: boolean) => {
+        current.current?.abort();
+        const { signal } = (current.current = new AbortController());
+        const update = (change: Partial<Run>) => signal.aborted || setRun((before) => ({ ...before!, ...change }));
+        setRun({ file, options, dryRun, uploaded: 0, ended: false });
+        try {
+            const path = withQuery("imports", { source: DEFAULT_SOURCE, ...options, name: file.name, "dry-run": String(dryRun) });
+            const begun = await upload(path, file, signal, (uploaded) => update({ uploaded }));
+            await follow(begun, signal, (status) => update({ status, ended: hasEnded(status) }));
+        } catch (error) {
+            update({ error: error as Error, ended: true });
+        }
+    };
+    return {
+        run,
+        check: (file: File, options: Options) => void start(file, options, true),
+        record: (file: File, options: Options) => void start(file, options, false),
+        reset: () => {
+            current.current?.abort();
+            setRun(undefined);
+        },
+    };
+}
+
+function hasEnded({ state }: ImportStatus): boolean {
+    return state === "done" || state === "failed";
+}
+
+/** `fetch` does not report the progress of an upload. */
+function upload(path: string, file: File, signal: AbortSignal, progress: (part: number) => void): Promise<ImportStatus> {
+    const send = (authorization?: string) =>
+        new Promise<string>((resolve, reject) => {
+            const request = new XMLHttpRequest();
+            request.open("POST", path);
+            request.setRequestHeader("Content-Type", "application/octet-stream");
+            if (authorization) request.setRequestHeader("Authorization", authorization);
+            request.upload.onprogress = (event) => progress(event.loaded / (event.total || 1));
+            request.onload = () => {
+                if (request.status === TOO_LARGE) reject(new Error("the file is too large for this service; split it into several"));
+                else if (request.status >= 300) reject(Refusal.of(request.status, request.responseText));
+                else resolve(request.responseText);
+            };
+            request.onerror = request.onabort = () => reject(new Error("the upload broke off. If you have changed or moved the file, choose it again"));
+            signal.addEventListener("abort", () => request.abort());
+            request.send(file);
+        });
+    return authorized(send).then(JSON.parse);
+}
+
+/** Polls until the run has ended. It outlasts a few failures, such as the restart of a node behind a load balancer. */
+async function follow(begun: ImportStatus, signal: AbortSignal, report: (status: ImportStatus) => void) {
+    let status = begun;
+    let failures = 0;
+    report(status);
+    for (let pause = POLL_MILLIS.first; !hasEnded(status) && !signal.aborted; pause = Math.min(2 * pause, POLL_MILLIS.max)) {
+        await new Promise((resolve) => setTimeout(resolve, pause));
+        try {
+            status = await get<ImportStatus>(`imports/${encodeURIComponent(begun.id)}`);
+            failures = 0;
+            report(status);
+        } catch (error) {
+            if (error instanceof Refusal && error.status === NOT_FOUND) throw new Error("the server that had the file has stopped");
+            if (++failures === POLL_FAILURES_MAX) throw error;
+        }
+    }
+}

@@ -1,0 +1,45 @@
+import { money, negated } from "../money";
+import { type Column, Name, Table } from "../parts/table";
+import { sentence } from "../text";
+import { useZone, when } from "../time";
+import type { Preview, PreviewRow } from "../types";
+
+/** @param isTentative whether the rows were read with the suggested answers to open questions */
+export function Previews({ previews, isTentative }: { previews: Preview[]; isTentative: boolean }) {
+    const zone = useZone();
+    const columns: Column<PreviewRow>[] = [
+        { title: "Donor", cell: (row) => <Name>{row.donor}</Name> },
+        { title: `Date (${zone})`, kind: "time", cell: (row) => when(row.time, zone) },
+        { title: "Region", cell: (row) => <Name>{row.region}</Name> },
+        { title: "Kind", cell: (row) => (row.kind === "refund" ? "Refund" : "Donation") },
+        { title: "Amount", kind: "number", cell: (row) => <strong>{money(row.kind === "refund" ? negated(row.amount) : row.amount, row.currency)}</strong> },
+    ];
+    return (
+        <>
+            {previews.map(({ file, layout, first, ignored, notes }) => (
+                <div class="preview">
+                    <h3>
+                        The first rows of <bdi>{file}</bdi>
+                        {isTentative && ", with the suggested answers"}
+                    </h3>
+                    {layout && <p class="quiet">Recognised layout: {layout}</p>}
+                    {notes.map((note) => (
+                        <p class="notice info">{sentence(note)}</p>
+                    ))}
+                    {first.length > 0 ? <Table label={`First rows of ${file}`} columns={columns} rows={first} /> : <p>No row is a donation or a refund.</p>}
+                    {ignored.length > 0 && (
+                        <p class="quiet">
+                            Columns that are not imported:{" "}
+                            {ignored.map((column, index) => (
+                                <>
+                                    {index > 0 && ", "}
+                                    <bdi>{column}</bdi>
+                                </>
+                            ))}
+                        </p>
+                    )}
+                </div>
+            ))}
+        </>
+    );
+}

@@ -1,0 +1,90 @@
+// The period and the time zone, which all views share. The period is in the address; its last day is included.
+
+import type { ComponentChildren } from "preact";
+import { useContext } from "preact/hooks";
+import { setParams } from "@shared/route";
+import { day, dayOf, isDay, LOCAL_ZONE, nextDay, startOf, useZone, Zone, ZONES } from "../time";
+
+const CUSTOM = "custom";
+
+function presets(zone: string): Record<string, { title: string; from?: string; to?: string }> {
+    const [year, month] = dayOf(Date.now(), zone).split("-").map(Number) as [number, number];
+    const ofMonth = (title: string, which: number) => ({ title, from: day(year, which, 1), to: day(year, which + 1, 0) });
+    const ofYear = (title: string, which: number) => ({ title, from: day(which, 1, 1), to: day(which, 12, 31) });
+    return {
+        "": { title: "All time" },
+        "this-month": ofMonth("This month", month),
+        "last-month": ofMonth("Last month", month - 1),
+        "this-year": ofYear("This year", year),
+        "last-year": ofYear("Last year", year - 1),
+    };
+}
+
+export function periodParams(params: URLSearchParams): Record<string, string> {
+    return Object.fromEntries([...params].filter(([name]) => ["period", "from", "to"].includes(name)));
+}
+
+function days(params: URLSearchParams, zone: string): { from?: string; to?: string } {
+    if (params.get("period") !== CUSTOM) return presets(zone)[params.get("period") ?? ""] ?? {};
+    const [from, to] = [params.get("from"), params.get("to")].map((text) => (isDay(text) ? text : undefined));
+    return { from, to };
+}
+
+/** The period as the API's parameters. */
+export function usePeriod(params: URLSearchParams): { from?: string; until?: string } {
+    const zone = useZone();
+    const { from, to } = days(params, zone);
+    return { from: from && startOf(from, zone).toISOString(), until: to && startOf(nextDay(to), zone).toISOString() };
+}
+
+export function Filters({ params, children }: { params: URLSearchParams; children?: ComponentChildren }) {
+    const { zone, setZone } = useContext(Zone);
+    const period = params.get("period") ?? "";
+    const { from, to } = days(params, zone);
+    const choose = (next: string) => setParams({ period: next, from: next === CUSTOM ? from : "", to: next === CUSTOM ? to : "" });
+    return (
+        <div class="filters">
+            <label>
+                Period
+                <select name="period" value={period} onChange={(event) => choose(event.currentTarget.value)}>
+                    {Object.entries(presets(zone)).map(([name, { title }]) => (
+                        <option value={name}>{title}</option>
+                    ))}
+                    <option value={CUSTOM}>Other dates…</option>
+                </select>
+            </label>
+            <label>
+                Time zone
+                <select name="zone" value={zone} onChange={(event) => setZone(event.currentTarget.value)}>
+                    {ZONES.map((each) => (
+                        <option value={each}>
+                            {each.replaceAll("_", " ")}
+                            {each === LOCAL_ZONE && each !== "UTC" ? " (yours)" : ""}
+                        </option>
+                    ))}
+                </select>
+            </label>
+            {period === CUSTOM && (
+                <>
+                    <Day title="First day" name="from" params={params} />
+                    <Day title="Last day" name="to" params={params} />
+                </>
+            )}
+            {children}
+            {from && to && to < from && (
+                <p class="problem" role="alert">
+                    The last day is before the first day.
+                </p>
+            )}
+        </div>
+    );
+}
+
+function Day({ title, name, params }: { title: string; name: string; params: URLSearchParams }) {
+    return (
+        <label>
+            {title}
+            <input type="date" name={name} max="9998-12-31" value={params.get(name) ?? ""} onChange={(event) => setParams({ [name]: event.currentTarget.value })} />
+        </label>
+    );
+}

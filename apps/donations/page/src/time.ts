@@ -1,0 +1,76 @@
+// Days and times in the time zone that the user has chosen. A day is written as 2026-03-15.
+
+import { createContext } from "preact";
+import { useContext, useState } from "preact/hooks";
+
+const KEY = "pando.zone";
+const DAY_MILLIS = 86_400_000;
+
+export const LOCAL_ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
+export const ZONES = [...new Set(["UTC", LOCAL_ZONE, ...Intl.supportedValuesOf("timeZone")])];
+
+export const Zone = createContext({ zone: "UTC", setZone: (_: string) => {} });
+
+export const useZone = () => useContext(Zone).zone;
+
+/** UTC until the user chooses: a file's plain dates are midnight in UTC, and would be a day early west of it. */
+export function useStoredZone() {
+    const [zone, set] = useState(() => ZONES.find((each) => each === localStorage.getItem(KEY)) ?? "UTC");
+    const setZone = (next: string) => {
+        localStorage.setItem(KEY, next);
+        set(next);
+    };
+    return { zone, setZone };
+}
+
+export function isDay(text: string | null): text is string {
+    return text !== null && /^[1-9]\d{3}-\d\d-\d\d$/.test(text) && !Number.isNaN(Date.parse(text));
+}
+
+export function dayOf(millis: number, timeZone: string): string {
+    const parts = new Intl.DateTimeFormat("en", { timeZone, year: "numeric", month: "2-digit", day: "2-digit" }).formatToParts(millis);
+    return ["year", "month", "day"].map((type) => parts.find((part) => part.type === type)!.value).join("-");
+}
+
+/** Months and days count from 1 and may overflow: day 0 is the last day of the month before. */
+export function day(year: number, month: number, dayOfMonth: number): string {
+    return new Date(Date.UTC(year, month - 1, dayOfMonth)).toISOString().slice(0, 10);
+}
+
+export function nextDay(of: string): string {
+    return dayOf(Date.parse(of) + DAY_MILLIS, "UTC");
+}
+
+/** The first instant of a day. A binary search also finds it where daylight saving time skips midnight. */
+export function startOf(of: string, zone: string): Date {
+    let before = Date.parse(of) - DAY_MILLIS;
+    let within = Date.parse(of) + DAY_MILLIS;
+    while (within - before > 1) {
+        const middle = Math.floor((before + within) / 2);
+        if (dayOf(middle, zone) < of) before = middle;
+        else within = middle;
+    }
+    return new Date(within);
+}
+
+/** The ledger's months are Gregorian, whatever calendar the locale prefers. */
+const calendar = "gregory";
+
+export function when(time: string | undefined, timeZone: string): string {
+    return time ? new Date(time).toLocaleString(undefined, { timeZone, calendar, dateStyle: "medium", timeStyle: "short" }) : "No date";
+}
+
+/** @param period a year such as 2026, or a month such as 2026-03 */
+export function periodName(period: string, month: "long" | "short" = "long"): string {
+    return period.includes("-") ? new Date(period).toLocaleDateString(undefined, { timeZone: "UTC", calendar, year: "numeric", month }) : period;
+}
+
+/** All years or months from the first to the last. */
+export function periodsBetween(first: string, last: string): string[] {
+    const [year, month] = first.split("-").map(Number) as [number, number?];
+    const periods = [first];
+    for (let step = 1; periods.at(-1)! < last; step++) {
+        periods.push(month ? day(year, month + step, 1).slice(0, 7) : String(year + step));
+    }
+    return periods;
+}

@@ -1,0 +1,122 @@
+// The JSON of the API, as openapi.json describes it.
+
+/** An exact decimal number with as many decimals as its currency has. Never convert it to a `number` to show it. */
+export type Amount = string;
+
+export interface Session {
+    role: "read" | "admin";
+    /** Absent if the service has no tokens. */
+    name?: string;
+}
+
+export interface Total {
+    period?: string;
+    currency: string;
+    region: string;
+    donations: number;
+    amount: Amount;
+    refunded: Amount;
+    net: Amount;
+    netZakat: Amount;
+}
+
+export interface Totals {
+    totals: Total[];
+    undated?: Total[];
+}
+
+export interface Donation {
+    id: string;
+    donor: string;
+    amount: Amount;
+    refunded: Amount;
+    currency: string;
+    region: string;
+    time?: string;
+}
+
+export interface Refund {
+    id: string;
+    donor: string;
+    amount: Amount;
+    currency: string;
+    reason: string;
+    region: string;
+    time?: string;
+}
+
+export interface Tally {
+    rows: number;
+    /** By currency. */
+    sums: Record<string, Amount>;
+}
+
+/** The parameters of `POST /imports`. */
+export type Options = Record<string, string[]>;
+
+export interface KnownOption {
+    name: string;
+    description: string;
+    repeatable: boolean;
+    choices: string[];
+}
+
+export interface Answer {
+    label: string;
+    options: Options;
+}
+
+export interface Question {
+    file?: string;
+    option: string;
+    text: string;
+    places?: string[];
+    choices: Answer[];
+    suggested?: Answer;
+}
+
+export interface PreviewRow {
+    line: number;
+    kind: "donation" | "refund";
+    donor: string;
+    amount: Amount;
+    currency: string;
+    region: string;
+    time?: string;
+}
+
+export interface Preview {
+    file: string;
+    layout?: string;
+    ignored: string[];
+    notes: string[];
+    first: PreviewRow[];
+}
+
+export interface ImportStatus {
+    id: string;
+    state: "reading" | "recording" | "done" | "failed";
+    donations: number;
+    recorded: number;
+    known: number;
+    different: number;
+    rejected: number;
+    rejects: { file: string; line: number; reason: string }[];
+    problem?: string;
+    questions?: Question[];
+    previews?: Preview[];
+    notes?: string[];
+    accounts?: { rows: number; extraItems: number; leftOut: (Tally & { reason: string })[]; rejected: Tally };
+    ledger?: Record<"recorded" | "known" | "different" | "refundsRecorded" | "refundsKnown" | "refundsUnmatched", Tally>;
+}
+
+export interface PastImport {
+    number: number;
+    files: string[];
+    author: string;
+    time: string;
+    state: "recording" | "done" | "undoing" | "undone";
+    donations: Tally;
+    refunds: Tally;
+    undo?: { author: string; time: string; donations: Tally; refunds: Tally; kept: number };
+}

@@ -1,0 +1,143 @@
+package dev.pando.donations.service;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.pando.donations.Donation;
+import dev.pando.donations.files.Accounts;
+import dev.pando.donations.files.FileItem;
+import dev.pando.donations.files.Preview;
+import dev.pando.donations.files.Question;
+import dev.pando.donations.files.ReadOptions.Option;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.joda.money.Money;
+
+/// The JSON of a running or finished import, as `openapi.json` describes it.
+final class ImportJson {
+
+    /// An archive can have a thousand files, and a status must fit into one message between nodes.
+    private static final int PREVIEWS_MAX = 20;
+
+    private static final int QUESTIONS_MAX = 50;
+
+    private ImportJson() {}
+
+    static ObjectNode of(ImportStatus status) {
+        ObjectNode json = Reply.object()
+                .put("id", status.id())
+                .put("state", ImportQuery.word(status.state()))
+                .put("donations", status.donations())
+                .put("recorded", status.recorded())
+                .put("known", status.known())
+                .put("different", status.different())
+                .put("rejected", status.rejected());
+        ArrayNode rejects = json.putArray("rejects");
+        status.rejects()
+                .forEach(reject -> rejects.addObject()
+                        .put("file", reject.file())
+                        .put("line", reject.line())
+                        .put("reason", reject.reason()));
+        if (!status.overlapping().isEmpty()) {
+            json.putPOJO("overlapping", status.overlapping());
+        }
+        status.problem().ifPresent(problem -> json.put("problem", problem));
+        status.report().map(Reply::object).ifPresent(json::setAll);
+        status.previews().map(Reply::object).ifPresent(json::setAll);
+        return json;
+    }
+
+    static ObjectNode options(List<Option> options) {
+        ObjectNode json = Reply.object();
+        ArrayNode all = json.putArray("options");
+        options.forEach(option -> all.addObject()
+                .put("name", option.name())
+                .put("description", option.description())
+                .put("repeatable", option.repeatable())
+                .putPOJO("choices", option.choices()));
+        return json;
+    }
+
+    /// The fields `previews` and, if there are any, `questions`.
+    static ObjectNode previews(List<Preview> previews, List<Question> questions) {
+        ObjectNode json = Reply.object();
+        ArrayNode all = json.putArray("previews");
+        previews.stream().limit(PREVIEWS_MAX).forEach(preview -> all.add(of(preview)));
+        questions.stream()
+                .limit(QUESTIONS_MAX)
+                .forEach(question -> json.withArrayProperty("questions").add(of(question)));
+        return json;
+    }
+
+    private static ObjectNode of(Question question) {
+        ObjectNode json = Reply.object()
+                .put("file", question.file())
+                .put("option", question.option())
+                .put("text", question.text());
+        ArrayNode choices = json.putArray("choices");
+        question.choices().forEach(choice -> choices.add(of(choice)));
+        question.suggested().ifPresent(answer -> json.set("suggested", of(answer)));
+        return json;
+    }
+
+    private static ObjectNode of(Question.Answer answer) {
+        return answer(answer.label(), answer.options().asMap());
+    }
+
+    private static ObjectNode answer(String label, Map<String, List<String>> options) {
+        return Reply.object().put("label", label).putPOJO("options", options);
+    }
+
+    private static ObjectNode of(Preview preview) {
+        ObjectNode json = Reply.object()
+                .put("file", preview.file())
+                .putPOJO("columns", preview.columns())
+                .putPOJO("ignored", preview.ignored())
+                .putPOJO("notes", preview.notes());
+        preview.layout().ifPresent(layout -> json.put("layout", layout));
+        ArrayNode first = json.putArray("first");
+        for (FileItem item : preview.first()) {
+            if (item instanceof FileItem.Donated donated) {
+                var gift = donated.gift();
+                first.add(row(item, "donation", gift.donor(), gift.amount(), gift.region(), gift.time()));
+            } else if (item instanceof FileItem.Refunded refund) {
+                first.add(row(item, "refund", refund.donor(), refund.amount(), refund.region(), refund.time()));
+            }
+        }
+        return json;
+    }
+
+    private static ObjectNode row(
+            FileItem item, String kind, String donor, Money amount, String region, Optional<Instant> time) {
+        ObjectNode json = Reply.object()
+                .put("line", item.row().line())
+                .put("kind", kind)
+                .put("donor", donor)
+                .put("amount", LedgerApi.text(amount))
+                .put("currency", amount.getCurrencyUnit().getCode())
+                .put("region", region);
+        time.filter(known -> !known.equals(Donation.TIME_UNKNOWN))
+                .ifPresent(known -> json.put("time", known.toString()));
+        return json;
+    }
+
+    /// The field `accounts`.
+    static ObjectNode report(Accounts accounts) {
+        ObjectNode json = Reply.object();
+        ObjectNode all = json.putObject("accounts").put("rows", accounts.rows()).put("extraItems", accounts.extraItems());
+        all.set("donations", of(accounts.donations()));
+        all.set("refunds", of(accounts.refunds()));
+        all.set("rejected", of(accounts.rejected()));
+        ArrayNode leftOut = all.putArray("leftOut");
+        accounts.leftOut().forEach((reason, tally) -> leftOut.add(of(tally).put("reason", reason)));
+        return json;
+    }
+
+    private static ObjectNode of(Accounts.Tally tally) {
+        ObjectNode json = Reply.object().put("rows", tally.count());
+        ObjectNode sums = json.putObject("sums");
+        tally.sums().forEach((currency, sum) -> sums.put(currency, LedgerApi.text(sum)));
+        return json;
+    }
+}
