@@ -97,7 +97,7 @@ public final class ImportCommand implements Subcommand, Callable<Integer> {
             }
             ImportReport report = ImportReport.of(gifts.summary());
             if (target.isPresent()) {
-                var client = new ServiceClient(target.get(), ServiceClient.PATIENCE, this::say);
+                var client = new ServiceClient(target.get(), ServiceClient.RETRY_TIMEOUT, this::say);
                 report = report.with(record(gifts, new ServiceImport(client, reading, sent(spool))));
             } else if (ledger != null && (!dryRun || Files.exists(ledger))) {
                 report = report.with(record(gifts, LedgerFolder.open(ledger)));

@@ -21,15 +21,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/// Sends requests to a running donation service, and again while it is busy or away.
+/// Sends requests to a running donation service, and again while it is busy or unavailable.
 final class ServiceClient implements AutoCloseable {
 
     /// How long one request is sent again and again.
-    static final Duration PATIENCE = Duration.ofMinutes(10);
+    static final Duration RETRY_TIMEOUT = Duration.ofMinutes(10);
 
-    private static final Duration CONNECT = Duration.ofSeconds(10);
-    private static final Duration ANSWER = Duration.ofSeconds(30);
-    private static final Duration UPLOAD = Duration.ofMinutes(15);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration UPLOAD_TIMEOUT = Duration.ofMinutes(15);
     private static final Duration PAUSE_MIN = Duration.ofMillis(100);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Pattern SECONDS = Pattern.compile("[0-9]{1,6}");
@@ -43,11 +43,11 @@ final class ServiceClient implements AutoCloseable {
 
     private final HttpClient http = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(CONNECT)
+            .connectTimeout(CONNECT_TIMEOUT)
             .build();
     private final Target target;
-    private final Duration patience;
-    private final Consumer<String> news;
+    private final Duration retryTimeout;
+    private final Consumer<String> listener;
     private boolean reached;
 
     /// A service.
@@ -59,11 +59,11 @@ final class ServiceClient implements AutoCloseable {
     /// Why a request has to wait, and how long.
     private record Delay(String why, Duration pause) {}
 
-    /// @param news told why a request has to wait
-    ServiceClient(Target target, Duration patience, Consumer<String> news) {
+    /// @param listener gets the reason why a request has to wait
+    ServiceClient(Target target, Duration retryTimeout, Consumer<String> listener) {
         this.target = target;
-        this.patience = patience;
-        this.news = news;
+        this.retryTimeout = retryTimeout;
+        this.listener = listener;
     }
 
     /// Reads the URL of a service. Messages do not repeat it, since it may have a password.
@@ -82,16 +82,16 @@ final class ServiceClient implements AutoCloseable {
         throw new UsageException(option + ": is no URL such as http://localhost:8080, without a user and parameters");
     }
 
-    /// What is there; nothing if it is not.
+    /// The resource at a path; empty after 404.
     Optional<JsonNode> get(String path) throws InterruptedException {
-        HttpResponse<String> answer = send(request(path).timeout(ANSWER));
+        HttpResponse<String> answer = send(request(path).timeout(RESPONSE_TIMEOUT));
         return answer.statusCode() == NOT_FOUND ? Optional.empty() : Optional.of(json(answer));
     }
 
     JsonNode post(String path, String type, Path body) throws InterruptedException {
         try {
             return json(send(request(path)
-                    .timeout(UPLOAD)
+                    .timeout(UPLOAD_TIMEOUT)
                     .header("Content-Type", type)
                     // A service that refuses says so before the file is sent.
                     .expectContinue(true)
@@ -110,8 +110,8 @@ final class ServiceClient implements AutoCloseable {
     /// The first answer that is more than a delay.
     private HttpResponse<String> send(HttpRequest.Builder builder) throws InterruptedException {
         HttpRequest request = builder.build();
-        long deadline = System.nanoTime() + patience.toNanos();
-        boolean told = false;
+        long deadline = System.nanoTime() + retryTimeout.toNanos();
+        boolean reported = false;
         while (true) {
             Delay delay;
             try {
@@ -133,9 +133,9 @@ final class ServiceClient implements AutoCloseable {
             if (System.nanoTime() + delay.pause().toNanos() - deadline > 0) {
                 throw failure(delay.why() + ". Run the same command again to go on");
             }
-            if (!told) {
-                news.accept(target.url() + ": " + delay.why() + ". Trying again");
-                told = true;
+            if (!reported) {
+                listener.accept(target.url() + ": " + delay.why() + ". Trying again");
+                reported = true;
             }
             Thread.sleep(delay.pause());
         }

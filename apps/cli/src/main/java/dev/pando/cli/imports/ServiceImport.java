@@ -126,7 +126,8 @@ final class ServiceImport implements Destination {
         return files.entrySet().stream()
                 .filter(file -> text.startsWith(file.getKey()))
                 .max(Comparator.comparingInt(file -> file.getKey().length()))
-                .map(file -> file.getValue().name() + text.substring(file.getKey().length()))
+                .map(file ->
+                        file.getValue().name() + text.substring(file.getKey().length()))
                 .orElse(text);
     }
 

@@ -207,7 +207,7 @@ class ImportServiceTest {
     }
 
     @Test
-    void aServiceThatIsBusyOrAwayForAMomentIsAskedAgain() throws IOException {
+    void aServiceThatIsBusyOrBrieflyUnavailableIsRetried() throws IOException {
         Path file = Files.writeString(folder.resolve("gifts.csv"), "donor,amount,currency,region\nAda,10,EUR,x\n");
         HttpServer server = script(
                 "503 {\"detail\": \"this node runs another import\"}",
@@ -243,17 +243,17 @@ class ImportServiceTest {
     }
 
     @Test
-    void aServiceThatStaysAwayIsGivenUp() throws IOException {
+    void aServiceThatStaysUnavailableTimesOut() throws IOException {
         HttpServer server = script("503 {\"detail\": \"the ledger does not answer\"}");
-        List<String> news = new ArrayList<>();
+        List<String> reasons = new ArrayList<>();
         try (var client = new ServiceClient(
                 new ServiceClient.Target(URI.create(url(server)), Optional.empty(), "--to"),
                 Duration.ZERO,
-                news::add)) {
+                reasons::add)) {
             assertThatThrownBy(() -> client.get("/imports/1"))
                     .isInstanceOf(UsageException.class)
                     .hasMessageContaining("the ledger does not answer. Run the same command again to go on");
-            assertThat(news).isEmpty();
+            assertThat(reasons).isEmpty();
         } finally {
             server.stop(0);
         }

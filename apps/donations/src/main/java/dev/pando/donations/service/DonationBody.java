@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
 
-/// What a client says of a donation. Whatever is unclear is refused.
+/// The body of `POST /donations`. An ambiguous value is an error.
 ///
 /// @param source where the donation comes from, for reports
 /// @param time empty if the client leaves it to the service
@@ -28,7 +28,7 @@ record DonationBody(Donor donor, Money amount, String region, String source, Opt
     private static final Pattern AMOUNT = Pattern.compile("[0-9]{1,15}(\\.[0-9]{1,4})?");
     private static final Pattern CURRENCY = Pattern.compile("[A-Z]{3}");
 
-    /// @throws Problem if something is missing, unknown or not clear
+    /// @throws Problem if something is missing, unknown or ambiguous
     static DonationBody read(byte[] json) {
         StrictJson body = StrictJson.read(json, FIELDS);
         return new DonationBody(
@@ -88,7 +88,7 @@ record DonationBody(Donor donor, Money amount, String region, String source, Opt
     /// The donation under an id.
     ///
     /// @param now when it was given, if the client has not said
-    /// @throws Problem if the region or the time cannot be
+    /// @throws Problem if the region or the time is invalid
     Donation under(String id, Instant now) {
         try {
             return new Donation(id, donor, amount, region, time.orElse(now));

@@ -136,12 +136,12 @@ public final class DonationService implements Supervisable {
         meters.bindTo(registry, operations);
     }
 
-    /// Where it listens; 0 before it does.
+    /// The port that the service listens on; 0 until it has started.
     public int port() {
         return port.get();
     }
 
-    /// Refuses new requests from now on, and waits until those under way are answered. For
+    /// Refuses new requests from now on, and waits until those in flight are answered. For
     /// [dev.pando.core.Application#beforeStop].
     public void drain() throws InterruptedException {
         gate.close();

@@ -20,12 +20,12 @@ import org.slf4j.LoggerFactory;
 /// Records donations.
 final class DonationsApi {
 
-    static final Duration RETRY = Duration.ofSeconds(2);
+    static final Duration RETRY_AFTER = Duration.ofSeconds(2);
 
     private static final Logger log = LoggerFactory.getLogger(DonationService.class);
     private static final int OK = 200;
     private static final int CREATED = 201;
-    private static final Duration GRACE = Duration.ofSeconds(1);
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(1);
 
     private final Node node;
     private final Ledger ledger;
@@ -78,7 +78,7 @@ final class DonationsApi {
             throw Problem.later(
                     Problem.UNAVAILABLE,
                     "this node does not record donations yet; send it again with the same Idempotency-Key, to any node",
-                    RETRY);
+                    RETRY_AFTER);
         }
         if (isDoubtful && !(ledger.isAvailable() && hasWorkers())) {
             // The ledger and the workers have logged that once.
@@ -87,7 +87,7 @@ final class DonationsApi {
         var route = new DonationRouter.RouteKeyed(new DonationRouter.Route(donation, source, limits.request()), key);
         try {
             return switch (node.call(
-                    DonationRouter.NAME, route, limits.request().plus(GRACE))) {
+                    DonationRouter.NAME, route, limits.request().plus(GRACE_PERIOD))) {
                 case Receipt receipt -> {
                     isDoubtful = false;
                     yield receipt;
@@ -102,7 +102,7 @@ final class DonationsApi {
     /// Whether workers can be started: not while a majority of the voters is missing.
     private boolean hasWorkers() {
         try {
-            return node.call(DonationRouter.NAME, new DonationRouter.Ready(1), GRACE);
+            return node.call(DonationRouter.NAME, new DonationRouter.Ready(1), GRACE_PERIOD);
         } catch (ExitException e) {
             return false;
         }
@@ -118,7 +118,7 @@ final class DonationsApi {
         return Problem.later(
                 Problem.UNAVAILABLE,
                 "the donation is not known to be recorded; send it again with the same Idempotency-Key",
-                RETRY);
+                RETRY_AFTER);
     }
 
     private static Reply reply(int status, Donation donation, Money zakat, String source) {

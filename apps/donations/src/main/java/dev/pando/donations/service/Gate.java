@@ -18,12 +18,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Lets a request through to its operation if its client may send it, and if there is room.
+/// Admission control: checks the token, the role, the rate limit and the concurrency limit of each request.
 final class Gate {
 
     private static final Logger log = LoggerFactory.getLogger(DonationService.class);
-    private static final Duration SOON = Duration.ofSeconds(1);
-    private static final int SKIPPED_MAX = 1 << 20;
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+    private static final int SKIPPED_BYTES_MAX = 1 << 20;
     private static final Tokens.Client<Role> ANYONE = new Tokens.Client<>("anyone", Role.ADMIN);
     private static final ScopedValue<Optional<String>> CLIENT_NAME = ScopedValue.newInstance();
     private static final ScopedValue<Role> CLIENT_ROLE = ScopedValue.newInstance();
@@ -59,11 +59,11 @@ final class Gate {
         return CLIENT_ROLE.get();
     }
 
-    /// Refuses all requests that need a role, and waits until those under way are answered.
+    /// Refuses all requests that need a role, and waits until those in flight are answered.
     void close() throws InterruptedException {
         closed = true;
         if (!room.tryAcquire(limits.concurrent(), limits.request().toNanos(), TimeUnit.NANOSECONDS)) {
-            log.warn("{} requests are still under way", limits.concurrent() - room.availablePermits());
+            log.warn("{} requests are still in flight", limits.concurrent() - room.availablePermits());
         }
     }
 
@@ -82,7 +82,7 @@ final class Gate {
         return request.content().consumed()
                 || !(request.headers().contains(HeaderNames.TRANSFER_ENCODING)
                         || request.headers().contains(HeaderNames.EXPECT)
-                        || bodyLength(request).orElse(0) > SKIPPED_MAX);
+                        || bodyLength(request).orElse(0) > SKIPPED_BYTES_MAX);
     }
 
     private Reply reply(Operation operation, ServerRequest request) {
@@ -100,14 +100,14 @@ final class Gate {
                 return Reply.of(Problem.of(Problem.INTERNAL, "the ledger refuses this; the service's log says why"));
             }
             log.warn("{} {} has to wait: {}", operation.method(), operation.path(), e.getMessage());
-            return Reply.of(Problem.later(Problem.UNAVAILABLE, "the ledger does not answer", DonationsApi.RETRY));
+            return Reply.of(Problem.later(Problem.UNAVAILABLE, "the ledger does not answer", DonationsApi.RETRY_AFTER));
         } catch (ExitException e) {
             log.warn(
                     "{} {} has to wait: {}",
                     operation.method(),
                     operation.path(),
                     e.reason().describe());
-            return Reply.of(Problem.later(Problem.UNAVAILABLE, "the node cannot answer now", DonationsApi.RETRY));
+            return Reply.of(Problem.later(Problem.UNAVAILABLE, "the node cannot answer now", DonationsApi.RETRY_AFTER));
         } catch (CloseConnectionException e) {
             throw e;
         } catch (Exception e) {
@@ -120,7 +120,7 @@ final class Gate {
     }
 
     private Reply admitted(Operation operation, Role role, ServerRequest request) throws Exception {
-        Tokens.Client<Role> client = tokens.areNeeded() ? client(request) : neighbour(request);
+        Tokens.Client<Role> client = tokens.areNeeded() ? client(request) : localClient(request);
         if (!client.role().allows(role)) {
             throw Problem.of(
                     Problem.FORBIDDEN,
@@ -128,14 +128,17 @@ final class Gate {
         }
         if (!rate.admits(client.name(), clock.nanos())) {
             throw Problem.later(
-                    Problem.TOO_MANY, "a client may send " + limits.perSecond() + " requests a second", SOON);
+                    Problem.TOO_MANY, "a client may send " + limits.perSecond() + " requests a second", RETRY_AFTER);
         }
         if (closed) {
-            throw Problem.later(Problem.UNAVAILABLE, "this node stops; ask another one", SOON);
+            throw Problem.later(
+                    Problem.UNAVAILABLE, "this node is shutting down; send the request to another one", RETRY_AFTER);
         }
         if (!room.tryAcquire()) {
             throw Problem.later(
-                    Problem.UNAVAILABLE, limits.concurrent() + " requests are under way, and there is no room", SOON);
+                    Problem.UNAVAILABLE,
+                    limits.concurrent() + " requests are in flight, which is the limit",
+                    RETRY_AFTER);
         }
         try {
             Optional<String> name = tokens.areNeeded() ? Optional.of(client.name()) : Optional.empty();
@@ -157,7 +160,7 @@ final class Gate {
 
     /// Without tokens only programs of this machine are served, and no web page that a browser here has open: its
     /// requests bear the name of another host.
-    private Tokens.Client<Role> neighbour(ServerRequest request) {
+    private Tokens.Client<Role> localClient(ServerRequest request) {
         if (Tokens.isForwarded(name -> request.headers().contains(HeaderNames.create(name)))) {
             if (!hasSeenProxy.getAndSet(true)) {
                 log.warn("refused a request that a proxy has forwarded: a service behind a proxy needs --tokens FILE");

@@ -5,7 +5,7 @@ import io.helidon.http.HeaderName;
 import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.ServerRequest;
 
-/// The header that is the same when a client sends a request again.
+/// Reads the `Idempotency-Key` header, which a client repeats when it retries a request.
 final class IdempotencyKey {
 
     private static final HeaderName HEADER = HeaderNames.create("Idempotency-Key");

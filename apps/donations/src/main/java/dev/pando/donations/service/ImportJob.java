@@ -99,8 +99,9 @@ final class ImportJob {
                     + " donations are in the ledger already, and nothing was recorded; send the file again with"
                     + " overlap=same if these are the same, or with overlap=other if they are other donations");
         }
-        draft.counts =
-                query.dryRun() ? new Counts(comparison.missing(), comparison.recorded(), 0) : run.record(this::progress);
+        draft.counts = query.dryRun()
+                ? new Counts(comparison.missing(), comparison.recorded(), 0)
+                : run.record(this::progress);
         return Optional.empty();
     }
 

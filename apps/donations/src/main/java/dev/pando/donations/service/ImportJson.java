@@ -125,7 +125,8 @@ final class ImportJson {
     /// The field `accounts`.
     static ObjectNode report(Accounts accounts) {
         ObjectNode json = Reply.object();
-        ObjectNode all = json.putObject("accounts").put("rows", accounts.rows()).put("extraItems", accounts.extraItems());
+        ObjectNode all =
+                json.putObject("accounts").put("rows", accounts.rows()).put("extraItems", accounts.extraItems());
         all.set("donations", of(accounts.donations()));
         all.set("refunds", of(accounts.refunds()));
         all.set("rejected", of(accounts.rejected()));

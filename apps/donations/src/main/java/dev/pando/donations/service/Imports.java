@@ -19,7 +19,7 @@ import java.util.Optional;
 final class Imports implements Supervisable {
 
     private static final Name DESK = new Name("donations.imports");
-    private static final int KEPT = 100;
+    private static final int HISTORY_SIZE = 100;
     private static final char BEFORE_NODE = '-';
 
     /// Previews name donors, and an erasure does not reach them.
@@ -29,7 +29,7 @@ final class Imports implements Supervisable {
 
     Imports(Node node) {
         this.node = node;
-        node.speak(Protocols.of(Message.class));
+        node.addProtocols(Protocols.of(Message.class));
     }
 
     @Override
@@ -111,7 +111,7 @@ final class Imports implements Supervisable {
             List<ImportStatus> all = new ArrayList<>(List.of(status));
             last.stream()
                     .filter(other -> !other.id().equals(status.id()))
-                    .limit(KEPT - 1L)
+                    .limit(HISTORY_SIZE - 1L)
                     .forEach(all::add);
             return List.copyOf(all);
         }

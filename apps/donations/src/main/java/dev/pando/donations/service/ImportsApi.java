@@ -50,7 +50,9 @@ final class ImportsApi {
 
     private static Problem busy() {
         return Problem.later(
-                Problem.UNAVAILABLE, "this node runs another import; send the file again later", DonationsApi.RETRY);
+                Problem.UNAVAILABLE,
+                "this node runs another import; send the file again later",
+                DonationsApi.RETRY_AFTER);
     }
 
     private static Reply options(ServerRequest request) {

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
 
-/// Serves what an HTTP server of any kind can serve, such as the console.
+/// Adapts a [PathHandler], such as the console, to Helidon.
 ///
 /// @param mount a single path, or all below one that ends with a slash
 /// @param streams permits for responses of unknown length, each of which holds a connection for as long as it likes
@@ -23,13 +23,13 @@ record Mounted(String mount, PathHandler handler, Semaphore streams) implements 
 
     private static final int MOVED = 308;
     private static final int STREAMS_MAX = 256;
-    private static final Duration RETRY = Duration.ofSeconds(5);
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
     Mounted(String mount, PathHandler handler) {
         this(mount, handler, new Semaphore(STREAMS_MAX));
     }
 
-    /// What Helidon takes for it.
+    /// The mount as a path pattern of Helidon.
     String pattern() {
         return mount.endsWith("/") ? mount + "*" : mount;
     }
@@ -56,7 +56,7 @@ record Mounted(String mount, PathHandler handler, Semaphore streams) implements 
             return;
         }
         if (!streams.tryAcquire()) {
-            throw Problem.later(Problem.UNAVAILABLE, STREAMS_MAX + " streams are open; close one", RETRY);
+            throw Problem.later(Problem.UNAVAILABLE, STREAMS_MAX + " streams are open; close one", RETRY_AFTER);
         }
         try {
             ClientConnection.CURRENT.get().stream(response);

@@ -24,28 +24,28 @@ import java.util.Optional;
 public final class Notices implements Supervisable {
 
     private static final Name BOARD = new Name("donations.notices");
-    private static final int KEPT = 100;
+    private static final int HISTORY_SIZE = 100;
 
     private final Node node;
     private final Optional<Groups> groups;
     private final Optional<String> region;
 
-    /// What was said, and when.
+    /// The text of a notice, and when it was posted.
     public record Notice(String text, Instant time) {}
 
     private Notices(Node node, Optional<Groups> groups, Optional<String> region) {
         this.node = node;
         this.groups = groups;
         this.region = region;
-        node.speak(Protocols.of(Message.class));
+        node.addProtocols(Protocols.of(Message.class));
     }
 
-    /// Those of a node without a cluster.
+    /// The notices of a node without a cluster.
     public static Notices local(Node node, Optional<String> region) {
         return new Notices(node, Optional.empty(), region);
     }
 
-    /// Those of a cluster, whose nodes form a group for each region.
+    /// The notices of a cluster, whose nodes form a group for each region.
     ///
     /// @param region that of this node, if it has one
     public static Notices of(Cluster cluster, Optional<String> region) {
@@ -67,7 +67,7 @@ public final class Notices implements Supervisable {
                 BOARD.value() + ".all", Supervisor.of(Strategy.REST_FOR_ONE, children.toArray(ChildSpec[]::new)));
     }
 
-    /// Sends a notice to all nodes of a region that are in reach.
+    /// Sends a notice to all nodes of a region that are reachable.
     ///
     /// @return how many they are
     int post(String to, Notice notice) {
@@ -81,7 +81,7 @@ public final class Notices implements Supervisable {
         return 1;
     }
 
-    /// Those that this node has got, the last one first.
+    /// The notices that this node has received, the newest first.
     List<Notice> here() {
         return node.call(BOARD, new All());
     }
@@ -111,7 +111,7 @@ public final class Notices implements Supervisable {
         public Step<List<Notice>> handle(Message message, List<Notice> kept) {
             return switch (message) {
                 case Post(Notice notice) -> {
-                    List<Notice> more = new ArrayList<>(kept.subList(0, Math.min(kept.size(), KEPT - 1)));
+                    List<Notice> more = new ArrayList<>(kept.subList(0, Math.min(kept.size(), HISTORY_SIZE - 1)));
                     more.addFirst(notice);
                     yield Step.noReply(List.copyOf(more));
                 }

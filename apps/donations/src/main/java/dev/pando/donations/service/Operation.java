@@ -4,10 +4,10 @@ import io.helidon.http.Method;
 import io.helidon.webserver.http.ServerRequest;
 import java.util.Optional;
 
-/// One thing that the service does: what `openapi.json` describes under a path and a method.
+/// An operation of the API, which `openapi.json` describes under a path and a method.
 ///
 /// @param path with a name in braces for each part that varies
-/// @param role whose token is needed; empty if anyone may ask, also while the node stops
+/// @param role whose token is needed; empty if anyone may ask, also while the node shuts down
 /// @param bodyBytes the largest body
 record Operation(Method method, String path, Optional<Role> role, long bodyBytes, Handler handler) {
 
@@ -17,7 +17,7 @@ record Operation(Method method, String path, Optional<Role> role, long bodyBytes
 
         /// Answers one request.
         ///
-        /// @throws Problem if there is another answer than the one that was asked for
+        /// @throws Problem to send an error response
         Reply answer(ServerRequest request) throws Exception;
     }
 

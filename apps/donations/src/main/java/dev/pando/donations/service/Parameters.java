@@ -5,7 +5,7 @@ import io.helidon.webserver.http.ServerRequest;
 import java.util.List;
 import java.util.Optional;
 
-/// The query of a request, which has nothing but what the operation knows.
+/// The query of a request. An unknown parameter is an error.
 record Parameters(UriQuery query) {
 
     static void none(ServerRequest request) {

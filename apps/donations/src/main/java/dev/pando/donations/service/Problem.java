@@ -3,7 +3,7 @@ package dev.pando.donations.service;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Why a request was not answered as asked, in the form of RFC 9457. Never repeats the name of a donor.
+/// An error response, in the form of RFC 9457. It never repeats the name of a donor.
 final class Problem extends RuntimeException {
 
     private static final long serialVersionUID = 1;

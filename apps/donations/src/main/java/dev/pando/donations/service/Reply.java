@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// An answer to a request.
+/// An HTTP response.
 ///
 /// @param headers besides the content type
 record Reply(int status, String type, String body, SortedMap<String, String> headers) {

@@ -9,7 +9,7 @@ import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.nio.charset.StandardCharsets;
 
-/// Sends answers, also to requests that are not HTTP enough to reach an operation.
+/// Sends responses, also to malformed requests that never reach an operation.
 final class Responses {
 
     private Responses() {}

@@ -1,6 +1,6 @@
 package dev.pando.donations.service;
 
-/// What the holder of a token may do.
+/// The permissions of a token.
 public enum Role {
     /// Reads donations and totals.
     READ,

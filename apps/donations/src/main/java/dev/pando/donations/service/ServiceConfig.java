@@ -6,8 +6,8 @@ import java.net.InetSocketAddress;
 /// How a node serves donations over HTTP.
 ///
 /// @param address where it listens; port 0 takes a free one
-/// @param tokens what clients have to show
-/// @param limits how much it takes on
+/// @param tokens the bearer tokens of the clients
+/// @param limits the limits on the size, rate and number of requests
 public record ServiceConfig(InetSocketAddress address, Tokens<Role> tokens, ServiceLimits limits) {
 
     /// @throws IllegalArgumentException if other machines can reach the address, and no token is needed

@@ -2,12 +2,12 @@ package dev.pando.donations.service;
 
 import java.time.Duration;
 
-/// How much a service takes on before it refuses.
+/// The limits beyond which a service refuses requests.
 ///
-/// @param bodyBytes the largest body of a request, but for imports
+/// @param bodyBytes the largest body of a request other than an import
 /// @param importBytes the largest file that is imported
-/// @param concurrent how many requests are under way at once
-/// @param perSecond how many requests a client may send in a second, on average; in one go, twice as many
+/// @param concurrent how many requests are in flight at once
+/// @param perSecond how many requests a client may send in a second, on average; in a burst, twice as many
 /// @param request how long a request may take to arrive, headers included, and as long again to be answered
 public record ServiceLimits(int bodyBytes, long importBytes, int concurrent, int perSecond, Duration request) {
 

@@ -94,7 +94,7 @@ record StrictJson(JsonNode body) {
         return text;
     }
 
-    /// What a type makes of a text. Its messages begin with what they are about, and do not repeat the value.
+    /// Converts a field with a constructor, whose messages begin with their subject and do not repeat the value.
     <T> T checked(String field, Function<String, T> type) {
         return checked(field, text(field), type);
     }

@@ -16,8 +16,8 @@ import io.opentelemetry.context.Scope;
 import io.opentelemetry.context.propagation.TextMapGetter;
 import java.util.Optional;
 
-/// Begins a span for each request, in the client's trace if there is a `traceparent`. What else clients may send along,
-/// such as baggage, would go to all nodes with each message, and is left out.
+/// Begins a span for each request, in the client's trace if there is a `traceparent`. Other context, such as baggage,
+/// would go to all nodes with each message, and is dropped.
 ///
 /// The span has the path of the operation, and not that of the request, which may name a donation.
 ///

@@ -92,7 +92,9 @@ final class Upload implements AutoCloseable {
     }
 
     static boolean isFileName(String name) {
-        return !name.isBlank() && name.length() <= NAME_LENGTH_MAX && name.codePoints().noneMatch(Character::isISOControl);
+        return !name.isBlank()
+                && name.length() <= NAME_LENGTH_MAX
+                && name.codePoints().noneMatch(Character::isISOControl);
     }
 
     private static String lastPart(String name) {

@@ -124,7 +124,7 @@ class CorrectionsTest {
                 "{\"donation\": \"\", \"amount\": 1, \"currency\": \"EUR\", \"reason\": \"r\"}|400|donation",
                 "{\"donor\": \"Ada\"}|400|donor"
             })
-    void aRefundThatCannotBeIsNamed(String body, int status, String field) throws Exception {
+    void anInvalidRefundNamesItsField(String body, int status, String field) throws Exception {
         String id = donation("unclear");
 
         Answer refused = service.send(service.request("/adjustments")

@@ -115,7 +115,8 @@ class DonationServiceTest {
                 "amuont|\"1\"|amuont|there is no such field",
                 "Ada Lovelace|\"1\"|body|there is no such field",
             })
-    void whatIsNotClearIsRefusedByItsField(String field, String value, String named, String detail) throws Exception {
+    void anInvalidValueGets400ThatNamesItsField(String field, String value, String named, String detail)
+            throws Exception {
         long rows = service.rows();
 
         Answer refused = service.donate("bad", TestService.json(field, value));
@@ -175,7 +176,7 @@ class DonationServiceTest {
     }
 
     @Test
-    void whatIsNotThereIsSaidAsAProblem() throws Exception {
+    void unknownPathsAndMethodsGetProblemResponses() throws Exception {
         assertThat(service.get("/donations/none").status()).isEqualTo(404);
         assertThat(service.get("/nothing").body().get("detail").textValue()).contains("/openapi.json");
         Answer method = service.send(service.request("/donations/none").DELETE());

@@ -132,7 +132,7 @@ class ImportsTest {
     }
 
     @Test
-    void aParameterThatCannotBeIsNamed() throws Exception {
+    void anInvalidParameterIsNamed() throws Exception {
         assertThat(send("", FILE).body().get("field").textValue()).isEqualTo("source");
         assertThat(send("?source=a&dates=sometimes", FILE).body().get("field").textValue())
                 .isEqualTo("dates");

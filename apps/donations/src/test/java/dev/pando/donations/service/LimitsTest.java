@@ -67,7 +67,7 @@ class LimitsTest {
     }
 
     @Test
-    void aClientThatIsTooFastIsToldWhenToComeBack() {
+    void theRateLimitRefillsOverTime() {
         RateLimit rate = new RateLimit(2);
         long second = TimeUnit.SECONDS.toNanos(1);
         for (int i = 0; i < 4; i++) {
@@ -94,7 +94,7 @@ class LimitsTest {
     }
 
     @Test
-    void aClientThatIsTooSlowIsCutOff() throws Exception {
+    void aSlowClientIsDisconnected() throws Exception {
         try (TestService service = TestService.start(Tokens.none(), LIMITS.request(Duration.ofMillis(100)))) {
             assertThat(raw(service, "Content-Length: 10\r\n\r\n{")).isEmpty();
         }
@@ -144,7 +144,7 @@ class LimitsTest {
     }
 
     @Test
-    void whoFindsNoRoomIsToldWhenToComeBack() throws Exception {
+    void beyondTheConcurrencyLimitClientsGetRetryAfter() throws Exception {
         ServiceLimits one = LIMITS.concurrent(1);
         try (TestService service = TestService.start(Tokens.none(), one);
                 ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();

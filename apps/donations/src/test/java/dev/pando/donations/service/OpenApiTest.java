@@ -75,7 +75,7 @@ class OpenApiTest {
     }
 
     @Test
-    void whatIsReferredToIsThere() {
+    void eachReferenceResolves() {
         assertThat(description.findValuesAsText("$ref"))
                 .isNotEmpty()
                 .allSatisfy(ref -> assertThat(description.at(ref.substring(1)).isMissingNode())

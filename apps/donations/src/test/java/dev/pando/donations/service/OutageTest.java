@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// What clients see while the ledger is away, or the node stops.
+/// What clients see while the ledger is unavailable, or the node stops.
 @Timeout(60)
 class OutageTest {
 

@@ -80,7 +80,7 @@ class ReadingTest {
         "sauce=gala, query",
         "limit=1&limit=2, limit"
     })
-    void aFilterThatCannotBeIsNamed(String query, String field) throws Exception {
+    void anInvalidFilterIsNamed(String query, String field) throws Exception {
         Answer refused = service.get("/donations?" + query);
 
         assertThat(refused.status()).isEqualTo(400);
