@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Asks each kind of names the same questions in the same situations; `docs/decision-matrix.md` shows the answers.
+/// Asks each kind of names the same questions in the same situations; `docs/guide/registries.md` has the answers.
 class DecisionMatrixTest {
 
     private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -98,10 +98,10 @@ class DecisionMatrixTest {
 
     enum Situation {
         TOGETHER("normal", "n2", "n1"),
-        LOST("its node is lost", "n3", "n1"),
+        LOST("holder's node lost", "n3", "n1"),
         LOST_LATER("30 s later", "n3", "n1"),
-        MINORITY("asked on a node that is cut off", "n1", "n3"),
-        MAJORITY("its node is cut off, asked by the majority", "n3", "n1"),
+        MINORITY("caller in the minority", "n1", "n3"),
+        MAJORITY("holder in the minority", "n3", "n1"),
         MAJORITY_LATER("30 s later", "n3", "n1"),
         HEALED("after the heal", "n3", "n1");
 
@@ -255,15 +255,13 @@ class DecisionMatrixTest {
         }
 
         List<String> rows = new ArrayList<>();
-        rows.add(row(
-                "a name that a process of another node holds",
-                Stream.of(Situation.values()).map(situation -> situation.title)));
+        rows.add(row("call", Stream.of(Situation.values()).map(situation -> situation.title)));
         rows.add("|" + "---|".repeat(1 + columns.size()));
         for (Question question : Question.values()) {
             rows.add(row(question.title, columns.stream().map(column -> column.get(question))));
         }
 
-        assertThat(Files.readString(Path.of("../..", "docs", "decision-matrix.md")))
+        assertThat(Files.readString(Path.of("../..", "docs", "guide", "registries.md")))
                 .contains(String.join("\n", rows));
     }
 

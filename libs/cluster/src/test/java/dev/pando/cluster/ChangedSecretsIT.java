@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Certificates and cookies that are replaced while nodes run, in the order that `SECURITY.md` tells operators.
+/// Certificates and cookies that are replaced while nodes run, by the steps of `docs/operate/tls.md`.
 class ChangedSecretsIT {
 
     private static final String COOKIE = "cookie";

@@ -13,10 +13,7 @@ import dev.pando.core.Protocols;
 import dev.pando.core.Self;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisor;
-import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +67,6 @@ class GroupsIT {
                 () -> List.copyOf(member.groups().members(group))));
     }
 
-    /// The guide's example, as its chapter in `docs/elixir.md` shows it.
     @Test
     void aBroadcastToARegionReachesTheProcessorsOfBothNodes() throws Exception {
         List<DonationGroup> three = three().stream()
@@ -106,14 +102,6 @@ class GroupsIT {
                 () -> three.get(2).processors().members("US-East").size());
         assertThat(three.get(2).broadcastToRegion("US-East", new Donation(BigDecimal.ONE)))
                 .isZero();
-    }
-
-    @Test
-    void theGuideShowsThisVeryExample() throws IOException {
-        String source = Files.readString(Path.of("src/test/java/dev/pando/cluster/DonationGroup.java"));
-
-        assertThat(Files.readString(Path.of("../..", "docs", "elixir.md")))
-                .contains(source.substring(source.indexOf("record DonationGroup(")));
     }
 
     @Test

@@ -253,20 +253,21 @@ class TlsTest {
         assertThat(tls.context().ssl()).isNotSameAs(before);
     }
 
-    /// The commands in SECURITY.md, as they are written there.
+    /// The commands in `docs/operate/tls.md`, as they are written there.
     @Tag("thorough")
     @Test
     void theCommandsForATryOutMakeWhatIsTaken() throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/bin/sh")), "a shell");
         List<String> commands = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of("../..", "SECURITY.md")))
+                .matcher(Files.readString(Path.of("../..", "docs/operate/tls.md")))
                 .results()
                 .map(match -> match.group(1))
+                .filter(block -> block.startsWith("openssl") || block.startsWith("keytool"))
                 .toList();
         assertThat(commands).hasSize(2);
 
         Path stores = Files.createDirectory(folder.resolve("keytool"));
-        assertThat(run(commands.getFirst(), stores)).isZero();
+        assertThat(run(commands.getLast(), stores)).isZero();
         assertThat(Tls.pkcs12(stores.resolve("alpha.p12"), stores.resolve("trust.p12"), "changeit"))
                 .isNotNull();
         assertThat(Tls.pkcs12(stores.resolve("beta.p12"), stores.resolve("trust.p12"), "changeit"))
@@ -274,7 +275,7 @@ class TlsTest {
 
         Path pems = Files.createDirectory(folder.resolve("openssl"));
         Tools.need(run("command -v openssl", pems) == 0, "no openssl (Debian: apt-get install openssl)");
-        assertThat(run(commands.getLast(), pems)).isZero();
+        assertThat(run(commands.getFirst(), pems)).isZero();
         assertThat(Tls.pem(pems.resolve("alpha.pem"), pems.resolve("alpha.key.pem"), pems.resolve("ca.pem")))
                 .isNotNull();
     }

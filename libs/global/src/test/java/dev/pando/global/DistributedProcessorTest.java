@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.core.Pid;
 import dev.pando.core.Protocols;
-import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// The guide's DistributedProcessor, as `docs/elixir.md` shows it.
+/// One processor under a global name, reached from any node.
 class DistributedProcessorTest {
 
     private static final DistributedProcessor.Donation DONATION =
@@ -40,13 +37,5 @@ class DistributedProcessorTest {
                             .anyMatch(one -> one.pid().equals(processor) && one.taken() == 1),
                     Council.LIMIT);
         }
-    }
-
-    @Test
-    void theGuideShowsThisVeryExample() throws IOException {
-        String source = Files.readString(Path.of("src/test/java/dev/pando/global/DistributedProcessor.java"));
-
-        assertThat(Files.readString(Path.of("../..", "docs", "elixir.md")))
-                .contains(source.substring(source.indexOf("record DistributedProcessor(")));
     }
 }

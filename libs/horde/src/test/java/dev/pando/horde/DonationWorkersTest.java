@@ -3,15 +3,12 @@ package dev.pando.horde;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.core.Pid;
-import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// The guide's DonationWorker, as `docs/elixir.md` shows it.
+/// One worker for each donation, found through the registry from any node.
 class DonationWorkersTest {
 
     private static final BigDecimal AMOUNT = new BigDecimal("1000");
@@ -46,14 +43,6 @@ class DonationWorkersTest {
 
             Eventually.holds(() -> assertThat(herd.node(0).processCount()).isEqualTo(processes));
         }
-    }
-
-    @Test
-    void theGuideShowsThisVeryExample() throws IOException {
-        String source = Files.readString(Path.of("src/test/java/dev/pando/horde/DonationWorkers.java"));
-
-        assertThat(Files.readString(Path.of("../..", "docs", "elixir.md")))
-                .contains(source.substring(source.indexOf("record DonationWorkers(")));
     }
 
     private static List<DonationWorkers> on(Herd herd) {

@@ -12,10 +12,7 @@ import dev.pando.core.Pid;
 import dev.pando.horde.Placement;
 import dev.pando.testkit.FreePorts;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,13 +109,5 @@ class FinanceSystemIT {
                         new FinanceSystem.DonationWorker.Donate(AMOUNT),
                         LIMIT);
         assertThat(processed).isEqualTo(AMOUNT);
-    }
-
-    @Test
-    void theGuideShowsThisVeryExample() throws IOException {
-        String source = Files.readString(Path.of("src/test/java/dev/pando/observer/FinanceSystem.java"));
-
-        assertThat(Files.readString(Path.of("../..", "docs", "elixir.md")))
-                .contains(source.substring(source.indexOf("record FinanceSystem(")));
     }
 }

@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The examples of `docs/guide/durable-state.md` and `docs/guide/timers.md`, compiled and run.
+/// The bank of `docs/guide/durable-state.md` keeps its balance when it is killed.
 final class DurableStateGuideIT {
 
-    private static final Pattern SAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
+    private static final Pattern SAMPLE = Pattern.compile("```java\n(import .*?)```", Pattern.DOTALL);
     private static final Pattern TYPE = Pattern.compile("^(?:class|record) (\\w+)", Pattern.MULTILINE);
 
     @TempDir
@@ -36,20 +36,6 @@ final class DurableStateGuideIT {
         assertThat(answerAndKill("500")).isEqualTo("500");
         assertThat(answerAndKill("200")).isEqualTo("700");
         assertThat(answerAndKill("50")).isEqualTo("750");
-    }
-
-    @Test
-    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void theSubscriptionChargesItself() throws Exception {
-        compile("timers.md");
-
-        Process billing = start("Billing");
-        try (BufferedReader out = billing.inputReader()) {
-            assertThat(out.lines().limit(2)).containsExactly("ada has paid period 1", "ada has paid period 2");
-        } finally {
-            billing.destroyForcibly();
-            assertThat(billing.waitFor(30, TimeUnit.SECONDS)).isTrue();
-        }
     }
 
     private void compile(String page) throws IOException {

@@ -1,0 +1,132 @@
+package dev.pando.cli.manual;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import dev.pando.testkit.FreePorts;
+import dev.pando.tools.Tools;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import javax.tools.ToolProvider;
+import org.junit.platform.testkit.engine.EngineTestKit;
+import org.junit.platform.testkit.engine.Events;
+
+/// Samples that one run of the compiler has compiled. An error names the page and the block's line in its path.
+final class CompiledSamples {
+
+    private static final Pattern NODE_PORT = Pattern.compile("\\b780\\d\\b");
+    private static final String CLASS_PATH = System.getProperty("java.class.path");
+    private static final int TIMEOUT_SECONDS = 120;
+
+    private final Path folder;
+    private final Path classes;
+    private final Map<Sample, String> classNames = new HashMap<>();
+
+    CompiledSamples(List<Sample> samples, Path folder) throws IOException {
+        this.folder = folder;
+        this.classes = folder.resolve("classes");
+        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-cp", CLASS_PATH, "-d", classes.toString()));
+        arguments.add(write("given", "Given", Sample.GIVEN));
+        Set<String> taken = new HashSet<>();
+        for (Sample sample : samples.reversed()) {
+            String packageName = sample.page().replaceAll("\\W", "_");
+            // A page may show a type twice. Its other blocks use the last version.
+            if (!taken.add(packageName + "." + sample.className())) {
+                packageName += "_" + sample.line();
+            }
+            String source = sample.source(packageName);
+            arguments.add(write(
+                    packageName, sample.className(), sample.output().isPresent() ? withFreePorts(source) : source));
+            classNames.put(sample, packageName + "." + sample.className());
+        }
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+        int status = ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
+        assertThat(status).as(errors.toString(UTF_8)).isZero();
+    }
+
+    /// Runs a program in an empty folder, which is also its home, and returns its standard output.
+    String run(Sample sample) throws IOException, InterruptedException {
+        Path home = Files.createTempDirectory(folder, "home");
+        if (!sample.setup().isEmpty()) {
+            Tools.need(Files.isExecutable(Path.of("/bin/sh")), "no /bin/sh");
+            Tools.need(
+                    !execute(home, "/bin/sh", "-c", "command -v openssl || true")
+                            .isEmpty(),
+                    "no openssl (Debian: apt-get install openssl)");
+            execute(home, "/bin/sh", "-e", "-c", sample.setup());
+        }
+        return execute(
+                home,
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx128m",
+                "-XX:TieredStopAtLevel=1",
+                "-Duser.home=" + home,
+                "-cp",
+                classes + File.pathSeparator + CLASS_PATH,
+                className(sample));
+    }
+
+    /// Runs a sample that is a JUnit test.
+    Events test(Sample sample, Map<String, String> parameters) throws IOException, ClassNotFoundException {
+        try (URLClassLoader loader = new URLClassLoader(
+                new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {
+            return EngineTestKit.engine("junit-jupiter")
+                    .selectors(selectClass(loader.loadClass(className(sample))))
+                    .configurationParameters(parameters)
+                    .execute()
+                    .testEvents();
+        }
+    }
+
+    private String className(Sample sample) {
+        return Objects.requireNonNull(classNames.get(sample));
+    }
+
+    private String write(String packageName, String className, String source) throws IOException {
+        Path file = Files.createDirectories(folder.resolve(packageName)).resolve(className + ".java");
+        return Files.writeString(file, source).toString();
+    }
+
+    private static String withFreePorts(String source) {
+        Map<String, Integer> ports = new HashMap<>();
+        return NODE_PORT
+                .matcher(source)
+                .replaceAll(port -> ports.computeIfAbsent(
+                                port.group(), _ -> FreePorts.take(1).getFirst())
+                        .toString());
+    }
+
+    private static String execute(Path in, String... command) throws IOException, InterruptedException {
+        Path output = in.resolve("stdout");
+        Path log = in.resolve("stderr");
+        Process process = new ProcessBuilder(command)
+                .directory(in.toFile())
+                .redirectOutput(output.toFile())
+                .redirectError(log.toFile())
+                .start();
+        try {
+            boolean ended = process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            assertThat(ended && process.exitValue() == 0)
+                    .as("ends with exit code 0; it wrote:%n%s%s", Files.readString(output), Files.readString(log))
+                    .isTrue();
+            return Files.readString(output);
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}

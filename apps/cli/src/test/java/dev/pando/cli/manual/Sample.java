@@ -1,0 +1,115 @@
+package dev.pando.cli.manual;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// A block fenced as `java`.
+///
+/// A block with imports is a whole file, and gets no others. A block without imports is a fragment: it may use all of
+/// Pando, and the variables and servers of [#GIVEN]. The blocks of one page share a package.
+///
+/// @param page the path of its file, from the project's root
+/// @param setup the `sh` blocks before it on its page
+/// @param output the `output` block that follows it
+record Sample(String page, int line, String code, String setup, Optional<String> output) {
+
+    private static final Pattern IMPORT = Pattern.compile("^import .*;$", Pattern.MULTILINE);
+    private static final Pattern MAIN = Pattern.compile("^void main\\(", Pattern.MULTILINE);
+    private static final Pattern TYPE = Pattern.compile("^(?:class|record) (\\w+)", Pattern.MULTILINE);
+    private static final Pattern DECLARATION = Pattern.compile("@|record ");
+
+    private static final String IMPORTS = """
+        import static dev.pando.core.Step.reply;
+        import dev.pando.cluster.*;
+        import dev.pando.cluster.discovery.*;
+        import dev.pando.core.*;
+        import dev.pando.core.Registration.*;
+        import dev.pando.core.wire.*;
+        import dev.pando.donations.*;
+        import dev.pando.global.*;
+        import dev.pando.horde.*;
+        import dev.pando.kubernetes.*;
+        import dev.pando.observer.*;
+        import dev.pando.observer.console.*;
+        import dev.pando.observer.http.*;
+        import dev.pando.opentelemetry.*;
+        import dev.pando.sql.*;
+        import dev.pando.testkit.*;
+        import io.micrometer.core.instrument.MeterRegistry;
+        import io.opentelemetry.api.GlobalOpenTelemetry;
+        import java.sql.*;
+        import javax.sql.DataSource;
+        import module java.base;
+        """;
+
+    /// The source of `given.Given`, the superclass of all fragments.
+    static final String GIVEN = "package given;\n" + IMPORTS + """
+        public class Given {
+            public record Counter() implements GenServer<Counter.Next, Integer> {
+                public record Next() implements Call<Integer> {}
+                public Integer init() { return 0; }
+                public Step<Integer> handle(Next next, Integer n) { return reply(next, n + 1, n + 1); }
+            }
+            public record Account(String id) implements DurableServer<Account.Close, Long> {
+                public record Close() implements Call<Long> {}
+                public Durability durability() { return Durability.of("account/" + id); }
+                public Long init() { return 0L; }
+                public Step<Long> handle(Close close, Long cents) { return reply(close, cents, 0L); }
+            }
+            public Node node;
+            public Cluster cluster;
+            public Topologies topologies;
+            public DistributedSupervisor workers;
+            public DataSource dataSource;
+            public GlobalRegistry names;
+            public MeterRegistry metrics;
+            public Token token;
+            public Path folder;
+            public String user;
+            public String password;
+            public Entry entry;
+        }
+        """;
+
+    /// The top-level type that other blocks of the page can use.
+    Optional<String> declaredType() {
+        Matcher type = TYPE.matcher(code);
+        return !isFragment() && !isCompactFile() && type.find() ? Optional.of(type.group(1)) : Optional.empty();
+    }
+
+    /// The class that holds the code.
+    String className() {
+        return declaredType().orElse("Line" + line);
+    }
+
+    /// A compact source file cannot be in a package, so it gets the class and the import that the compiler implies.
+    String source(String packageName) {
+        String head = "package " + packageName + ";\n";
+        if (isFragment()) {
+            String members =
+                    DECLARATION.matcher(code).lookingAt() ? code : "void run() throws Exception {\n" + code + "}";
+            return head + IMPORTS + "class " + className() + " extends given.Given {\n" + members + "}\n";
+        }
+        if (isCompactFile()) {
+            String imports = code.lines().filter(IMPORT.asPredicate()).collect(Collectors.joining("\n"));
+            String members = IMPORT.matcher(code).replaceAll("");
+            return head + imports + "\nimport module java.base;\nclass " + className() + " {" + members + "}\n";
+        }
+        return head + code;
+    }
+
+    private boolean isFragment() {
+        return !IMPORT.matcher(code).find();
+    }
+
+    private boolean isCompactFile() {
+        return MAIN.matcher(code).find();
+    }
+
+    @Override
+    public String toString() {
+        return page + ":" + line;
+    }
+}
