@@ -1,7 +1,7 @@
 /// The `pando` command. [Main] finds its subcommands, each a [Subcommand], on the class path.
 ///
-/// - The subcommands are in the packages `demo`, `global`, `imports`, `ledger`, `node`, `serve` and `watch`; the
-///   modules `proof` and `bench` add theirs.
+/// - The subcommands are in the packages `backup`, `demo`, `global`, `imports`, `node`, `serve` and `watch`, and
+///   `ledger` opens their ledgers. The modules `proof` and `bench` add theirs.
 /// - All of them use [UsageException] for what the user can mend, [NodeJvm] to start another JVM, and [Json].
 /// - [Say] and [RegistriesHere] run on other nodes.
 @NullMarked

@@ -23,10 +23,10 @@ import org.h2.tools.Server;
 /// An H2 database server inside this JVM, for a ledger that several processes of this machine
 /// share. It listens on 127.0.0.1 only, on a free port, and serves one database.
 ///
-/// Whoever connects can read and append donations and adjustments, set the tokens of workers and the
+/// Whoever connects can read, append donations and adjustments, set the tokens of workers and the
 /// totals, and do nothing else: the administrator, who could run Java code through H2, works inside this JVM only, and
 /// that password is never handed out. The one in [#config] is new at each start. So only a [Ledger] in
-/// this JVM can erase donors and make backups.
+/// this JVM can erase donors and write the ZIP file of [Ledger#backup].
 final class H2LedgerServer implements AutoCloseable {
 
     private static final String ADMIN = "ADMIN";
@@ -114,7 +114,14 @@ final class H2LedgerServer implements AutoCloseable {
             restrict(rowsFile(database), OWNER_ONLY);
             H2Loopback.require();
             H2Recovery.findLastCommit(rowsFile(database));
-            return start(Optional.of(database), password);
+            H2LedgerServer server = start(Optional.of(database), password);
+            try {
+                new H2Address(directory).write(server.config);
+            } catch (IOException e) {
+                server.close();
+                throw e;
+            }
+            return server;
         } catch (MVStoreException e) {
             String why = e.getErrorCode() == DataUtils.ERROR_FILE_LOCKED
                     ? "it is already in use. Stop the process that has it open"
@@ -123,6 +130,11 @@ final class H2LedgerServer implements AutoCloseable {
         } catch (IOException e) {
             throw new LedgerException("ledger " + directory + " cannot be used: " + e, e);
         }
+    }
+
+    /// Whether [#at] has failed because another server has the ledger open.
+    static boolean isInUse(LedgerException failure) {
+        return failure.getCause() instanceof MVStoreException e && e.getErrorCode() == DataUtils.ERROR_FILE_LOCKED;
     }
 
     /// The password is written before the database, so that a start cut short leaves nothing that cannot be
@@ -216,7 +228,7 @@ final class H2LedgerServer implements AutoCloseable {
             statement.execute("create user if not exists " + USER + " password '" + password + "'");
             statement.execute("alter user " + USER + " set password '" + password + "'");
             statement.execute("grant select, insert on donation, adjustment, client_key to " + USER);
-            statement.execute("grant select on erasure_key to " + USER);
+            statement.execute("grant select on schema public to " + USER);
             statement.execute("grant select, insert, update on token_fence, donation_total to " + USER);
         }
         return password;
@@ -240,6 +252,9 @@ final class H2LedgerServer implements AutoCloseable {
         compaction.close();
         try (admin) {
             if (!admin.isClosed()) {
+                if (database.isPresent()) {
+                    new H2Address(database.get().resolveSibling(".")).delete();
+                }
                 shutDown();
                 // To compact a file, H2 replaces it by one with the default permissions.
                 if (database.isPresent() && Files.exists(rowsFile(database.get()))) {

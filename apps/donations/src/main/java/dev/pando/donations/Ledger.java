@@ -298,7 +298,8 @@ public final class Ledger implements AutoCloseable {
 
     /// Writes a backup of an embedded ledger while it is in use: a ZIP file, readable by its owner only, with the files
     /// of the ledger's folder. Unpack it into an empty folder to restore the ledger. For an H2 ledger of a
-    /// [LedgerServer], call it in the server's process. For PostgreSQL, use `pg_dump`.
+    /// [LedgerServer], call it in the server's process. Prefer [BackupFile], which works on every database, from
+    /// any process, and verifies what it writes.
     ///
     /// @param file must not exist
     public void backup(Path file) {

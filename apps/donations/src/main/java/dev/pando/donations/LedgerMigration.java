@@ -18,7 +18,7 @@ final class LedgerMigration {
 
     private static final Logger log = LoggerFactory.getLogger(Ledger.class);
 
-    private static final String HISTORY = "donation_history";
+    static final String HISTORY = "donation_history";
     private static final String FIRST_SCRIPT = "V1__donation.sql";
     private static final String VERSION_OF_RELEASE_02 = "4";
     private static final String LOCK_TIMEOUT = "LOCK_TIMEOUT";

@@ -23,8 +23,8 @@ import java.util.Set;
 /// rights.
 ///
 /// A ledger in memory, and a folder that release 0.1 or 0.2 has created, are H2 databases that this JVM serves on a
-/// free port of 127.0.0.1. Their clients can read and append. Only a [Ledger] in this JVM can erase donors and make
-/// backups, and the password in [#config] is new at each start.
+/// free port of 127.0.0.1. Their clients can read and append. Only a [Ledger] in this JVM can erase donors, and the
+/// password in [#config] is new at each start.
 public final class LedgerServer implements AutoCloseable {
 
     static final String SQLITE_FILE = "ledger.db";
@@ -97,6 +97,19 @@ public final class LedgerServer implements AutoCloseable {
             return new LedgerServer(migratedSqlite(directory), () -> {});
         } catch (IOException | UncheckedIOException e) {
             throw new LedgerException("ledger " + directory + " cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    /// As [#at], but if another process has an H2 ledger open, this one becomes a client of that process's server. That
+    /// is enough to read the ledger and to write a [BackupFile].
+    public static LedgerServer atOrClient(Path directory) {
+        try {
+            return at(directory);
+        } catch (LedgerException e) {
+            if (!H2LedgerServer.isInUse(e)) {
+                throw e;
+            }
+            return new LedgerServer(new H2Address(directory).read().orElseThrow(() -> e), () -> {});
         }
     }
 

@@ -7,6 +7,7 @@
 /// - The ledger, in PostgreSQL, SQLite or H2: [Ledger], [LedgerConfig], [LedgerServer], [Entry], [LedgerException].
 /// - What the ledger is asked: [DonationQuery] for a [DonationPage], [GroupTotal]s, a [LedgerReport]; an [Adjustment]
 ///   takes back a donation, with an [Adjusting] as the outcome.
+/// - Backup and restore: [BackupFile]. `LedgerTable` lists what it copies.
 /// - The import of files into a ledger: [FileImport] finds out what is missing there, and [ImportRun] records it.
 /// - The files of release 0.1: [DonationCsv], [CsvMapping], [CsvRow]; [SampleDonations] makes some up.
 /// - The nodes: [Workers] decides who starts and names the workers, and [DonationProtocols] lists what travels.

@@ -248,7 +248,7 @@ class LedgerServerTest {
 
             try (Stream<Path> files = Files.list(directory)) {
                 assertThat(files)
-                        .hasSize(3)
+                        .hasSize(4)
                         .allSatisfy(
                                 file -> assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                                         .isEqualTo("rw-------"));

@@ -14,6 +14,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,25 +48,50 @@ public final class CommandLedger {
 
     /// Opens the ledger, and creates it if there is none.
     public OpenLedger openOrCreate() {
-        NodeFile file = file();
-        Given<String> place = options.place(file);
-        try {
-            return LedgerOptions.isUrl(place)
-                    ? new OpenLedger(open(options.server(place, file)), Optional.empty(), LedgerOptions.shown(place))
-                    : openFolder(place);
-        } catch (LedgerException e) {
-            throw place.refused(e);
-        }
+        return open(database());
     }
 
     /// Opens a ledger that exists, so that a mistyped name is an error and not an empty ledger.
     public OpenLedger open() {
+        return open(existingDatabase());
+    }
+
+    private OpenLedger open(LedgerDatabase database) {
+        try {
+            return new OpenLedger(migrated(database.config()), database.server(), database.place());
+        } catch (LedgerException e) {
+            database.close();
+            throw options.place(file()).refused(e);
+        }
+    }
+
+    /// The database of a ledger that exists, also if a service has its H2 folder open.
+    public LedgerDatabase existingDatabase() {
         if (!exists()) {
             Given<String> place = options.place(file());
             throw place.refused("there is no ledger in "
                     + (LedgerOptions.isUrl(place) ? LedgerOptions.shown(place) : place.value()));
         }
-        return openOrCreate();
+        return database(LedgerServer::atOrClient);
+    }
+
+    /// The database, in which a ledger can be created.
+    public LedgerDatabase database() {
+        return database(LedgerServer::at);
+    }
+
+    private LedgerDatabase database(Function<Path, LedgerServer> folders) {
+        NodeFile file = file();
+        Given<String> place = options.place(file);
+        if (LedgerOptions.isUrl(place)) {
+            return new LedgerDatabase(options.server(place, file), Optional.empty(), LedgerOptions.shown(place));
+        }
+        try {
+            LedgerServer server = place.use(folder -> folders.apply(Path.of(folder)));
+            return new LedgerDatabase(server.config(), Optional.of(server), place.value());
+        } catch (LedgerException e) {
+            throw place.refused(e);
+        }
     }
 
     private NodeFile file() {
@@ -73,7 +99,7 @@ public final class CommandLedger {
     }
 
     /// Migrates only tables that cannot be used as they are, so a user who may only read is enough otherwise.
-    private static Ledger open(LedgerConfig config) {
+    private static Ledger migrated(LedgerConfig config) {
         try {
             return Ledger.open(config);
         } catch (LedgerException e) {
@@ -82,16 +108,6 @@ public final class CommandLedger {
             }
             Ledger.migrate(config);
             return Ledger.open(config);
-        }
-    }
-
-    private static OpenLedger openFolder(Given<String> place) {
-        LedgerServer server = place.use(folder -> LedgerServer.at(Path.of(folder)));
-        try {
-            return new OpenLedger(Ledger.open(server.config()), Optional.of(server), place.value());
-        } catch (LedgerException e) {
-            server.close();
-            throw e;
         }
     }
 

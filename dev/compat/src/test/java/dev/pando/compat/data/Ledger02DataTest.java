@@ -47,7 +47,7 @@ final class Ledger02DataTest {
         check(config);
     }
 
-    private static void check(LedgerConfig config) {
+    static void check(LedgerConfig config) {
         try (Ledger ledger = Ledger.open(config.timeout(TIMEOUT))) {
             List<Entry> entries = ledger.entries(DonationQuery.all()).toList();
             assertThat(entries).hasSize(24);
