@@ -1,13 +1,13 @@
 package dev.pando.proof.chaos;
 
 import dev.pando.cli.Subcommand;
-import dev.pando.proof.chaos.children.HordeCommand;
-import dev.pando.proof.chaos.donations.DonationsCommand;
-import dev.pando.proof.chaos.durable.DurableCommand;
-import dev.pando.proof.chaos.grants.GlobalCommand;
-import dev.pando.proof.chaos.names.RegistryCommand;
-import dev.pando.proof.chaos.network.NetworkCommand;
-import dev.pando.proof.chaos.scale.ScaleCommand;
+import dev.pando.proof.chaos.children.HordeScenario;
+import dev.pando.proof.chaos.donations.DonationsScenario;
+import dev.pando.proof.chaos.durable.DurableScenario;
+import dev.pando.proof.chaos.grants.GlobalScenario;
+import dev.pando.proof.chaos.names.RegistryScenario;
+import dev.pando.proof.chaos.network.NetworkScenario;
+import dev.pando.proof.chaos.scale.ScaleScenario;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -17,15 +17,15 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "chaos",
         mixinStandardHelpOptions = true,
-        description = "Disturbs real nodes of this machine, and looks whether what is promised holds.",
+        description = "Injects faults into real nodes on this machine, and checks the guarantees.",
         subcommands = {
-            NetworkCommand.class,
-            RegistryCommand.class,
-            HordeCommand.class,
-            GlobalCommand.class,
-            DonationsCommand.class,
-            DurableCommand.class,
-            ScaleCommand.class
+            NetworkScenario.class,
+            RegistryScenario.class,
+            HordeScenario.class,
+            GlobalScenario.class,
+            DonationsScenario.class,
+            DurableScenario.class,
+            ScaleScenario.class
         })
 public final class ChaosCommand implements Subcommand, Runnable {
 
@@ -35,6 +35,6 @@ public final class ChaosCommand implements Subcommand, Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "say what to disturb, for instance: pando chaos network");
+        throw new ParameterException(spec.commandLine(), "name a scenario, for instance: pando chaos network");
     }
 }

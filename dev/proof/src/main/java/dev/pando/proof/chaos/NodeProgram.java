@@ -1,6 +1,5 @@
 package dev.pando.proof.chaos;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.pando.cli.Json;
 import dev.pando.cli.Subcommand;
@@ -24,6 +23,7 @@ import dev.pando.proof.chaos.network.TalkWorkload;
 import dev.pando.proof.chaos.scale.EntriesWorkload;
 import dev.pando.proof.chaos.testbed.NodeLine;
 import dev.pando.proof.chaos.testbed.NodeSettings;
+import dev.pando.proof.chaos.testbed.Program;
 import dev.pando.proof.chaos.testbed.Request;
 import dev.pando.proof.chaos.testbed.SkewedClock;
 import dev.pando.proof.chaos.testbed.Workload;
@@ -68,12 +68,12 @@ public final class NodeProgram implements Subcommand, Callable<Integer> {
         node.start(Supervisor.of(Strategy.ONE_FOR_ONE, children.toArray(ChildSpec[]::new)));
         say(new NodeLine.Joined(node.incarnation(), System.nanoTime()));
         for (String line = parent.readLine(); line != null; line = parent.readLine()) {
-            Request ask = mapper.readValue(line, Request.class);
-            if (ask.what() == Request.What.LEAVE) {
+            Request.Numbered numbered = mapper.readValue(line, Request.Numbered.class);
+            if (numbered.request().what() == Request.What.LEAVE) {
                 node.close();
                 break;
             }
-            say(work.answer(ask));
+            say(new NodeLine.Answer(numbered.number(), mapper.valueToTree(work.answer(numbered.request()))));
         }
         Runtime.getRuntime().halt(0);
         return 0;
@@ -97,14 +97,6 @@ public final class NodeProgram implements Subcommand, Callable<Integer> {
     }
 
     private void say(NodeLine line) {
-        try {
-            String text = mapper.writerFor(NodeLine.class).writeValueAsString(line);
-            synchronized (System.out) {
-                System.out.println(text);
-                System.out.flush();
-            }
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
-        }
+        Program.print(mapper.valueToTree(line).toString());
     }
 }

@@ -31,7 +31,7 @@ interface NetworkProgram {
         Path file = folder.resolve("program.json");
         Json.mapper().writeValue(file.toFile(), program);
         Path log = folder.resolve("program.log");
-        List<String> command = new ArrayList<>(network.inside(1));
+        List<String> command = new ArrayList<>(network.inside(1, List.of()));
         command.addAll(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",

@@ -2,8 +2,8 @@ package dev.pando.proof.chaos.children;
 
 import dev.pando.core.Pid;
 import dev.pando.core.Token;
-import dev.pando.proof.chaos.testbed.ChildrenSnapshot.Count;
-import dev.pando.proof.chaos.testbed.ChildrenSnapshot.Life;
+import dev.pando.proof.chaos.children.ChildrenSnapshot.Count;
+import dev.pando.proof.chaos.children.ChildrenSnapshot.Life;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;

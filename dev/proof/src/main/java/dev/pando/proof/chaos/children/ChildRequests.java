@@ -1,18 +1,19 @@
 package dev.pando.proof.chaos.children;
 
 import dev.pando.core.Pid;
+import dev.pando.proof.chaos.children.ChildrenSnapshot.Life;
+import dev.pando.proof.chaos.children.ChildrenSnapshot.Order;
 import dev.pando.proof.chaos.testbed.Agreement;
-import dev.pando.proof.chaos.testbed.ChildrenSnapshot;
-import dev.pando.proof.chaos.testbed.ChildrenSnapshot.Life;
-import dev.pando.proof.chaos.testbed.ChildrenSnapshot.Order;
 import dev.pando.proof.chaos.testbed.Fault;
 import dev.pando.proof.chaos.testbed.History;
 import dev.pando.proof.chaos.testbed.History.Event;
 import dev.pando.proof.chaos.testbed.Member;
 import dev.pando.proof.chaos.testbed.PlannedFault;
 import dev.pando.proof.chaos.testbed.Request;
+import dev.pando.proof.chaos.testbed.Request.What;
 import dev.pando.proof.chaos.testbed.Sample;
 import dev.pando.proof.chaos.testbed.Testbed;
+import dev.pando.proof.chaos.testbed.Times;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -93,14 +94,14 @@ final class ChildRequests implements Testbed.Attendant {
     @Override
     public void ending(PlannedFault cycle) throws InterruptedException {
         if (isClean(cycle)) {
-            active.forEach(Member::await);
+            active.forEach(member -> member.run(Request.of(What.WAIT)));
             awaitSides(cycle);
         }
         start();
         if (cycle.fault().isCut()) {
             contest(cycle);
         }
-        active.forEach(member -> member.tell(Request.What.TERMINATE, draw(alive, 2 * share, ended)));
+        active.forEach(member -> member.send(Request.of(What.TERMINATE, draw(alive, 2 * share, ended))));
         if (!busy) {
             rest();
         }
@@ -108,8 +109,8 @@ final class ChildRequests implements Testbed.Attendant {
 
     /// Waits until all is carried out, and has nobody called any more.
     void rest() {
-        active.forEach(Member::await);
-        testbed.members().values().forEach(Member::rest);
+        active.forEach(member -> member.run(Request.of(What.WAIT)));
+        testbed.sendAll(Request.of(What.REST));
     }
 
     private static boolean isClean(PlannedFault cycle) {
@@ -117,13 +118,13 @@ final class ChildRequests implements Testbed.Attendant {
     }
 
     private void start() {
-        active.forEach(member -> member.tell(Request.What.START, draw(free, share, started)));
+        active.forEach(member -> member.send(Request.of(What.START, draw(free, share, started))));
     }
 
     private void contest(PlannedFault cycle) {
         List<String> ids = draw(free, share, contested);
         started.addAll(ids);
-        cycle.parts().forEach(part -> testbed.member(part.getFirst()).tell(Request.What.START, ids));
+        cycle.parts().forEach(part -> testbed.member(part.getFirst()).send(Request.of(What.START, ids)));
     }
 
     private static List<String> draw(List<String> some, int count, Set<String> into) {
@@ -164,7 +165,7 @@ final class ChildRequests implements Testbed.Attendant {
                     .mapToLong(Event::nanos)
                     .max()
                     .orElse(since.nanos());
-            double took = Math.max(0, (since.nanos() - noticed) / Testbed.MILLI);
+            double took = Math.max(0, Times.millis(since.nanos() - noticed));
             takenOver = Optional.of(Math.max(took, takenOver.orElse(0.0)));
         });
     }
@@ -193,7 +194,7 @@ final class ChildRequests implements Testbed.Attendant {
     }
 
     /// What was carried out of one kind, by ids.
-    Map<String, Order> carriedOut(Map<String, ChildrenSnapshot> nodes, Request.What what) {
+    Map<String, Order> carriedOut(Map<String, ChildrenSnapshot> nodes, What what) {
         Map<String, Order> done = new HashMap<>();
         nodes.values().stream()
                 .flatMap(snapshot -> snapshot.orders().stream())
@@ -206,8 +207,8 @@ final class ChildRequests implements Testbed.Attendant {
     Set<String> unsure(Map<String, ChildrenSnapshot> nodes) {
         Set<String> unsure = new HashSet<>(started);
         unsure.addAll(ended);
-        unsure.removeAll(carriedOut(nodes, Request.What.START).keySet());
-        unsure.removeAll(carriedOut(nodes, Request.What.TERMINATE).keySet());
+        unsure.removeAll(carriedOut(nodes, What.START).keySet());
+        unsure.removeAll(carriedOut(nodes, What.TERMINATE).keySet());
         return unsure;
     }
 
@@ -218,7 +219,7 @@ final class ChildRequests implements Testbed.Attendant {
         Map<String, Life> kept = new HashMap<>(before);
         kept.keySet().removeAll(ended);
         Set<String> living = new HashSet<>(kept.keySet());
-        Set<String> done = carriedOut(nodes, Request.What.START).keySet();
+        Set<String> done = carriedOut(nodes, What.START).keySet();
         living.addAll(done);
         // Nobody has the state of a process whose node was killed, or has a successor.
         boolean lost = cycle.fault() == Fault.KILL || cycle.fault() == Fault.REPLACE;
@@ -228,7 +229,7 @@ final class ChildRequests implements Testbed.Attendant {
         Set<String> fought = new HashSet<>(contested);
         fought.retainAll(done);
         return new Expectation(
-                kept, moved, killed, living, fought, carriedOut(nodes, Request.What.TERMINATE), isClean(cycle), unsure);
+                kept, moved, killed, living, fought, carriedOut(nodes, What.TERMINATE), isClean(cycle), unsure);
     }
 
     /// The processes that lived on the nodes that the fault hit.

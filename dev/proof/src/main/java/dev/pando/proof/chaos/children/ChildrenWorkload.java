@@ -18,12 +18,11 @@ import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Placement;
 import dev.pando.horde.SupervisorOptions;
 import dev.pando.horde.SupervisorStatus;
+import dev.pando.proof.chaos.children.ChildrenSnapshot.Answered;
+import dev.pando.proof.chaos.children.ChildrenSnapshot.Found;
+import dev.pando.proof.chaos.children.ChildrenSnapshot.Life;
+import dev.pando.proof.chaos.children.ChildrenSnapshot.Order;
 import dev.pando.proof.chaos.testbed.CallLog;
-import dev.pando.proof.chaos.testbed.ChildrenSnapshot;
-import dev.pando.proof.chaos.testbed.ChildrenSnapshot.Answered;
-import dev.pando.proof.chaos.testbed.ChildrenSnapshot.Found;
-import dev.pando.proof.chaos.testbed.ChildrenSnapshot.Life;
-import dev.pando.proof.chaos.testbed.ChildrenSnapshot.Order;
 import dev.pando.proof.chaos.testbed.InjectedBug;
 import dev.pando.proof.chaos.testbed.NodeLine;
 import dev.pando.proof.chaos.testbed.NodeSettings;
@@ -245,36 +244,23 @@ public final class ChildrenWorkload implements Workload {
     }
 
     @Override
-    public NodeLine.Answered answer(Request ask) {
-        return new NodeLine.Listed(
-                ask.number(),
-                switch (ask.what()) {
-                    case WORK -> {
-                        forget();
-                        sampler.anew();
-                        calling = ask.names() > 0;
-                        yield ChildrenSnapshot.none(node.incarnation());
-                    }
-                    case REST -> {
-                        calling = false;
-                        yield ChildrenSnapshot.none(node.incarnation());
-                    }
-                    case START, TERMINATE -> {
-                        order(ask);
-                        yield ChildrenSnapshot.none(node.incarnation());
-                    }
-                    case WAIT -> {
-                        awaitOrders();
-                        yield ChildrenSnapshot.none(node.incarnation());
-                    }
-                    case LOOK -> look();
-                    case COMPUTE -> {
-                        compute(Duration.ofMillis(ask.names()));
-                        yield ChildrenSnapshot.none(node.incarnation());
-                    }
-                    case SNAPSHOT, CALLS, FLOOD, ADD, REMOVE, SET_CLOCK, LEAVE ->
-                        throw new IllegalArgumentException("there are only children here");
-                });
+    public Object answer(Request request) {
+        switch (request.what()) {
+            case WORK -> {
+                forget();
+                sampler.anew();
+                calling = request.count() > 0;
+            }
+            case REST -> calling = false;
+            case START, TERMINATE -> order(request);
+            case WAIT -> awaitOrders();
+            case COMPUTE -> compute(Duration.ofMillis(request.count()));
+            case LOOK -> {
+                return look();
+            }
+            default -> throw request.unsupported();
+        }
+        return true;
     }
 
     /// Leaves no processor to the other processes of this node, as a handler does that computes.

@@ -1,8 +1,8 @@
 package dev.pando.proof.chaos.children;
 
 import dev.pando.core.Pid;
-import dev.pando.proof.chaos.testbed.ChildrenSnapshot.Life;
-import dev.pando.proof.chaos.testbed.ChildrenSnapshot.Order;
+import dev.pando.proof.chaos.children.ChildrenSnapshot.Life;
+import dev.pando.proof.chaos.children.ChildrenSnapshot.Order;
 import java.util.Map;
 import java.util.Set;
 

@@ -1,20 +1,23 @@
 package dev.pando.proof.chaos.children;
 
-import dev.pando.proof.chaos.children.ChildrenReport.Cycle;
-import dev.pando.proof.chaos.testbed.AgreedCycle;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.pando.proof.chaos.children.ChildrenSnapshot.Life;
 import dev.pando.proof.chaos.testbed.Agreement;
-import dev.pando.proof.chaos.testbed.ChildrenSnapshot;
-import dev.pando.proof.chaos.testbed.ChildrenSnapshot.Life;
+import dev.pando.proof.chaos.testbed.Convergence;
 import dev.pando.proof.chaos.testbed.Fault;
-import dev.pando.proof.chaos.testbed.History;
 import dev.pando.proof.chaos.testbed.History.Event;
 import dev.pando.proof.chaos.testbed.InjectedBug;
 import dev.pando.proof.chaos.testbed.Member;
 import dev.pando.proof.chaos.testbed.NodeSettings;
+import dev.pando.proof.chaos.testbed.Outcome;
 import dev.pando.proof.chaos.testbed.Plan;
 import dev.pando.proof.chaos.testbed.PlannedFault;
+import dev.pando.proof.chaos.testbed.PlannedScenario;
+import dev.pando.proof.chaos.testbed.Report;
 import dev.pando.proof.chaos.testbed.Request;
+import dev.pando.proof.chaos.testbed.Request.What;
 import dev.pando.proof.chaos.testbed.Testbed;
+import dev.pando.proof.chaos.testbed.Times;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,16 +30,23 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
-/// Carries a plan out with nodes that run the children of one supervisor, and looks after each
-/// fault whether each child that should live does so once, where all nodes find it, and has kept
-/// what it had.
+/// `pando chaos horde`: after each fault, each child of a `DistributedSupervisor` must run exactly once, be found by
+/// all nodes, and have kept its state.
 ///
-/// No child is started, ended or called any more from just before the end of a fault, so that there
-/// is a moment from which on all agree. In every fourth cycle they are until after all nodes have
-/// met again; that moment says nothing then.
-final class HordeScenario implements AutoCloseable {
+/// The workload pauses just before the fault ends, so that convergence can be timed. In every fourth cycle it goes on
+/// through the merge instead.
+@Command(
+        name = "horde",
+        description = {
+            "Partitions, slows, stops, replaces and kills nodes while the children of a distributed supervisor are"
+                    + " started, called and terminated. Needs Linux and root.",
+            "A seed below 1,000,000 gives the same plan as in release 0.1, which had fewer kinds of faults."
+        })
+public final class HordeScenario extends PlannedScenario<HordeScenario.Figures> {
 
     private static final long AGREE = Testbed.seconds(30);
     /// With a fault that is built in they never do.
@@ -49,14 +59,26 @@ final class HordeScenario implements AutoCloseable {
     private static final Duration LATE = Duration.ofSeconds(50);
     private static final int FILL_TURNS = 10;
 
-    private final Plan plan;
-    private final InjectedBug plant;
-    private final long agree;
-    private final int children;
-    private final NoticeChecks noticeChecks;
-    private final Testbed testbed;
-    private final History history;
-    private final Random random;
+    @Option(
+            names = "--children",
+            paramLabel = "N",
+            description = "About how many children there are, 100 to 10,000. Default: ${DEFAULT-VALUE}.")
+    private int children = 1_000;
+
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "How many nodes the last cycles have, 3 to 5. Default: ${DEFAULT-VALUE}.")
+    private int nodeCount = 4;
+
+    @Option(
+            names = "--within-seconds",
+            paramLabel = "S",
+            description = "The time allowed for failure detection and for a merge. Raise it on a busy machine. Default:"
+                    + " ${DEFAULT-VALUE}.")
+    private int withinSeconds = 10;
+
+    private final Random random = new Random();
 
     /// Of these nobody knows whether they were started or ended.
     private final Set<String> unsure = new HashSet<>();
@@ -65,47 +87,96 @@ final class HordeScenario implements AutoCloseable {
 
     private record Found(Optional<Agreement> agreement, Map<String, ChildrenSnapshot> nodes) {}
 
-    /// A run that has not begun.
-    ///
-    /// @param stop how long a process is stopped
-    /// @param within how soon nodes have to notice what happens to the network
-    HordeScenario(
-            Plan plan,
-            InjectedBug plant,
-            int nodes,
+    /// @param children how many lived after the fault
+    /// @param started how many were started during the fault
+    /// @param ended how many were terminated during the fault
+    /// @param calls how many were answered, including starts and terminations
+    /// @param failed how many calls ended with an exit reason
+    /// @param takenOver after a kill or partition, from the last detection on a side until it ran all children;
+    ///     the slowest side counts
+    record Figures(
             int children,
-            Duration stop,
-            Duration within,
-            String logLevel,
-            Consumer<String> progress) {
-        this.plan = plan;
-        this.plant = plant;
-        this.agree = plant == InjectedBug.NONE ? AGREE : AGREE_PLANTED;
-        this.children = children;
-        this.noticeChecks = new NoticeChecks(within);
-        this.random = new Random(plan.seed());
-        this.testbed = new Testbed(
-                new Testbed.Setting(nodes, NodeSettings.Work.CHILDREN, children, plant, stop, logLevel, progress),
-                within.plus(LATE));
-        this.history = testbed.history();
+            int started,
+            int ended,
+            long calls,
+            long failed,
+            long conflicts,
+            @JsonUnwrapped Convergence convergence,
+            Optional<Double> takenOver)
+            implements Convergence.Figures {
+        static final Figures NONE = new Figures(0, 0, 0, 0, 0, 0, Convergence.NONE, Optional.empty());
     }
 
-    /// Carries it out.
-    ///
-    /// @throws IllegalStateException when the nodes do not find each other to begin with
-    ChildrenReport run() throws IOException, InterruptedException {
-        long begun = System.nanoTime();
-        List<Cycle> cycles = testbed.play(plan, this::cycle, Cycle::failed);
-        double took = (System.nanoTime() - begun) / (Testbed.MILLI * 1_000);
-        return ChildrenReport.of(plan.seed(), plant, children, cycles, testbed.leftOut(), took);
+    /// The summary of all cycles with one kind of fault.
+    record Kind(String fault, int cycles, Times remerge, Times converged, Times takenOver, long conflicts, long wrong) {
+
+        static Kind of(List<Outcome<Figures>> cycles) {
+            List<Figures> all = Outcome.figuresOf(cycles);
+            return new Kind(
+                    cycles.getFirst().fault(),
+                    cycles.size(),
+                    Times.of(all, Figures::remerge),
+                    Times.of(all, cycle -> cycle.convergence().converged()),
+                    Times.of(all, Figures::takenOver),
+                    all.stream().mapToLong(Figures::conflicts).sum(),
+                    cycles.stream().mapToLong(Outcome::wrong).sum());
+        }
     }
 
-    private Cycle cycle(PlannedFault cycle) throws IOException, InterruptedException {
-        boolean busy = AgreedCycle.isBusy(cycle);
-        List<String> faults = new ArrayList<>();
-        Map<String, Life> before = fill(faults);
+    public HordeScenario() {
+        super(
+                InjectedBug.KEEP_LOSER,
+                InjectedBug.FORGET_ORPHANS,
+                InjectedBug.TELL_TWICE,
+                InjectedBug.LIE,
+                InjectedBug.RESET_STATE,
+                InjectedBug.OUTLIVE_END,
+                InjectedBug.FORGET_COPIES);
+    }
+
+    @Override
+    protected int nodesMax() {
+        return nodeCount;
+    }
+
+    @Override
+    protected boolean coversAllFaults() {
+        return true;
+    }
+
+    @Override
+    protected void validate() {
+        between("--children", children, 100, 10_000);
+        between("--nodes", nodeCount, Plan.NODES_MIN, Plan.NODES_MAX);
+        between("--within-seconds", withinSeconds, 1, 3_600);
+        super.validate();
+    }
+
+    @Override
+    protected void run(Report report) throws IOException, InterruptedException {
+        random.setSeed(seed());
+        openTestbed(nodeCount, NodeSettings.Work.CHILDREN, children);
+        testbed.mergeTimeout(LATE.plusSeconds(withinSeconds));
+        summarize(play(report, Figures.NONE), report.put("children", children));
+    }
+
+    static void summarize(List<Outcome<Figures>> cycles, Report report) {
+        List<Outcome<Figures>> others = cycles.stream()
+                .filter(cycle -> !cycle.fault().equals(Fault.KILL.id()))
+                .toList();
+        var byFault = cycles.stream().collect(Collectors.groupingBy(Outcome::fault, TreeMap::new, Collectors.toList()));
+        report.putAll(Convergence.summarize(Outcome.figuresOf(cycles)))
+                .put("killed", Times.of(Outcome.figuresOf(cycles, Fault.KILL), Figures::takenOver))
+                .put("cut", Times.of(Outcome.figuresOf(others), Figures::takenOver))
+                .put("kinds", byFault.values().stream().map(Kind::of).toList());
+    }
+
+    @Override
+    protected Figures cycle(PlannedFault cycle, List<String> violations) throws IOException, InterruptedException {
+        boolean busy = Convergence.isBusy(cycle);
+        Map<String, Life> before = fill(violations);
         history.forgetSamples();
-        all().forEach(member -> member.call(children));
+        all().forEach(member -> member.run(Request.of(What.WORK, children)));
         int from = history.size();
         ChildRequests requests = new ChildRequests(testbed, random, before, children, busy);
         Testbed.Span span = testbed.disturb(cycle, requests);
@@ -113,53 +184,41 @@ final class HordeScenario implements AutoCloseable {
             testbed.passTogether(span);
             requests.rest();
         }
-        Testbed.Looked<Found> looked = testbed.lookWhenQuiet(cycle, span.healed(), () -> look(requests, cycle));
-        // Without what a node said whose name another one has now.
+        Optional<Found> found = testbed.lookWhenQuiet(cycle, span.healed(), violations, () -> look(requests, cycle));
+        // Leaves out the events of a process that has been replaced.
         List<Event> events = history.since(from).stream()
                 .filter(event -> event.start() == history.start(event.observer()))
                 .toList();
-        AgreedCycle.Took took = AgreedCycle.Took.of(
-                span.healed(),
-                events,
-                busy,
-                looked.found().isPresent(),
-                looked.found().flatMap(Found::agreement));
-        faults.addAll(requests.faults());
-        faults.addAll(noticeChecks.unnoticed(cycle, span, events, testbed::name));
-        // How long a JVM takes to start says nothing of the cluster.
-        double starting = (history.readySince(span.healed()) - span.healed()) / Testbed.MILLI;
-        faults.addAll(noticeChecks.late(took.remerge().map(millis -> millis - starting)));
+        Convergence convergence = found.map(merged -> Convergence.of(cycle, span.healed(), events, merged.agreement()))
+                .orElse(Convergence.NONE);
+        NoticeChecks noticeChecks = new NoticeChecks(Duration.ofSeconds(withinSeconds));
+        violations.addAll(requests.faults());
+        violations.addAll(noticeChecks.unnoticed(cycle, span, events, testbed::name));
+        // The start-up time of a JVM says nothing about the cluster.
+        double starting = Times.millis(history.readySince(span.healed()) - span.healed());
+        violations.addAll(noticeChecks.late(convergence.remerge().map(millis -> millis - starting)));
         if (cycle.fault() == Fault.BUSY && events.stream().anyMatch(event -> !event.up())) {
-            faults.add("nodes lost each other while handlers computed on " + testbed.name(cycle.victim()));
+            violations.add("nodes lost each other while handlers computed on " + testbed.name(cycle.victim()));
         }
-        faults.addAll(replaced(span.healed()));
-        faults.addAll(looked.faults());
-        Map<String, ChildrenSnapshot> nodes = looked.found().map(Found::nodes).orElse(Map.of());
-        looked.found().ifPresent(found -> faults.addAll(faults(found, requests, cycle)));
-        faults.addAll(history.newFaults());
-        return new Cycle(
-                cycle.number(),
-                cycle.fault().id(),
-                cycle.what(),
-                cycle.nodes(),
+        violations.addAll(replaced(span.healed(), noticeChecks));
+        found.ifPresent(merged -> violations.addAll(faults(merged, requests, cycle)));
+        Map<String, ChildrenSnapshot> nodes = found.map(Found::nodes).orElse(Map.of());
+        return new Figures(
                 ChildrenChecks.living(nodes).size(),
-                requests.carriedOut(nodes, Request.What.START).size(),
-                requests.carriedOut(nodes, Request.What.TERMINATE).size(),
+                requests.carriedOut(nodes, What.START).size(),
+                requests.carriedOut(nodes, What.TERMINATE).size(),
                 nodes.values().stream().mapToLong(ChildrenSnapshot::done).sum(),
                 nodes.values().stream().mapToLong(ChildrenSnapshot::failed).sum(),
                 conflicts(nodes),
-                busy,
-                took,
-                requests.takenOver(),
-                faults.size(),
-                AgreedCycle.few(faults));
+                convergence,
+                requests.takenOver());
     }
 
     /// What nodes still run though another one has their name.
-    private List<String> replaced(long healed) throws InterruptedException {
+    private List<String> replaced(long healed, NoticeChecks noticeChecks) throws InterruptedException {
         List<String> faults = new ArrayList<>();
         for (Member old : testbed.replaced()) {
-            int running = running(old);
+            long running = running(old);
             while (running > 0 && !noticeChecks.isLate(System.nanoTime() - healed)) {
                 testbed.pass(NEWS);
                 running = running(old);
@@ -172,12 +231,13 @@ final class HordeScenario implements AutoCloseable {
         return faults;
     }
 
-    private static int running(Member member) {
-        return member.isAlive()
-                ? (int) member.children().lives().stream()
-                        .filter(Life::isLiving)
-                        .count()
-                : 0;
+    private static long running(Member member) {
+        if (!member.program().handle().isAlive()) {
+            return 0;
+        }
+        return member.ask(Request.of(What.LOOK), ChildrenSnapshot.class).lives().stream()
+                .filter(Life::isLiving)
+                .count();
     }
 
     private Collection<Member> all() {
@@ -188,7 +248,7 @@ final class HordeScenario implements AutoCloseable {
     ///
     /// @return those that live, each of them once
     private Map<String, Life> fill(List<String> faults) throws InterruptedException {
-        all().forEach(member -> member.call(0));
+        all().forEach(member -> member.run(Request.of(What.WORK)));
         Map<String, ChildrenSnapshot> nodes = ask();
         for (int turn = 0; turn < FILL_TURNS && living(nodes).size() < children; turn++) {
             start(living(nodes));
@@ -218,14 +278,12 @@ final class HordeScenario implements AutoCloseable {
                     .add(free.get(i));
             unsure.add(free.get(i));
         }
-        shares.forEach((member, ids) -> member.tell(Request.What.START, ids));
-        members.forEach(Member::await);
+        shares.forEach((member, ids) -> member.send(Request.of(What.START, ids)));
+        members.forEach(member -> member.run(Request.of(What.WAIT)));
     }
 
     private Map<String, ChildrenSnapshot> ask() {
-        Map<String, ChildrenSnapshot> nodes = new TreeMap<>();
-        testbed.members().forEach((name, member) -> nodes.put(name, member.children()));
-        return nodes;
+        return testbed.askAll(Request.of(What.LOOK), ChildrenSnapshot.class);
     }
 
     private static Map<String, Life> living(Map<String, ChildrenSnapshot> nodes) {
@@ -241,7 +299,7 @@ final class HordeScenario implements AutoCloseable {
     /// Waits until all agree, or a node notices something, and asks each.
     private Found look(ChildRequests requests, PlannedFault cycle) throws InterruptedException {
         int size = history.size();
-        testbed.awaitAgreement(agree);
+        testbed.awaitAgreement(bug() == InjectedBug.NONE ? AGREE : AGREE_PLANTED);
         Map<String, ChildrenSnapshot> nodes = ask();
         // The states of copies that have ended may still be on their way.
         long until = System.nanoTime() + MERGED;
@@ -272,15 +330,10 @@ final class HordeScenario implements AutoCloseable {
         return faults;
     }
 
-    private static int conflicts(Map<String, ChildrenSnapshot> nodes) {
-        return (int) nodes.values().stream()
+    private static long conflicts(Map<String, ChildrenSnapshot> nodes) {
+        return nodes.values().stream()
                 .flatMap(snapshot -> snapshot.lives().stream())
                 .filter(life -> !life.winners().isEmpty())
                 .count();
-    }
-
-    @Override
-    public void close() {
-        testbed.close();
     }
 }

@@ -44,7 +44,7 @@ record NoticeChecks(Duration within) {
     /// Whether it took too long until all nodes had sessions with all others again.
     List<String> late(Optional<Double> remergeMillis) {
         return remergeMillis
-                .map(millis -> (long) (millis * Testbed.MILLI))
+                .map(millis -> (long) (millis * 1e6))
                 .filter(this::isLate)
                 .map(nanos -> "one cluster again only after " + seconds(nanos))
                 .stream()
@@ -56,6 +56,6 @@ record NoticeChecks(Duration within) {
     }
 
     static String seconds(long nanos) {
-        return String.format(Locale.ROOT, "%.1f s", nanos / (Testbed.MILLI * 1_000));
+        return String.format(Locale.ROOT, "%.1f s", nanos / 1e9);
     }
 }

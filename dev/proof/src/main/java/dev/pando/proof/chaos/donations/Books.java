@@ -1,9 +1,14 @@
 package dev.pando.proof.chaos.donations;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.pando.cli.Json;
 import dev.pando.proof.chaos.donations.ClientLine.Total;
 import dev.pando.proof.chaos.donations.ClientLine.Totals;
 import dev.pando.proof.chaos.donations.ClientLine.Tried;
+import dev.pando.proof.chaos.testbed.Choice;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -13,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -23,6 +29,7 @@ final class Books {
     private static final int CREATED = 201;
     private static final int TOO_MANY = 429;
     private static final int UNAVAILABLE = 503;
+    private static final ObjectMapper MAPPER = Json.mapper();
 
     private final int count;
     private final int nodes;
@@ -46,7 +53,7 @@ final class Books {
     }
 
     /// How the clients' books, the answers and the ledger can disagree.
-    enum Wrong {
+    enum Wrong implements Choice {
         /// Was answered with 200 or 201, and is not in the ledger.
         LOST,
         /// Is in the ledger more than once.
@@ -104,7 +111,20 @@ final class Books {
         this.gifts = gifts;
     }
 
-    void note(Tried tried) {
+    /// Records a line that the clients' process has printed.
+    void note(String line) {
+        try {
+            switch (MAPPER.readValue(line, ClientLine.class)) {
+                case Tried tried -> note(tried);
+                case Totals told -> note(told);
+            }
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("the clients printed an unreadable line: " + line, e);
+        }
+    }
+
+    synchronized void note(Tried tried) {
+        notifyAll();
         tries.computeIfAbsent(tried.number(), _ -> new ArrayList<>(1)).add(tried);
         if (tried.errand() == Errand.GIVE && tried.isFinal()) {
             settled.set(tried.number());
@@ -114,12 +134,12 @@ final class Books {
         }
     }
 
-    void note(Totals told) {
+    synchronized void note(Totals told) {
         totals.put(told.node(), told);
     }
 
     /// How many donations have had a final answer.
-    int settled() {
+    synchronized int settled() {
         return settled.cardinality();
     }
 
@@ -127,18 +147,36 @@ final class Books {
         return settled() >= count;
     }
 
+    /// Waits until each of these nodes has accepted a donation that was sent since a moment, or all are settled.
+    ///
+    /// @return the nodes that have not when the time is up
+    synchronized List<Integer> awaitTaken(List<Integer> some, long since, Duration timeout)
+            throws InterruptedException {
+        long until = System.nanoTime() + timeout.toNanos();
+        while (true) {
+            List<Integer> idle = some.stream()
+                    .filter(node -> !isSettled() && !hasTaken(node, since))
+                    .toList();
+            long left = until - System.nanoTime();
+            if (idle.isEmpty() || left <= 0) {
+                return idle;
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, left);
+        }
+    }
+
     /// Whether a node has taken a donation that was sent to it since a moment.
-    boolean hasTaken(int node, long since) {
+    synchronized boolean hasTaken(int node, long since) {
         Long last = taken.get(node);
         return last != null && last - since >= 0;
     }
 
     /// The requests for donations that were sent in a span of time.
-    Tally tally(long from, long to) {
+    synchronized Tally tally(long from, long to) {
         return Tally.of(gives().filter(tried -> tried.sent() - from >= 0 && tried.sent() - to < 0));
     }
 
-    Tally tally() {
+    synchronized Tally tally() {
         return Tally.of(gives());
     }
 
@@ -147,7 +185,7 @@ final class Books {
     }
 
     /// How long each donation took from the first request until it was recorded, in nanoseconds.
-    List<Long> waits() {
+    synchronized List<Long> waits() {
         return tries.values().stream()
                 .flatMap(all -> all.stream()
                         .filter(tried -> tried.errand() == Errand.GIVE && tried.isGood())
@@ -158,7 +196,7 @@ final class Books {
     }
 
     /// What the ledger has to hold, by currency.
-    Map<String, Total> expected() {
+    synchronized Map<String, Total> expected() {
         Map<String, Total> expected = new TreeMap<>();
         tries.keySet().stream()
                 .filter(number -> has(number, Errand.GIVE, Tried::isGood))
@@ -168,7 +206,7 @@ final class Books {
     }
 
     /// All that was asked of a donation, for people.
-    List<String> story(int number, long begun) {
+    synchronized List<String> story(int number, long begun) {
         return tries.getOrDefault(number, List.of()).stream()
                 .map(tried -> "%s on node%d after %.3f s, for %.0f ms: %s"
                         .formatted(
@@ -191,7 +229,7 @@ final class Books {
     // ---- the checks
 
     /// Compares the books with all rows of the ledger, and with the totals that nodes have told.
-    List<Finding> compare(List<Row> ledger) {
+    synchronized List<Finding> compare(List<Row> ledger) {
         List<Finding> findings = new ArrayList<>();
         Map<Integer, List<Row>> rows = new TreeMap<>();
         for (Row row : ledger) {

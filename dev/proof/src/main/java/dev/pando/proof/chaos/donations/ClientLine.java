@@ -1,17 +1,12 @@
 package dev.pando.proof.chaos.donations;
 
-import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.math.BigDecimal;
 import java.util.Map;
 import java.util.Optional;
 
 /// A line from the process of the clients. Times are of the machine's monotonic clock, which all processes share.
-@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "line")
-@JsonSubTypes({
-    @JsonSubTypes.Type(value = ClientLine.Tried.class, name = "tried"),
-    @JsonSubTypes.Type(value = ClientLine.Totals.class, name = "totals")
-})
+@JsonTypeInfo(use = JsonTypeInfo.Id.MINIMAL_CLASS)
 sealed interface ClientLine {
 
     /// A request has ended.

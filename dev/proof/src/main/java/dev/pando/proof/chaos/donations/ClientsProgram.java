@@ -9,6 +9,7 @@ import dev.pando.proof.chaos.donations.ClientLine.Total;
 import dev.pando.proof.chaos.donations.ClientLine.Totals;
 import dev.pando.proof.chaos.donations.ClientLine.Tried;
 import dev.pando.proof.chaos.donations.ServiceClient.Answer;
+import dev.pando.proof.chaos.testbed.Program;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -87,11 +88,7 @@ public final class ClientsProgram implements Subcommand, Callable<Integer> {
 
     private void say(ClientLine line) {
         try {
-            String text = mapper.writerFor(ClientLine.class).writeValueAsString(line);
-            synchronized (System.out) {
-                System.out.println(text);
-                System.out.flush();
-            }
+            Program.print(mapper.writeValueAsString(line));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(e);
         }

@@ -1,9 +1,9 @@
 package dev.pando.proof.chaos.donations;
 
-import java.util.Locale;
+import dev.pando.proof.chaos.testbed.Choice;
 
 /// What can happen to a service that takes donations.
-enum DonationsFault {
+enum DonationsFault implements Choice {
     /// A node is killed, and started again.
     KILL,
     /// A node stops in order, and is started again.
@@ -19,10 +19,5 @@ enum DonationsFault {
     /// The database is killed, and started again.
     KILL_LEDGER,
     /// The database stops in order, and is started again.
-    STOP_LEDGER;
-
-    /// As it is given on the command line, where case does not matter.
-    String id() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
+    STOP_LEDGER
 }

@@ -1,6 +1,7 @@
 package dev.pando.proof.chaos.donations;
 
 import dev.pando.proof.chaos.donations.DonationsPlan.Cycle;
+import dev.pando.proof.chaos.testbed.PlannedFault.Way;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,14 +11,14 @@ import java.util.Optional;
 final class DonationsFaults {
 
     /// How long a node that was started again may take until it takes donations.
-    static final long WORKS_SECONDS = 60;
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(60);
 
     private final Site site;
-    private final Clients clients;
+    private final Books books;
 
-    DonationsFaults(Site site, Clients clients) {
+    DonationsFaults(Site site, Books books) {
         this.site = site;
-        this.clients = clients;
+        this.books = books;
     }
 
     /// Lets a fault happen.
@@ -39,7 +40,7 @@ final class DonationsFaults {
     }
 
     private List<String> kill(int number, Duration down) throws InterruptedException {
-        site.program(number).kill();
+        site.program(number).close();
         Thread.sleep(down);
         site.start(number);
         return List.of();
@@ -64,9 +65,10 @@ final class DonationsFaults {
     }
 
     private List<String> cut(int one, List<Integer> others, Duration time) throws InterruptedException {
-        site.cut(one, others);
+        List<Way> ways = Way.between(List.of(one), others);
+        site.network().cut(ways);
         Thread.sleep(time);
-        site.heal(one, others);
+        site.network().heal(ways);
         return List.of();
     }
 
@@ -74,15 +76,10 @@ final class DonationsFaults {
     ///
     /// @return what is wrong if they do not
     Optional<String> awaitWork(List<Integer> nodes, long since) throws InterruptedException {
-        boolean work = clients.await(
-                books -> books.isSettled() || nodes.stream().allMatch(node -> books.hasTaken(node, since)),
-                WORKS_SECONDS);
-        return work
+        List<Integer> idle = books.awaitTaken(nodes, since, RECOVERY_TIMEOUT);
+        return idle.isEmpty()
                 ? Optional.empty()
-                : Optional.of("no donation is taken within " + WORKS_SECONDS + " s by "
-                        + clients.read(books -> nodes.stream()
-                                .filter(node -> !books.hasTaken(node, since))
-                                .map(node -> "node" + node)
-                                .toList()));
+                : Optional.of(
+                        "the nodes " + idle + " accept no donation within " + RECOVERY_TIMEOUT.toSeconds() + " s");
     }
 }

@@ -2,19 +2,32 @@ package dev.pando.proof.chaos.donations;
 
 import dev.pando.proof.chaos.donations.Books.Finding;
 import dev.pando.proof.chaos.donations.Books.Row;
-import dev.pando.proof.chaos.donations.DonationsReport.Cycle;
+import dev.pando.proof.chaos.testbed.Choice;
 import dev.pando.proof.chaos.testbed.InjectedBug;
-import dev.pando.proof.chaos.testbed.Testbed;
+import dev.pando.proof.chaos.testbed.Outcome;
+import dev.pando.proof.chaos.testbed.Plan;
+import dev.pando.proof.chaos.testbed.Program;
+import dev.pando.proof.chaos.testbed.Report;
+import dev.pando.proof.chaos.testbed.Scenario;
+import dev.pando.proof.chaos.testbed.Times;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /// Has clients send donations to a cluster, lets one fault happen after the other until all are answered, and then
 /// compares the clients' books with the ledger.
-final class DonationsScenario implements AutoCloseable {
+@Command(
+        name = "donations",
+        description =
+                "Sends donations to a cluster of pando serve while it kills, stops and partitions nodes and database,"
+                        + " and compares the responses with the ledger. Needs Linux and root.")
+public final class DonationsScenario extends Scenario {
 
     /// How long all goes well before a fault.
     private static final Duration CALM = Duration.ofSeconds(1);
@@ -25,131 +38,134 @@ final class DonationsScenario implements AutoCloseable {
     /// Of so many wrong donations all requests are told.
     private static final int TOLD = 5;
 
-    private final Setting setting;
-    private final DonationsPlan plan;
-    private final Site site;
-    private final Clients clients;
-    private final DonationsFaults faults;
+    @Option(names = "--count", paramLabel = "N", description = "How many donations. Default: ${DEFAULT-VALUE}.")
+    private int count = 100_000;
 
-    /// What is asked for.
-    ///
-    /// @param perSecond how many donations are sent in a second, at most
-    /// @param quorum whether a node needs a majority of all nodes to take donations
-    record Setting(
-            long seed,
-            int count,
-            int perSecond,
-            int nodes,
-            boolean quorum,
-            List<DonationsFault> kinds,
-            InjectedBug plant,
-            String logLevel,
-            Consumer<String> progress) {}
+    @Option(
+            names = "--per-second",
+            paramLabel = "N",
+            description = "How many donations are sent in a second, at most. Default: ${DEFAULT-VALUE}.")
+    private int perSecond = 500;
 
-    DonationsScenario(Setting setting) throws IOException {
-        this.setting = setting;
-        this.plan = new DonationsPlan(setting.seed(), setting.kinds(), setting.nodes());
-        this.site = new Site(
-                setting.nodes(),
-                setting.quorum(),
-                setting.plant() == InjectedBug.COMMIT_LATE ? LAZY_MILLIS : 0,
-                setting.logLevel());
-        this.clients =
-                new Clients(new Books(setting.count(), setting.nodes(), number -> Gift.of(setting.seed(), number)));
-        this.faults = new DonationsFaults(site, clients);
+    @Option(names = "--nodes", paramLabel = "N", description = "How many nodes, 3 to 5. Default: ${DEFAULT-VALUE}.")
+    private int nodes = Plan.NODES_MIN;
+
+    @Option(names = "--quorum", description = "Nodes accept donations only while they see a majority of all nodes.")
+    private boolean quorum;
+
+    @Option(
+            names = "--only",
+            paramLabel = "FAULT",
+            split = ",",
+            description = "Only these: kill, stop, roll, cut, cut-ledger, cut-clients, kill-ledger, stop-ledger.")
+    private List<String> only = new ArrayList<>();
+
+    private List<DonationsFault> kinds = List.of();
+
+    /// @param took until all programs ran again and reached each other
+    /// @param again from then until each node had accepted a donation; empty if one did not in time
+    /// @param requests those that were sent from the start of the fault until then
+    record Figures(double took, Optional<Double> again, Books.Tally requests) {}
+
+    public DonationsScenario() {
+        super(InjectedBug.ANSWER_EARLY, InjectedBug.COMMIT_LATE, InjectedBug.FORGET_KEY);
     }
 
-    /// Sends all donations. Ends early when a program ends by itself, or a node takes no donations any more.
-    ///
-    /// @throws IllegalStateException when the service does not work to begin with
-    DonationsReport run() throws IOException, InterruptedException {
+    @Override
+    protected void validate() {
+        between("--count", count, 1, 10_000_000);
+        between("--per-second", perSecond, 1, 3_000);
+        between("--nodes", nodes, Plan.NODES_MIN, Plan.NODES_MAX);
+        kinds = Choice.select("--only", only, List.of(DonationsFault.values()));
+    }
+
+    /// Sends all donations. Ends early when a node accepts none any more.
+    @Override
+    protected void run(Report report) throws IOException, InterruptedException {
+        Site site = own(new Site(nodes, quorum, bug() == InjectedBug.COMMIT_LATE ? LAZY_MILLIS : 0, logLevel()));
+        Books books = new Books(count, nodes, number -> Gift.of(seed(), number));
+        DonationsFaults injector = new DonationsFaults(site, books);
         site.open();
         long begun = System.nanoTime();
-        site.startClients(setting.seed(), setting.count(), setting.perSecond(), setting.plant(), clients::hear);
-        faults.awaitWork(site.nodes(), begun).ifPresent(why -> {
-            throw new IllegalStateException(why + ", though nothing happens to them");
+        site.startClients(seed(), count, perSecond, bug(), books::note);
+        injector.awaitWork(site.nodes(), begun).ifPresent(why -> {
+            throw new IllegalStateException(why + ", even without a fault");
         });
-        say(setting.nodes() + " nodes take donations");
-        List<Cycle> cycles = new ArrayList<>();
+        progress(nodes + " nodes accept donations");
+        DonationsPlan plan = new DonationsPlan(seed(), kinds, nodes);
+        List<Outcome<Figures>> cycles = new ArrayList<>();
         boolean works = true;
-        while (works && !clients.read(Books::isSettled)) {
-            Cycle cycle = cycle(plan.next());
-            cycles.add(cycle);
-            cycle.faults().forEach(fault -> say("  " + fault));
-            works = cycle.again().isPresent();
+        while (works && !books.isSettled()) {
+            cycles.add(cycle(plan.next(), site, injector, books));
+            cycles.getLast().faults().forEach(fault -> progress("  " + fault));
+            works = cycles.getLast().figures().again().isPresent();
         }
-        List<String> last = new ArrayList<>();
         if (works && !site.program(site.clients()).awaitEnd(END)) {
-            last.add("the clients do not come to an end within " + END.toMinutes() + " minutes");
+            report.violations(List.of("the clients do not finish within " + END.toMinutes() + " minutes"));
         }
-        double seconds = seconds(begun);
+        report.put("nodes", nodes).put("donations", count).put("seconds", Times.secondsSince(begun));
         for (int node : site.nodes()) {
             if (works && !site.program(node).stop()) {
-                last.add("node" + node + " does not stop in order");
+                report.violations(List.of("node" + node + " does not shut down gracefully"));
             }
         }
         List<Row> rows = site.rows();
-        // Of a run that has ended early it is no wonder that not all is answered.
-        boolean whole = works;
-        List<Finding> findings = clients.read(books -> books.compare(rows)).stream()
-                .filter(finding -> whole || finding.wrong() != Books.Wrong.UNSETTLED)
-                .toList();
-        tell(findings, begun);
-        return clients.read(books -> DonationsReport.of(setting, cycles, books, rows.size(), findings, last, seconds));
-    }
-
-    private DonationsReport.Cycle cycle(DonationsPlan.Cycle cycle) throws InterruptedException {
-        Thread.sleep(CALM);
-        say("fault %d: %s, after %,d of %,d donations"
-                .formatted(cycle.number(), cycle.what(), clients.read(Books::settled), setting.count()));
-        long begun = System.nanoTime();
-        List<String> wrong = disturb(cycle);
-        long healed = System.nanoTime();
-        Optional<String> idle = faults.awaitWork(site.nodes(), healed);
-        long ended = System.nanoTime();
-        idle.ifPresent(wrong::add);
-        wrong.addAll(site.failures());
-        return new Cycle(
-                cycle.number(),
-                cycle.fault().id(),
-                cycle.what(),
-                (healed - begun) / Testbed.MILLI,
-                idle.isEmpty() ? Optional.of((ended - healed) / Testbed.MILLI) : Optional.empty(),
-                clients.read(books -> books.tally(begun, ended)),
-                wrong);
-    }
-
-    /// What was found until then is not to be lost with a program that does not start again.
-    private List<String> disturb(DonationsPlan.Cycle cycle) throws InterruptedException {
-        try {
-            return new ArrayList<>(faults.by(cycle));
-        } catch (Program.FailedException e) {
-            return new ArrayList<>(List.of(String.valueOf(e.getMessage())));
+        List<Finding> findings = books.compare(rows);
+        if (!works) {
+            // A run that ends early leaves requests without an answer.
+            findings.removeIf(finding -> finding.wrong() == Books.Wrong.UNSETTLED);
         }
+        printStories(findings, books, begun);
+        summarize(cycles, books, findings, report.put("recorded", rows.size()));
     }
 
-    private static double seconds(long begun) {
-        return (System.nanoTime() - begun) / (Testbed.MILLI * 1_000);
+    /// `wrong` counts violations by kind. `delay` runs from the first request of a donation until it was recorded.
+    static void summarize(List<Outcome<Figures>> cycles, Books books, List<Finding> findings, Report report) {
+        Map<String, Long> wrong = new TreeMap<>();
+        findings.forEach(finding -> wrong.merge(finding.wrong().id(), 1L, Long::sum));
+        if (!report.cycles(cycles).isSound()) {
+            wrong.put("service", report.wrong());
+        }
+        report.put("totals", books.expected())
+                .put("requests", books.tally())
+                .put("delay", Times.of(books.waits().stream().map(Times::millis).toList()))
+                .put("again", Times.of(Outcome.figuresOf(cycles), Figures::again))
+                .put("wrong", wrong)
+                .violations(findings.stream().map(Finding::toString).toList());
     }
 
-    private void tell(List<Finding> findings, long begun) {
+    private Outcome<Figures> cycle(DonationsPlan.Cycle cycle, Site site, DonationsFaults injector, Books books)
+            throws InterruptedException {
+        Thread.sleep(CALM);
+        progress("fault %d: %s, after %,d of %,d donations"
+                .formatted(cycle.number(), cycle.what(), books.settled(), count));
+        long begun = System.nanoTime();
+        List<String> violations = new ArrayList<>();
+        try {
+            violations.addAll(injector.by(cycle));
+        } catch (Program.FailedException e) {
+            // The findings of earlier cycles must outlive a program that does not restart.
+            violations.add(String.valueOf(e.getMessage()));
+        }
+        long healed = System.nanoTime();
+        Optional<String> idle = injector.awaitWork(site.nodes(), healed);
+        long ended = System.nanoTime();
+        idle.ifPresent(violations::add);
+        violations.addAll(site.failures());
+        Optional<Double> again = idle.isEmpty() ? Optional.of(Times.millis(ended - healed)) : Optional.empty();
+        Figures figures = new Figures(Times.millis(healed - begun), again, books.tally(begun, ended));
+        return Outcome.of(cycle.number(), cycle.fault(), cycle.what(), nodes, figures, violations);
+    }
+
+    private void printStories(List<Finding> findings, Books books, long begun) {
         findings.stream()
                 .map(Finding::donation)
                 .filter(donation -> donation > 0)
                 .distinct()
                 .limit(TOLD)
                 .forEach(donation -> {
-                    say("all that was asked of donation " + donation + ":");
-                    clients.read(books -> books.story(donation, begun)).forEach(line -> say("  " + line));
+                    progress("all that was asked of donation " + donation + ":");
+                    books.story(donation, begun).forEach(line -> progress("  " + line));
                 });
-    }
-
-    private void say(String what) {
-        setting.progress().accept(what);
-    }
-
-    @Override
-    public void close() {
-        site.close();
     }
 }

@@ -5,7 +5,7 @@ import dev.pando.cli.NodeJvm;
 import dev.pando.cluster.Cookie;
 import dev.pando.proof.chaos.testbed.InjectedBug;
 import dev.pando.proof.chaos.testbed.Network;
-import dev.pando.proof.chaos.testbed.PlannedFault;
+import dev.pando.proof.chaos.testbed.Program;
 import dev.pando.testkit.TemporaryFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +13,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -38,8 +39,7 @@ final class Site implements AutoCloseable {
             IntStream.range(0, GIVERS).mapToObj(_ -> Cookie.random().secret()).toList();
     private final String reader = Cookie.random().secret();
     /// By their numbers in the network.
-    private final Map<Integer, Program> programs = new TreeMap<>();
-    private final Thread shutdown = new Thread(this::remove, "pando-chaos-shutdown");
+    private final Map<Integer, Program> programs = new ConcurrentSkipListMap<>();
 
     /// @param quorum whether a node needs a majority of all nodes to take donations
     /// @param delayMillis see [LedgerDatabase#url]
@@ -69,13 +69,10 @@ final class Site implements AutoCloseable {
         return IntStream.rangeClosed(1, nodes).boxed().toList();
     }
 
-    // ---- the programs
-
     /// Makes the network and the database, and starts the nodes.
     ///
-    void open() throws IOException, InterruptedException {
-        Runtime.getRuntime().addShutdownHook(shutdown);
-        Network.sweep();
+    void open() throws IOException {
+
         network.open();
         for (int number = 1; number <= clients(); number++) {
             network.add(number);
@@ -107,7 +104,7 @@ final class Site implements AutoCloseable {
     }
 
     /// Starts a node or the database, and waits until it is ready.
-    void start(int number) throws InterruptedException {
+    void start(int number) {
         launch(number);
         program(number).awaitReady();
     }
@@ -125,10 +122,9 @@ final class Site implements AutoCloseable {
 
     private void launch(
             int number, String name, List<String> java, String sign, Consumer<String> lines, boolean quiet) {
-        List<String> command = new ArrayList<>(network.inside(number));
-        command.addAll(java);
+
         try {
-            programs.put(number, Program.start(name, command, sign, lines, quiet));
+            programs.put(number, new Program(name, network.inside(number, java), lines, sign, quiet));
         } catch (IOException e) {
             throw new IllegalStateException(name + " cannot be started: " + e.getMessage(), e);
         }
@@ -173,17 +169,13 @@ final class Site implements AutoCloseable {
                 .map(node -> Network.address(node) + ":" + HTTP_PORT)
                 .toList();
         program(clients())
-                .tell(Json.mapper()
+                .send(Json.mapper()
                         .writeValueAsString(
                                 new ClientsSettings(addresses, seed, count, perSecond, givers, reader, plant)));
     }
 
     Program program(int number) {
-        Program program = programs.get(number);
-        if (program == null) {
-            throw new IllegalStateException("number " + number + " was never started");
-        }
-        return program;
+        return Objects.requireNonNull(programs.get(number), "never started");
     }
 
     /// What has ended by itself.
@@ -193,44 +185,20 @@ final class Site implements AutoCloseable {
                 .toList();
     }
 
-    // ---- the network
-
-    /// Loses all that is sent between one and the others, in both directions, until [#heal].
-    void cut(int one, List<Integer> others) {
-        network.cut(between(one, others));
+    Network network() {
+        return network;
     }
-
-    void heal(int one, List<Integer> others) {
-        network.heal(between(one, others));
-    }
-
-    private static List<PlannedFault.Way> between(int one, List<Integer> others) {
-        List<PlannedFault.Way> ways = new ArrayList<>(PlannedFault.ways(List.of(one), others));
-        ways.addAll(PlannedFault.ways(others, List.of(one)));
-        return ways;
-    }
-
-    // ---- the end
 
     /// Kills the database, and reads what it has left in its files.
     List<Books.Row> rows() {
-        program(database()).kill();
+        program(database()).close();
         return ledger.rows();
-    }
-
-    private void remove() {
-        network.close();
-        folder.close();
     }
 
     @Override
     public void close() {
         programs.values().forEach(Program::close);
-        remove();
-        try {
-            Runtime.getRuntime().removeShutdownHook(shutdown);
-        } catch (IllegalStateException e) {
-            // It is running: this is the end of the process.
-        }
+        network.close();
+        folder.close();
     }
 }

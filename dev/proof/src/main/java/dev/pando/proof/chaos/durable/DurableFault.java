@@ -1,9 +1,9 @@
 package dev.pando.proof.chaos.durable;
 
-import java.util.Locale;
+import dev.pando.proof.chaos.testbed.Choice;
 
 /// The faults of `pando chaos durable`.
-enum DurableFault {
+enum DurableFault implements Choice {
     /// SIGKILL for a node, which then starts again.
     KILL_NODE,
     /// SIGKILL for the primary, which then starts again.
@@ -13,10 +13,5 @@ enum DurableFault {
     /// The primary is lost for good, and its synchronous standby is promoted.
     PROMOTE_STANDBY,
     /// SIGKILL for PgBouncer, which then starts again.
-    KILL_PGBOUNCER;
-
-    /// The name on the command line.
-    String id() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
+    KILL_PGBOUNCER
 }

@@ -17,6 +17,7 @@ import dev.pando.core.Supervisor;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Placement;
 import dev.pando.horde.Router;
+import dev.pando.proof.chaos.testbed.Program;
 import dev.pando.sql.SqlStateStore;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -127,21 +128,14 @@ public final class DurableNode implements Subcommand, Callable<Integer> {
                 SequenceServer.Entered entered =
                         router.call(server, new SequenceServer.Enter(client, number), REQUEST_TIMEOUT);
                 if (entered.number() != number) {
-                    say(FAILED + " " + client + " at " + server + ": " + number + " has the answer to "
+                    Program.print(FAILED + " " + client + " at " + server + ": " + number + " has the answer to "
                             + entered.number());
                     return;
                 }
-                say(ANSWERED + " " + client + " " + server + " " + entered.host() + " " + number);
+                Program.print(ANSWERED + " " + client + " " + server + " " + entered.host() + " " + number);
             }
         } catch (ExitException e) {
-            say(FAILED + " " + client + " at " + server + ": " + e.getMessage());
-        }
-    }
-
-    private static void say(String line) {
-        synchronized (System.out) {
-            System.out.println(line);
-            System.out.flush();
+            Program.print(FAILED + " " + client + " at " + server + ": " + e.getMessage());
         }
     }
 }

@@ -6,15 +6,18 @@ import dev.pando.cluster.Cookie;
 import dev.pando.core.Node;
 import dev.pando.core.Protocols;
 import dev.pando.core.Resources;
-import dev.pando.proof.chaos.testbed.SystemCommand;
+import dev.pando.postgres.PgBouncer;
+import dev.pando.postgres.PostgresServer;
+import dev.pando.proof.chaos.testbed.Choice;
+import dev.pando.proof.chaos.testbed.InjectedBug;
+import dev.pando.proof.chaos.testbed.Program;
+import dev.pando.proof.chaos.testbed.Report;
+import dev.pando.proof.chaos.testbed.Scenario;
+import dev.pando.proof.chaos.testbed.Times;
 import dev.pando.sql.SqlStateStore;
 import dev.pando.testkit.FreePorts;
 import dev.pando.testkit.TemporaryFolder;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.lang.ProcessBuilder.Redirect;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,21 +26,28 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /// Disturbs nodes and their database, one fault after the other, while clients on the nodes change the states of
 /// durable servers. Kills follow each other without a wait, so that they also hit a recovery.
-final class DurableScenario implements AutoCloseable {
+@Command(
+        name = "durable",
+        description =
+                "Kills and stops three nodes with durable servers, and their PostgreSQL, and compares the acknowledged"
+                        + " changes with the stored ones. Needs the programs of PostgreSQL and PgBouncer.")
+public final class DurableScenario extends Scenario {
 
     private static final int NODES = 3;
     private static final int PAUSE_MILLIS_MAX = 3_000;
@@ -54,99 +64,149 @@ final class DurableScenario implements AutoCloseable {
 
     private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(2);
 
-    private final Setting setting;
-    private final SplittableRandom random;
-    private final TemporaryFolder folder;
-    private final Database database;
-    private final List<Integer> ports = FreePorts.take(NODES + Database.PORTS);
-    private final Map<Integer, Process> nodes = new ConcurrentHashMap<>();
+    @Option(
+            names = "--seconds",
+            paramLabel = "S",
+            description = "For how long new faults begin. Default: ${DEFAULT-VALUE}.")
+    private int seconds = 600;
+
+    @Option(names = "--servers", paramLabel = "N", description = "How many durable servers. Default: ${DEFAULT-VALUE}.")
+    private int serverCount = 50;
+
+    @Option(
+            names = "--clients",
+            paramLabel = "N",
+            description = "How many clients on each node. Default: ${DEFAULT-VALUE}.")
+    private int clients = 50;
+
+    @Option(
+            names = "--faults",
+            paramLabel = "FAULT",
+            split = ",",
+            description = "Only these: kill-node, kill-database, stop-node, promote-standby, kill-pgbouncer.")
+    private List<String> only = new ArrayList<>();
+
+    @Option(
+            names = "--postgres",
+            paramLabel = "FOLDER",
+            description = "The folder of initdb and postgres. Default: the PATH.")
+    private @Nullable Path postgres;
+
+    @SuppressWarnings("NullAway.Init") // run sets it
+    private Database database;
+
+    private List<DurableFault> kinds = List.of();
+    private List<Integer> ports = List.of();
+    private Path cookie = Path.of("");
+    private final Map<Integer, Program> nodes = new ConcurrentHashMap<>();
     private final Acknowledgements accounts = new Acknowledgements();
     private final List<DurableFault> done = new ArrayList<>();
     private final Map<String, Double> longestSeconds = new TreeMap<>();
     private final List<String> violations = new ArrayList<>();
-    private final Thread shutdown = new Thread(this::end);
 
-    /// What is asked for.
-    ///
-    /// @param clients on each node
-    /// @param programs the folder with PostgreSQL's programs
-    /// @param late whether the nodes store changes after they have confirmed them
-    record Setting(
-            long seed,
-            Duration time,
-            int servers,
-            int clients,
-            List<DurableFault> faults,
-            Path programs,
-            boolean late,
-            String logLevel,
-            Consumer<String> progress) {}
-
-    DurableScenario(Setting setting) throws IOException {
-        this.setting = setting;
-        this.random = new SplittableRandom(setting.seed());
-        this.folder = TemporaryFolder.create("durable");
-        this.database = new Database(
-                folder,
-                ports.subList(NODES, ports.size()),
-                setting.faults().contains(DurableFault.PROMOTE_STANDBY),
-                setting.faults().contains(DurableFault.KILL_PGBOUNCER));
-        Runtime.getRuntime().addShutdownHook(shutdown);
+    public DurableScenario() {
+        super(InjectedBug.COMMIT_LATE);
     }
 
-    DurableReport run() throws IOException, InterruptedException {
-        database.start(setting.programs());
-        try (HikariDataSource connections = DurableNode.connections(database.url("chaos", false))) {
-            SqlStateStore.migrate(connections);
+    @Override
+    protected void validate() {
+        between("--seconds", seconds, 1, 86_400);
+        between("--servers", serverCount, 1, 10_000);
+        between("--clients", clients, 1, 10_000);
+        kinds = Choice.select("--faults", only, List.of(DurableFault.values()));
+    }
+
+    @Override
+    protected Optional<String> obstacle() {
+        if (programs().isEmpty()) {
+            return Optional.of("needs initdb and postgres of PostgreSQL: give their folder with --postgres");
         }
-        Files.writeString(cookie(), Cookie.random().secret());
-        for (int node = 0; node < NODES; node++) {
-            start(node);
-        }
-        awaitRecovery("all servers after the start");
+        return kinds.contains(DurableFault.KILL_PGBOUNCER)
+                        && PgBouncer.program().isEmpty()
+                ? Optional.of("needs pgbouncer: install it, or give --faults without kill-pgbouncer")
+                : Optional.empty();
+    }
+
+    private Optional<Path> programs() {
+        return postgres == null
+                ? PostgresServer.programs()
+                : Optional.of(postgres).filter(PostgresServer::hasPrograms);
+    }
+
+    @Override
+    protected void run(Report report) throws IOException, InterruptedException {
+        startAll();
+        SplittableRandom random = new SplittableRandom(seed());
         long begun = System.nanoTime();
         // Faults come in shuffled rounds, and a round is finished, so that a short run has each kind too.
-        while (violations.isEmpty()
-                && System.nanoTime() - begun < setting.time().toNanos()) {
-            List<DurableFault> round = new ArrayList<>(setting.faults());
+        while (violations.isEmpty() && Times.secondsSince(begun) < seconds) {
+            List<DurableFault> round = new ArrayList<>(kinds);
             Collections.shuffle(round, random);
-            for (DurableFault fault : round) {
-                if (!violations.isEmpty()) {
-                    break;
-                }
+            while (violations.isEmpty() && !round.isEmpty()) {
                 Thread.sleep(random.nextInt(PAUSE_MILLIS_MAX));
-                cause(fault, random.nextInt(NODES), random.nextInt(DOWN_MILLIS_MAX));
+                cause(round.removeFirst(), random.nextInt(NODES), random.nextInt(DOWN_MILLIS_MAX));
             }
         }
         if (violations.isEmpty()) {
             awaitRecovery("all servers after kills");
         }
         stopClients();
-        return check(secondsSince(begun));
+        report.put("seconds", Times.secondsSince(begun))
+                .put("answers", accounts.count())
+                .put("killsOfNodes", Collections.frequency(done, DurableFault.KILL_NODE))
+                .put("killsOfDatabase", Collections.frequency(done, DurableFault.KILL_DATABASE))
+                .put("stopsInTransaction", Collections.frequency(done, DurableFault.STOP_NODE))
+                .put("promotions", Collections.frequency(done, DurableFault.PROMOTE_STANDBY))
+                .put("killsOfPgBouncer", Collections.frequency(done, DurableFault.KILL_PGBOUNCER))
+                .put("longestSeconds", longestSeconds)
+                .put("takeOvers", checkStates())
+                .violations(violations)
+                .violations(accounts.failures());
+    }
+
+    private void startAll() throws IOException, InterruptedException {
+        TemporaryFolder folder = own(TemporaryFolder.create("durable"));
+        ports = FreePorts.take(NODES + Database.PORTS);
+        cookie = Files.writeString(
+                folder.path().resolve("cookie"), Cookie.random().secret());
+        database = own(new Database(
+                folder,
+                ports.subList(NODES, ports.size()),
+                kinds.contains(DurableFault.PROMOTE_STANDBY),
+                kinds.contains(DurableFault.KILL_PGBOUNCER)));
+        own(() -> nodes.values().forEach(Program::close));
+        database.start(programs().orElseThrow());
+        try (HikariDataSource connections = DurableNode.connections(database.url("chaos", false))) {
+            SqlStateStore.migrate(connections);
+        }
+        for (int node = 0; node < NODES; node++) {
+            start(node);
+        }
+        awaitRecovery("all servers after the start");
     }
 
     private void cause(DurableFault fault, int node, int downMillis) throws IOException, InterruptedException {
         switch (fault) {
             case KILL_NODE -> {
-                say(name(node) + " is killed for " + downMillis + " ms");
-                process(node).destroyForcibly().waitFor();
+                progress(name(node) + " is killed for " + downMillis + " ms");
+                process(node).close();
                 Thread.sleep(downMillis);
                 start(node);
             }
             case KILL_DATABASE -> {
-                say("PostgreSQL is killed for " + downMillis + " ms");
+                progress("PostgreSQL is killed for " + downMillis + " ms");
                 database.killPrimary();
                 Thread.sleep(downMillis);
                 database.startPrimary();
             }
             case KILL_PGBOUNCER -> {
-                say("PgBouncer is killed for " + downMillis + " ms");
+                progress("PgBouncer is killed for " + downMillis + " ms");
                 database.killPgBouncer();
                 Thread.sleep(downMillis);
                 database.startPgBouncer();
             }
             case PROMOTE_STANDBY -> {
-                say("the primary is lost, and its standby is promoted after " + downMillis + " ms");
+                progress("the primary is lost, and its standby is promoted after " + downMillis + " ms");
                 database.losePrimary();
                 Thread.sleep(downMillis);
                 database.promoteStandby();
@@ -172,10 +232,10 @@ final class DurableScenario implements AutoCloseable {
                 .findFirst()
                 .orElse(preferred);
         if (!stopInTransaction(node)) {
-            say(name(node) + " was never caught in a transaction");
+            progress(name(node) + " was never caught in a transaction");
             return false;
         }
-        say(name(node) + " is stopped in a transaction");
+        progress(name(node) + " is stopped in a transaction");
         long begun = System.nanoTime();
         long mark = mark();
         Set<String> unaffected = servers();
@@ -188,7 +248,7 @@ final class DurableScenario implements AutoCloseable {
                     () -> silent(unaffected, mark));
         }
         await("all servers while a node is stopped", begun, RECOVERY_TIMEOUT, () -> silent(servers(), mark));
-        signal(node, "-CONT");
+        process(node).resume();
         awaitRecovery("all servers after a stopped node continues");
         return true;
     }
@@ -199,7 +259,7 @@ final class DurableScenario implements AutoCloseable {
         List<Set<String>> before = List.of();
         for (int tries = 0; tries < SPREAD_TRIES && !serversByNode().equals(before); tries++) {
             before = serversByNode();
-            command(process(0), DurableNode.REDISTRIBUTE);
+            process(0).send(DurableNode.REDISTRIBUTE);
             Thread.sleep(SPREAD_MILLIS);
             awaitRecovery("all servers after a redistribution");
         }
@@ -211,40 +271,27 @@ final class DurableScenario implements AutoCloseable {
                 .toList();
     }
 
-    private static void command(Process node, String line) throws IOException {
-        node.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
-        node.getOutputStream().flush();
-    }
-
     private boolean stopInTransaction(int node) throws InterruptedException {
         long begun = System.nanoTime();
         while (System.nanoTime() - begun < RECOVERY_TIMEOUT.toNanos()) {
-            signal(node, "-STOP");
+            process(node).pause();
             // PostgreSQL first finishes the statements that it has received.
             Thread.sleep(POLL_MILLIS);
             if (database.holdsRows(name(node))) {
                 return true;
             }
-            signal(node, "-CONT");
+            process(node).resume();
             Thread.sleep(POLL_MILLIS);
         }
         return false;
     }
 
-    private void signal(int node, String signal) {
-        SystemCommand.run("sh", "-c", "kill " + signal + " " + process(node).pid());
-    }
-
-    private Process process(int node) {
+    private Program process(int node) {
         return Objects.requireNonNull(nodes.get(node));
     }
 
     private static String name(int node) {
         return "node" + node;
-    }
-
-    private Path cookie() {
-        return folder.path().resolve("cookie");
     }
 
     private void start(int number) throws IOException {
@@ -256,33 +303,21 @@ final class DurableScenario implements AutoCloseable {
                 "--name=" + name(number),
                 "--port=" + ports.get(number),
                 "--hosts=" + hosts,
-                "--cookie-file=" + cookie(),
+                "--cookie-file=" + cookie,
                 // One node connects directly, so that each fault meets both kinds of connections.
                 "--database=" + database.url(name(number), number > 0),
-                "--clients=" + setting.clients(),
-                "--servers=" + setting.servers()));
-        if (setting.late()) {
+                "--clients=" + clients,
+                "--servers=" + serverCount));
+        if (bug() == InjectedBug.COMMIT_LATE) {
             options.add("--late");
         }
-        Process node = new ProcessBuilder(
-                        NodeJvm.command(name(number), setting.logLevel(), options.toArray(String[]::new)))
-                .redirectError(Redirect.INHERIT)
-                .start();
-        nodes.put(number, node);
-        Thread.ofVirtual().start(() -> listen(node));
-    }
-
-    private void listen(Process node) {
-        try (BufferedReader said = node.inputReader(StandardCharsets.UTF_8)) {
-            said.lines().forEach(accounts::hear);
-        } catch (IOException | UncheckedIOException e) {
-            // It was killed.
-        }
+        List<String> command = NodeJvm.command(name(number), logLevel(), options.toArray(String[]::new));
+        nodes.put(number, new Program(name(number), command, accounts::hear));
     }
 
     /// The servers that have clients.
     private Set<String> servers() {
-        return IntStream.range(0, Math.min(setting.servers(), setting.clients()))
+        return IntStream.range(0, Math.min(serverCount, clients))
                 .mapToObj(i -> "record-" + i)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -324,76 +359,37 @@ final class DurableScenario implements AutoCloseable {
             }
             Thread.sleep(POLL_MILLIS);
         }
-        longestSeconds.merge(check, secondsSince(begun), Math::max);
+        longestSeconds.merge(check, Times.secondsSince(begun), Math::max);
         return true;
     }
 
-    private static double secondsSince(long nanos) {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos) / 1e3;
-    }
-
-    private void stopClients() throws IOException, InterruptedException {
-        for (Process node : nodes.values()) {
-            command(node, "end");
+    private void stopClients() throws IOException {
+        for (Program node : nodes.values()) {
+            node.send("end");
         }
-        for (Process node : nodes.values()) {
-            if (!node.waitFor(RECOVERY_TIMEOUT)) {
+        for (Program node : nodes.values()) {
+            if (!node.awaitEnd(RECOVERY_TIMEOUT)) {
                 violations.add("the last requests of a node have no answers");
-                node.destroyForcibly().waitFor();
+                node.close();
             }
         }
     }
 
-    /// Reads each state as the next process of its server would.
-    private DurableReport check(double seconds) {
-        List<String> faults = new ArrayList<>(violations);
-        faults.addAll(accounts.failures());
+    /// Reads each state as the next process of its server would, and compares it with the acknowledgements.
+    ///
+    /// @return how often another process has taken over a state
+    private int checkStates() {
         int takeOvers = 0;
         try (HikariDataSource connections = DurableNode.connections(database.url("chaos", false));
                 SqlStateStore states = SqlStateStore.open(connections);
                 Node reader = Node.start("reader", Protocols.of(SequenceServer.class), Resources.of(states))) {
-            for (int i = 0; i < setting.servers(); i++) {
+            for (int i = 0; i < serverCount; i++) {
                 String id = "record-" + i;
                 SequenceServer.Page page = reader.call(reader.start(new SequenceServer(id)), new SequenceServer.Read());
-                faults.addAll(accounts.compare(id, page));
+                violations.addAll(accounts.compare(id, page));
                 takeOvers += Math.max(0, page.writers().size() - 1);
             }
         }
-        return new DurableReport(
-                setting.seed(),
-                seconds,
-                accounts.count(),
-                Collections.frequency(done, DurableFault.KILL_NODE),
-                Collections.frequency(done, DurableFault.KILL_DATABASE),
-                Collections.frequency(done, DurableFault.STOP_NODE),
-                Collections.frequency(done, DurableFault.PROMOTE_STANDBY),
-                Collections.frequency(done, DurableFault.KILL_PGBOUNCER),
-                takeOvers,
-                longestSeconds,
-                faults);
-    }
-
-    private void say(String what) {
-        setting.progress().accept(what);
-    }
-
-    private void end() {
-        nodes.values().forEach(Process::destroyForcibly);
-        try {
-            database.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException("PostgreSQL goes on", e);
-        }
-    }
-
-    @Override
-    public void close() {
-        end();
-        folder.close();
-        try {
-            Runtime.getRuntime().removeShutdownHook(shutdown);
-        } catch (IllegalStateException e) {
-            // It is running: this is the end of the process.
-        }
+        return takeOvers;
     }
 }

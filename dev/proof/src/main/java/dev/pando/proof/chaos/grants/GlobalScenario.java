@@ -1,162 +1,163 @@
 package dev.pando.proof.chaos.grants;
 
 import dev.pando.core.Token;
-import dev.pando.proof.chaos.grants.GrantsReport.Cycle;
-import dev.pando.proof.chaos.grants.GrantsReport.Share;
-import dev.pando.proof.chaos.grants.GrantsReport.Writes;
+import dev.pando.proof.chaos.grants.GrantsFigures.Share;
+import dev.pando.proof.chaos.grants.GrantsFigures.Writes;
 import dev.pando.proof.chaos.grants.OperationLog.Page;
-import dev.pando.proof.chaos.testbed.AgreedCycle;
-import dev.pando.proof.chaos.testbed.GrantsSnapshot;
+import dev.pando.proof.chaos.testbed.Choice;
 import dev.pando.proof.chaos.testbed.InjectedBug;
 import dev.pando.proof.chaos.testbed.NodeSettings;
+import dev.pando.proof.chaos.testbed.Outcome;
 import dev.pando.proof.chaos.testbed.RegistryOperation;
+import dev.pando.proof.chaos.testbed.Report;
 import dev.pando.proof.chaos.testbed.Request;
+import dev.pando.proof.chaos.testbed.Request.What;
+import dev.pando.proof.chaos.testbed.Scenario;
 import dev.pando.proof.chaos.testbed.Testbed;
+import dev.pando.proof.chaos.testbed.Times;
 import dev.pando.testkit.TemporaryFolder;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
-/// Lets faults happen to voters and holders of names, and looks after each whether all that was answered and
-/// written meanwhile is as one copy of the names would have it.
+/// `pando chaos global`: the history of a `GlobalRegistry` must be linearizable, and its fencing tokens must keep
+/// former holders from writing.
 ///
-/// Each turn has keys of its own. At its end nobody asks any more: then all nodes have to find the same holders,
-/// and when these have ended, none.
-final class GlobalScenario implements AutoCloseable {
+/// Each cycle has its own keys. At its end the workload pauses. All nodes must then find the same holders, and none
+/// once these have ended.
+@Command(
+        name = "global",
+        description =
+                "Partitions, stops and kills the leaders, holders and voters of a global registry on five nodes. Needs"
+                        + " Linux and root.")
+public final class GlobalScenario extends Scenario {
 
-    static final int NODES = 5;
+    private static final int NODES = 5;
 
     /// Until each node has been granted a name, before and after a fault.
     private static final long WORKS = Testbed.seconds(30);
     /// Until all nodes find the same.
     private static final long SETTLES = Testbed.seconds(20);
-    private static final long LOOK_AGAIN = Testbed.seconds(1) / 5;
     /// How long all goes on before a fault.
     private static final long CALM = Testbed.seconds(1);
 
-    private final long seed;
-    private final InjectedBug plant;
-    private final GrantsPlan plan;
-    private final Testbed testbed;
-    private final GrantsFaults disturb;
-    private final TemporaryFolder journals;
-    private final FencedSink fence;
-    private final OperationLog operationLog;
+    private static final int CYCLES_MAX = 100_000;
 
+    @Option(
+            names = "--minutes",
+            paramLabel = "N",
+            description = "For how long new faults begin. Default: ${DEFAULT-VALUE}.")
+    private int minutes = 5;
+
+    @Option(
+            names = "--cycles",
+            paramLabel = "N",
+            description = "How many faults at most. Default: as many as there is time for.")
+    private int cyclesMax = CYCLES_MAX;
+
+    @Option(
+            names = "--only",
+            paramLabel = "FAULT",
+            split = ",",
+            description =
+                    "Only these: kill-leader, cut-leader, split, ring, stop-leader, stop-holder, skew, replace-voter,"
+                            + " restart-voters.")
+    private List<String> only = new ArrayList<>();
+
+    private List<GrantsFault> kinds = List.of();
     private final Map<String, Map<String, Long>> operations = new TreeMap<>();
     private Optional<Token> highest = Optional.empty();
     private long agreed;
 
-    /// A run that has not begun.
-    GlobalScenario(long seed, List<GrantsFault> kinds, InjectedBug plant, String logLevel, Consumer<String> progress)
-            throws IOException {
-        this.seed = seed;
-        this.plant = plant;
-        this.plan = new GrantsPlan(seed, kinds, NODES);
-        this.journals = TemporaryFolder.create("chaos");
-        this.fence = new FencedSink(plant == InjectedBug.FORGET_FENCE);
-        this.operationLog = new OperationLog(fence);
-        this.testbed = new Testbed(new Testbed.Setting(
-                NODES,
-                NodeSettings.Work.GRANTS,
-                0,
-                plant,
-                Duration.ZERO,
-                logLevel,
-                progress,
-                journals.path().toString()));
-        this.disturb = new GrantsFaults(testbed, operationLog, journals, plant);
-        testbed.history().listen(operationLog::note);
+    public GlobalScenario() {
+        super(InjectedBug.FORGET_LOG, InjectedBug.IGNORE_LEASE, InjectedBug.STALE_READ, InjectedBug.FORGET_FENCE);
     }
 
-    /// Lets faults begin for a while, and ends early when the registry does not come back.
-    ///
-    /// @param cyclesMax how many there are at most
-    /// @throws IllegalStateException when the nodes do not find each other, or grant no names, to begin with
-    GrantsReport run(Duration time, int cyclesMax) throws IOException, InterruptedException {
-        testbed.open();
+    @Override
+    protected void validate() {
+        between("--minutes", minutes, 1, 10_000);
+        between("--cycles", cyclesMax, 1, CYCLES_MAX);
+        kinds = Choice.select("--only", only, List.of(GrantsFault.values()));
+    }
+
+    @Override
+    protected void run(Report report) throws IOException, InterruptedException {
+        TemporaryFolder journals = own(TemporaryFolder.create("chaos"));
+        OperationLog log = new OperationLog(own(new FencedSink(bug() == InjectedBug.FORGET_FENCE)));
+        history.listen(log::note);
+        openTestbed(NODES, NodeSettings.Work.GRANTS, 0);
+        testbed.journals(journals.path());
         testbed.grow(NODES);
+        GrantsPlan plan = new GrantsPlan(seed(), kinds, NODES);
+        GrantsFaults injector = new GrantsFaults(testbed, log, journals, bug());
         long begun = System.nanoTime();
-        List<Cycle> cycles = new ArrayList<>();
-        while (cycles.size() < cyclesMax && System.nanoTime() - begun < time.toNanos()) {
-            Cycle cycle = cycle(plan.next());
-            cycles.add(cycle);
-            cycle.faults().forEach(fault -> testbed.say("  " + fault));
-            if (cycle.again().isEmpty()) {
-                testbed.say("names are not granted again on all nodes: that is the end of it");
+        List<Outcome<GrantsFigures>> cycles = new ArrayList<>();
+        while (cycles.size() < cyclesMax && Times.secondsSince(begun) < minutes * 60) {
+            cycles.add(cycle(plan.next(), injector, log));
+            cycles.getLast().faults().forEach(fault -> progress("  " + fault));
+            if (cycles.getLast().figures().again().isEmpty()) {
+                progress("the run ends, since not all nodes are granted names again");
                 break;
             }
         }
-        double took = (System.nanoTime() - begun) / (Testbed.MILLI * 1_000);
-        return GrantsReport.of(seed, plant, cycles, operations, took);
+        GrantsFigures.summarize(cycles, report.put("operations", operations).put("seconds", Times.secondsSince(begun)));
     }
 
-    // ---- one fault
-
-    private Cycle cycle(GrantsCycle cycle) throws IOException, InterruptedException {
+    private Outcome<GrantsFigures> cycle(GrantsCycle cycle, GrantsFaults injector, OperationLog log)
+            throws IOException, InterruptedException {
         long begun = System.nanoTime();
-        testbed.members().values().forEach(member -> member.stands(Request.What.WORK, "", cycle.number()));
-        if (!awaitGrants(testbed.names(), begun)) {
-            throw new IllegalStateException("names are not granted on all nodes, though nothing happens to them");
+        askAll(What.WORK, cycle.number());
+        if (!testbed.poll(() -> idle(log, begun).isEmpty(), WORKS)) {
+            throw new IllegalStateException("not all nodes are granted names, even without a fault");
         }
         testbed.pass(CALM);
-        agreed = Math.max(agreed, index(look()));
-        GrantsFaults.Span span = disturb.by(cycle);
+        agreed = Math.max(agreed, index(askAll(What.LOOK, 0)));
+        GrantsFaults.Span span = injector.by(cycle);
         List<String> faults = new ArrayList<>(span.faults());
-        boolean works = awaitGrants(testbed.names(), span.healed());
+        boolean works = testbed.poll(() -> idle(log, span.healed()).isEmpty(), WORKS);
         if (!works) {
-            faults.add("no name is granted on " + String.join(", ", idle(span.healed())) + " within "
-                    + WORKS / Testbed.seconds(1) + " s");
+            faults.add("no name is granted on " + idle(log, span.healed()) + " within " + WORKS / Testbed.seconds(1)
+                    + " s");
         }
         faults.addAll(rest(cycle));
-        Page page = operationLog.take();
+        Page page = log.take();
         faults.addAll(violations(page, span));
-        GrantsReport.count(page.operations(), operations);
-        List<RegistryOperation> meanwhile =
+        page.operations().forEach(this::count);
+        List<RegistryOperation> during =
                 GrantsChecks.within(page.operations(), testbed.names(), span.begun(), span.ending());
-        return new Cycle(
-                cycle.number(),
-                cycle.fault().id(),
-                span.what(),
+        GrantsFigures figures = new GrantsFigures(
                 page.operations().size(),
                 page.operations().stream()
                         .filter(operation -> !operation.isAnswered())
                         .count(),
-                Share.of(meanwhile.stream()
-                        .filter(operation -> !span.alone().contains(operation.node()))
+                Share.of(during.stream()
+                        .filter(one -> !span.alone().contains(one.node()))
                         .toList()),
-                Share.of(meanwhile.stream()
-                        .filter(operation -> span.alone().contains(operation.node()))
+                Share.of(during.stream()
+                        .filter(one -> span.alone().contains(one.node()))
                         .toList()),
                 span.leaderless() ? next(page, testbed.names(), span.begun()) : Optional.empty(),
                 works ? again(page, span.healed()) : Optional.empty(),
-                Writes.of(page),
-                faults.size(),
-                AgreedCycle.few(faults));
+                Writes.of(page));
+        return Outcome.of(cycle.number(), cycle.fault(), span.what(), NODES, figures, faults);
     }
 
-    /// Waits until each of these nodes was granted a name that it has asked for since a moment.
-    private boolean awaitGrants(Collection<String> nodes, long since) throws InterruptedException {
-        long until = System.nanoTime() + WORKS;
-        while (!nodes.stream().allMatch(node -> operationLog.hasGranted(node, since))) {
-            if (System.nanoTime() - until > 0) {
-                return false;
-            }
-            testbed.pass(LOOK_AGAIN);
-        }
-        return true;
+    private void count(RegistryOperation operation) {
+        String outcome = operation.answer().map(answer -> answer.outcome().id()).orElse("unheard");
+        operations.computeIfAbsent(operation.kind().id(), _ -> new TreeMap<>()).merge(outcome, 1L, Long::sum);
     }
 
-    private List<String> idle(long since) {
+    /// The nodes that have no grant for a request made since a moment.
+    private List<String> idle(OperationLog log, long since) {
         return testbed.names().stream()
-                .filter(node -> !operationLog.hasGranted(node, since))
+                .filter(node -> !log.hasGranted(node, since))
                 .toList();
     }
 
@@ -166,7 +167,7 @@ final class GlobalScenario implements AutoCloseable {
                 .filter(operation -> nodes.contains(operation.node())
                         && operation.invoked() >= since
                         && operation.token().isPresent())
-                .map(operation -> (operation.returned() - since) / Testbed.MILLI)
+                .map(operation -> Times.millis(operation.returned() - since))
                 .min(Double::compare);
     }
 
@@ -181,11 +182,11 @@ final class GlobalScenario implements AutoCloseable {
 
     /// Has nobody ask any more, and then all holders end; says what the nodes do not agree on.
     private List<String> rest(GrantsCycle cycle) throws InterruptedException {
-        tell(Request.What.REST, 0);
+        askAll(What.REST, 0);
         List<String> faults = new ArrayList<>(settle(GrantsChecks::now));
-        tell(Request.What.TERMINATE, cycle.number());
+        askAll(What.TERMINATE, cycle.number());
         faults.addAll(settle(GrantsChecks::left));
-        Map<String, GrantsSnapshot> all = look();
+        Map<String, GrantsSnapshot> all = askAll(What.LOOK, 0);
         all.forEach((node, snapshot) -> snapshot.faults().forEach(fault -> faults.add(node + ": " + fault)));
         long index = index(all);
         if (index < agreed) {
@@ -200,54 +201,35 @@ final class GlobalScenario implements AutoCloseable {
         return all.values().stream().mapToLong(GrantsSnapshot::index).max().orElse(0);
     }
 
-    private void tell(Request.What what, int number) {
-        testbed.members().values().forEach(member -> member.stands(what, "", number));
+    private Map<String, GrantsSnapshot> askAll(What what, int count) {
+        return testbed.askAll(Request.of(what, count), GrantsSnapshot.class);
     }
 
-    private Map<String, GrantsSnapshot> look() {
-        Map<String, GrantsSnapshot> all = new TreeMap<>();
-        testbed.members().forEach((name, member) -> all.put(name, member.stands()));
-        return all;
-    }
-
-    /// Looks until nothing is wrong, or the time is up; says how the nodes stand then.
-    private List<String> settle(Function<Map<String, GrantsSnapshot>, List<String>> wrong) throws InterruptedException {
-        long until = System.nanoTime() + SETTLES;
-        Map<String, GrantsSnapshot> all = look();
-        List<String> faults = wrong.apply(all);
-        while (!faults.isEmpty() && System.nanoTime() - until < 0) {
-            testbed.pass(LOOK_AGAIN);
-            all = look();
-            faults = wrong.apply(all);
+    /// Repeats a check until it passes or the time is up, and returns its last violations.
+    private List<String> settle(Function<Map<String, GrantsSnapshot>, List<String>> check) throws InterruptedException {
+        if (testbed.poll(() -> check.apply(askAll(What.LOOK, 0)).isEmpty(), SETTLES)) {
+            return List.of();
         }
-        if (!faults.isEmpty()) {
-            all.forEach((node, snapshot) -> testbed.say("  " + node + ": " + snapshot.told()));
-        }
-        return faults;
+        Map<String, GrantsSnapshot> all = askAll(What.LOOK, 0);
+        all.forEach((node, snapshot) -> progress("  " + node + ": " + snapshot.told()));
+        return check.apply(all);
     }
 
     private List<String> violations(Page page, GrantsFaults.Span span) {
         List<String> faults = new ArrayList<>();
         GrantsChecks.histories(page).forEach((key, why) -> {
             faults.add(why);
-            testbed.say("all that was asked of " + key + ", in the order in which it was:");
+            progress("all that was asked of " + key + ", in the order in which it was:");
             page.operations().stream()
                     .filter(operation -> operation.key().equals(key))
-                    .forEach(operation -> testbed.say("  " + operation.told(span.begun())));
+                    .forEach(operation -> progress("  " + operation.told(span.begun())));
         });
         faults.addAll(GrantsChecks.tokens(page.operations(), highest));
         highest = GrantsChecks.highest(page.operations(), highest);
         faults.addAll(GrantsChecks.alone(page.operations(), span.alone(), span.begun(), span.ending()));
         faults.addAll(GrantsChecks.losses(page));
         faults.addAll(GrantsChecks.fence(page.writes()));
-        faults.addAll(testbed.history().newFaults());
+        faults.addAll(history.newFaults());
         return faults;
-    }
-
-    @Override
-    public void close() {
-        testbed.close();
-        fence.close();
-        journals.close();
     }
 }

@@ -1,8 +1,6 @@
 package dev.pando.proof.chaos.grants;
 
-import dev.pando.proof.chaos.testbed.PlannedFault;
 import dev.pando.proof.chaos.testbed.PlannedFault.Way;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
 
@@ -39,16 +37,10 @@ record GrantsCycle(int number, GrantsFault fault, List<Integer> order, long hold
     /// @param hit see [#hit]
     List<Way> lost(List<Integer> hit) {
         return switch (fault) {
-            case CUT_LEADER, SPLIT -> between(hit, others(hit));
-            case RING -> between(hit.subList(0, 1), hit.subList(1, 2));
+            case CUT_LEADER, SPLIT -> Way.between(hit, others(hit));
+            case RING -> Way.between(hit.subList(0, 1), hit.subList(1, 2));
             default -> List.of();
         };
-    }
-
-    private static List<Way> between(List<Integer> some, List<Integer> others) {
-        List<Way> ways = new ArrayList<>(PlannedFault.ways(some, others));
-        ways.addAll(PlannedFault.ways(others, some));
-        return ways;
     }
 
     /// Those who cannot reach a majority of the voters meanwhile, though they run.

@@ -1,9 +1,9 @@
 package dev.pando.proof.chaos.grants;
 
-import java.util.Locale;
+import dev.pando.proof.chaos.testbed.Choice;
 
 /// What can happen to a registry whose names a majority of voters grants.
-enum GrantsFault {
+enum GrantsFault implements Choice {
     /// The voter that leads is killed, and started again.
     KILL_LEADER,
     /// The voter that leads is cut off from all others.
@@ -21,10 +21,5 @@ enum GrantsFault {
     /// A node becomes a voter, and then another one is none any more.
     REPLACE_VOTER,
     /// All voters are killed at once, and started again.
-    RESTART_VOTERS;
-
-    /// As it is given on the command line, where case does not matter.
-    String id() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
+    RESTART_VOTERS
 }

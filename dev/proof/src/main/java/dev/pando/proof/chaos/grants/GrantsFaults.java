@@ -1,10 +1,11 @@
 package dev.pando.proof.chaos.grants;
 
-import dev.pando.proof.chaos.testbed.GrantsSnapshot;
 import dev.pando.proof.chaos.testbed.InjectedBug;
 import dev.pando.proof.chaos.testbed.Member;
 import dev.pando.proof.chaos.testbed.PlannedFault.Way;
+import dev.pando.proof.chaos.testbed.Program;
 import dev.pando.proof.chaos.testbed.Request;
+import dev.pando.proof.chaos.testbed.Request.What;
 import dev.pando.proof.chaos.testbed.Testbed;
 import dev.pando.testkit.TemporaryFolder;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /// Lets faults happen to those who vote, lead or hold names at the time.
@@ -55,11 +55,11 @@ final class GrantsFaults {
     private record Council(List<Integer> voters, int leader) {}
 
     /// See [Span].
-    private record Times(long begun, long ending, long healed, List<String> faults) {
+    private record Period(long begun, long ending, long healed, List<String> faults) {
         /// Of what was over in an instant.
-        static Times since(long begun) {
+        static Period since(long begun) {
             long now = System.nanoTime();
-            return new Times(begun, now, now, List.of());
+            return new Period(begun, now, now, List.of());
         }
     }
 
@@ -78,7 +78,7 @@ final class GrantsFaults {
                 cycle.fault().id() + " " + hit.stream().map(String::valueOf).collect(Collectors.joining(","));
         testbed.say("cycle " + cycle.number() + ": " + what);
         long hold = Duration.ofMillis(cycle.holdMillis()).toNanos();
-        Times times = switch (cycle.fault()) {
+        Period times = switch (cycle.fault()) {
             case KILL_LEADER -> killLeader(cycle, hit.getFirst());
             case RESTART_VOTERS -> restart(cycle, hit);
             case REPLACE_VOTER -> replace(hit.getFirst(), hit.getLast());
@@ -90,8 +90,8 @@ final class GrantsFaults {
                         () -> testbed.network().heal(lost));
             }
             case STOP_LEADER, STOP_HOLDER -> {
-                Member stopped = testbed.member(hit.getFirst());
-                yield hold(hold, stopped::pause, stopped::goOn);
+                Program stopped = testbed.member(hit.getFirst()).program();
+                yield hold(hold, stopped::pause, stopped::resume);
             }
             case SKEW -> hold(hold, () -> setClocks(hit, SKEW_MINUTES), () -> setClocks(hit, 0));
         };
@@ -105,11 +105,11 @@ final class GrantsFaults {
                 times.faults());
     }
 
-    private Times hold(long nanos, Runnable begin, Runnable end) throws InterruptedException {
+    private Period hold(long nanos, Runnable begin, Runnable end) throws InterruptedException {
         begin.run();
         long begun = System.nanoTime();
         testbed.pass(nanos);
-        Times times = Times.since(begun);
+        Period times = Period.since(begun);
         end.run();
         return times;
     }
@@ -119,7 +119,7 @@ final class GrantsFaults {
         long until = System.nanoTime() + LEADS;
         while (System.nanoTime() - until < 0) {
             for (Map.Entry<String, Member> member : testbed.members().entrySet()) {
-                GrantsSnapshot snapshot = member.getValue().stands();
+                GrantsSnapshot snapshot = member.getValue().ask(Request.of(What.LOOK), GrantsSnapshot.class);
                 if (snapshot.leader().equals(Optional.of(member.getKey()))) {
                     return new Council(
                             snapshot.voters().stream().map(this::number).toList(), number(member.getKey()));
@@ -134,7 +134,7 @@ final class GrantsFaults {
         return testbed.names().indexOf(name) + 1;
     }
 
-    private Times killLeader(GrantsCycle cycle, int leader) throws IOException, InterruptedException {
+    private Period killLeader(GrantsCycle cycle, int leader) throws IOException, InterruptedException {
         kill(List.of(leader));
         long killed = System.nanoTime();
         List<String> others =
@@ -145,22 +145,12 @@ final class GrantsFaults {
                 ? List.of()
                 : List.of("no name was granted within " + LEADS / Testbed.seconds(1) + " s without the leader");
         long ending = System.nanoTime();
-        return new Times(killed, ending, start(cycle, List.of(leader)), faults);
+        return new Period(killed, ending, start(cycle, List.of(leader)), faults);
     }
 
     /// Waits until one of these nodes was granted a name that it has asked for since a moment.
     private boolean awaitGrant(List<String> nodes, long since) throws InterruptedException {
-        return await(() -> nodes.stream().anyMatch(node -> operationLog.hasGranted(node, since)), since);
-    }
-
-    private boolean await(BooleanSupplier seen, long since) throws InterruptedException {
-        while (!seen.getAsBoolean()) {
-            if (System.nanoTime() - since > LEADS) {
-                return false;
-            }
-            testbed.pass(LOOK_AGAIN);
-        }
-        return true;
+        return testbed.poll(() -> nodes.stream().anyMatch(node -> operationLog.hasGranted(node, since)), LEADS);
     }
 
     private void kill(List<Integer> nodes) {
@@ -175,23 +165,24 @@ final class GrantsFaults {
         for (int node : nodes) {
             testbed.start(node);
         }
-        nodes.forEach(node -> testbed.member(node).stands(Request.What.WORK, "", cycle.number()));
+        nodes.forEach(node -> testbed.member(node).run(Request.of(What.WORK, cycle.number())));
         return System.nanoTime();
     }
 
-    private Times restart(GrantsCycle cycle, List<Integer> voters) throws IOException, InterruptedException {
+    private Period restart(GrantsCycle cycle, List<Integer> voters) throws IOException, InterruptedException {
         kill(voters);
         long killed = System.nanoTime();
         if (plant == InjectedBug.FORGET_LOG) {
             forget(cycle, voters.subList(0, FORGETFUL));
-            return new Times(killed, killed, start(cycle, voters.subList(FORGETFUL, voters.size())), List.of());
+            return new Period(killed, killed, start(cycle, voters.subList(FORGETFUL, voters.size())), List.of());
         }
         testbed.pass(VOTERLESS);
         List<String> others = cycle.others(voters).stream().map(testbed::name).toList();
-        boolean heard = await(() -> others.stream().allMatch(node -> operationLog.hasHeard(node, killed)), killed);
+        boolean heard = testbed.poll(
+                () -> others.stream().allMatch(node -> operationLog.hasHeard(node, killed)), LEADS - VOTERLESS);
         List<String> faults = heard ? List.of() : List.of("who asked without a voter was left waiting");
         long ending = System.nanoTime();
-        return new Times(killed, ending, start(cycle, voters), faults);
+        return new Period(killed, ending, start(cycle, voters), faults);
     }
 
     /// Has some voters start without their logs, and grant names before the others are back.
@@ -203,22 +194,23 @@ final class GrantsFaults {
         awaitGrant(voters.stream().map(testbed::name).toList(), started);
     }
 
-    private Times replace(int former, int next) {
+    private Period replace(int former, int next) {
         long begun = System.nanoTime();
         Member anybody = testbed.member(next);
-        List<String> faults = new ArrayList<>(
-                anybody.stands(Request.What.ADD, testbed.name(next), 0).faults());
-        faults.addAll(
-                anybody.stands(Request.What.REMOVE, testbed.name(former), 0).faults());
+        List<String> faults =
+                new ArrayList<>(anybody.ask(Request.of(What.ADD, testbed.name(next)), GrantsSnapshot.class)
+                        .faults());
+        faults.addAll(anybody.ask(Request.of(What.REMOVE, testbed.name(former)), GrantsSnapshot.class)
+                .faults());
         long ended = System.nanoTime();
-        return new Times(begun, ended, ended, faults);
+        return new Period(begun, ended, ended, faults);
     }
 
     /// Sets the first one's clock behind, the last one's ahead, and the others' in between.
     private void setClocks(List<Integer> nodes, int minutesApart) {
         for (int i = 0; i < nodes.size(); i++) {
             int ahead = (i - nodes.size() / 2) * minutesApart;
-            testbed.member(nodes.get(i)).stands(Request.What.SET_CLOCK, "", ahead);
+            testbed.member(nodes.get(i)).run(Request.of(What.SET_CLOCK, ahead));
         }
     }
 }

@@ -14,10 +14,9 @@ import dev.pando.core.Token;
 import dev.pando.global.GlobalConfig;
 import dev.pando.global.GlobalRegistry;
 import dev.pando.global.GlobalStatus;
+import dev.pando.proof.chaos.names.NamesSnapshot.Found;
 import dev.pando.proof.chaos.testbed.CallLog;
-import dev.pando.proof.chaos.testbed.GrantsSnapshot;
 import dev.pando.proof.chaos.testbed.InjectedBug;
-import dev.pando.proof.chaos.testbed.NamesSnapshot.Found;
 import dev.pando.proof.chaos.testbed.NodeLine;
 import dev.pando.proof.chaos.testbed.NodeSettings;
 import dev.pando.proof.chaos.testbed.RegistryOperation.Answer;
@@ -170,19 +169,11 @@ public final class GrantsWorkload implements Workload {
         boolean quits = chance.nextBoolean();
         boolean straggles = chance.nextInt(STRAGGLERS_EVERY) == 0;
         Pid holder = node.spawn(() -> hold(key, quits, straggles));
-        Answer answer = kind == Kind.REGISTER
-                ? tell(
-                        kind,
-                        key,
-                        Optional.of(holder),
-                        PATIENCE,
-                        () -> Answer.of(registry.register(key.toString(), holder, 0, PATIENCE)))
-                : tell(
-                        kind,
-                        key,
-                        Optional.of(holder),
-                        GlobalRegistry.PATIENCE,
-                        () -> Answer.granted(registry.reregister(key.toString(), holder, 0)));
+        Supplier<Answer> operation = kind == Kind.REGISTER
+                ? () -> Answer.of(registry.register(key.toString(), holder, 0, PATIENCE))
+                : () -> Answer.granted(registry.reregister(key.toString(), holder, 0));
+        Duration timeout = kind == Kind.REGISTER ? PATIENCE : GlobalRegistry.PATIENCE;
+        Answer answer = tell(kind, key, Optional.of(holder), timeout, operation);
         if (answer.outcome() == Outcome.GRANTED) {
             int longest = chance.nextInt(LONG_LIVES_EVERY) == 0 ? LONG_LIFE_MILLIS_MAX : LIFE_MILLIS_MAX;
             node.send(holder, new Granted(Duration.ofMillis(chance.nextInt(longest))));
@@ -302,27 +293,26 @@ public final class GrantsWorkload implements Workload {
     // ---- what is told
 
     @Override
-    public NodeLine.Answered answer(Request ask) {
+    public Object answer(Request ask) {
         List<String> faults = new ArrayList<>();
         switch (ask.what()) {
             case LOOK -> {}
             case WORK -> {
                 calls.forget();
                 forgotten = registry.status().forgotten();
-                turn = ask.names();
+                turn = ask.count();
             }
             case REST -> turn = 0;
-            case TERMINATE -> over = ask.names();
-            case SET_CLOCK -> clock.ahead(Duration.ofMinutes(ask.names()));
+            case TERMINATE -> over = ask.count();
+            case SET_CLOCK -> clock.ahead(Duration.ofMinutes(ask.count()));
             case ADD -> regroup(ask, registry::addVoter).ifPresent(faults::add);
             case REMOVE -> regroup(ask, registry::removeVoter).ifPresent(faults::add);
-            case SNAPSHOT, CALLS, FLOOD, START, WAIT, COMPUTE, LEAVE ->
-                throw new IllegalArgumentException("there are only names that a majority grants here");
+            default -> throw ask.unsupported();
         }
         faults.addAll(calls.faults());
         faults.addAll(restarted());
         faults.addAll(forgotten());
-        return new NodeLine.Stands(ask.number(), look(faults));
+        return look(faults);
     }
 
     private static Optional<String> regroup(Request ask, BiFunction<NodeName, Duration, List<NodeName>> change) {

@@ -5,7 +5,7 @@
 /// - The faults: [GrantsPlan] draws them, and [GrantsFaults] carries them out.
 /// - The checks: [OperationLog] has all operations and writes, [GrantsChecks] compares them with
 ///   [GrantsModel], and [FencedSink] is the sink.
-/// - The report: [GrantsReport] and [GrantsText].
+/// - The report: [GrantsFigures].
 @NullMarked
 package dev.pando.proof.chaos.grants;
 

@@ -2,7 +2,7 @@ package dev.pando.proof.chaos.names;
 
 import dev.pando.core.Pid;
 import dev.pando.core.Token;
-import dev.pando.proof.chaos.testbed.NamesSnapshot.Held;
+import dev.pando.proof.chaos.names.NamesSnapshot.Held;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -1,9 +1,8 @@
 package dev.pando.proof.chaos.names;
 
 import dev.pando.core.Pid;
-import dev.pando.proof.chaos.testbed.NamesSnapshot;
-import dev.pando.proof.chaos.testbed.NamesSnapshot.Found;
-import dev.pando.proof.chaos.testbed.NamesSnapshot.Held;
+import dev.pando.proof.chaos.names.NamesSnapshot.Found;
+import dev.pando.proof.chaos.names.NamesSnapshot.Held;
 import dev.pando.testkit.SingleOwner;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -13,10 +13,9 @@ import dev.pando.core.RegistryEntry;
 import dev.pando.core.RegistryNotice;
 import dev.pando.core.Self;
 import dev.pando.horde.HordeRegistry;
+import dev.pando.proof.chaos.names.NamesSnapshot.Found;
+import dev.pando.proof.chaos.names.NamesSnapshot.Held;
 import dev.pando.proof.chaos.testbed.InjectedBug;
-import dev.pando.proof.chaos.testbed.NamesSnapshot;
-import dev.pando.proof.chaos.testbed.NamesSnapshot.Found;
-import dev.pando.proof.chaos.testbed.NamesSnapshot.Held;
 import dev.pando.proof.chaos.testbed.NodeLine;
 import dev.pando.proof.chaos.testbed.NodeSettings;
 import dev.pando.proof.chaos.testbed.Request;
@@ -263,21 +262,19 @@ public final class NamesWorkload implements Workload {
     }
 
     @Override
-    public NodeLine.Answered answer(Request ask) {
-        return switch (ask.what()) {
+    public Object answer(Request request) {
+        switch (request.what()) {
             case WORK -> {
-                share = ask.names();
+                share = request.count();
                 server = server.or(() -> node.whereis(new Name(names.toString())));
-                yield new NodeLine.Named(ask.number(), NamesSnapshot.count(node.incarnation(), names.count()));
             }
-            case REST -> {
-                share = 0;
-                yield new NodeLine.Named(ask.number(), NamesSnapshot.count(node.incarnation(), names.count()));
+            case REST -> share = 0;
+            case LOOK -> {
+                return look();
             }
-            case LOOK -> new NodeLine.Named(ask.number(), look());
-            case SNAPSHOT, CALLS, FLOOD, START, TERMINATE, WAIT, ADD, REMOVE, SET_CLOCK, COMPUTE, LEAVE ->
-                throw new IllegalArgumentException("there are only names here");
-        };
+            default -> throw request.unsupported();
+        }
+        return names.count();
     }
 
     private synchronized NamesSnapshot look() {

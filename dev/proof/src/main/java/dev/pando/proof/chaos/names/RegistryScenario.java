@@ -1,36 +1,41 @@
 package dev.pando.proof.chaos.names;
 
-import dev.pando.proof.chaos.names.NamesReport.Cycle;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pando.proof.chaos.network.NetworkChecks;
-import dev.pando.proof.chaos.testbed.AgreedCycle;
 import dev.pando.proof.chaos.testbed.Agreement;
+import dev.pando.proof.chaos.testbed.Convergence;
 import dev.pando.proof.chaos.testbed.Fault;
-import dev.pando.proof.chaos.testbed.History;
-import dev.pando.proof.chaos.testbed.History.Event;
 import dev.pando.proof.chaos.testbed.InjectedBug;
-import dev.pando.proof.chaos.testbed.Member;
-import dev.pando.proof.chaos.testbed.NamesSnapshot;
 import dev.pando.proof.chaos.testbed.NodeSettings;
+import dev.pando.proof.chaos.testbed.Outcome;
 import dev.pando.proof.chaos.testbed.Plan;
 import dev.pando.proof.chaos.testbed.PlannedFault;
+import dev.pando.proof.chaos.testbed.PlannedScenario;
+import dev.pando.proof.chaos.testbed.Report;
+import dev.pando.proof.chaos.testbed.Request;
+import dev.pando.proof.chaos.testbed.Request.What;
 import dev.pando.proof.chaos.testbed.Testbed;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
-/// Carries a plan out with nodes that hold names of one registry, and looks after each fault whether all find the
-/// same, and what they should.
+/// `pando chaos registry`: after each fault, all nodes must find the same, correct holders in a `HordeRegistry`.
 ///
-/// Nobody claims a name any more from just before the end of a fault, so that there is a moment from which on all
-/// agree. In every fourth cycle they go on until after all nodes have met again; that moment says nothing then.
-final class RegistryScenario implements AutoCloseable {
+/// The workload pauses just before the fault ends, so that convergence can be timed. In every fourth cycle it goes on
+/// through the merge instead.
+@Command(
+        name = "registry",
+        description =
+                "Partitions, slows, stops and kills nodes while their processes register, update and release names."
+                        + " Needs Linux and root.")
+public final class RegistryScenario extends PlannedScenario<RegistryScenario.Figures> {
 
     private static final long FILL = Testbed.seconds(30);
     private static final long AGREE = Testbed.seconds(60);
@@ -39,12 +44,19 @@ final class RegistryScenario implements AutoCloseable {
     /// How long the others go on without a node that was killed.
     private static final long WITHOUT = Testbed.seconds(3);
 
-    private final Plan plan;
-    private final InjectedBug plant;
-    private final long agree;
-    private final int names;
-    private final Testbed testbed;
-    private final History history;
+    private static final int NAMES_MAX = 20_000;
+
+    @Option(
+            names = "--names",
+            paramLabel = "N",
+            description = "About how many names are held, 10 to " + NAMES_MAX + ". Default: ${DEFAULT-VALUE}.")
+    private int names = 1_000;
+
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "How many nodes the last cycles have, 3 to 5. Default: ${DEFAULT-VALUE}.")
+    private int nodes = Plan.NODES_MAX;
 
     /// What the last look found in the nodes' logs, and counted, by the nodes and their starts.
     private Map<String, List<String>> known = Map.of();
@@ -60,50 +72,49 @@ final class RegistryScenario implements AutoCloseable {
         }
     }
 
-    private record Found(Optional<Agreement> agreement, Map<String, NamesSnapshot> nodes) {
-        List<String> now() {
-            List<String> faults = new ArrayList<>();
-            if (agreement.isEmpty()) {
-                faults.add("not all nodes find what is held in time");
-            }
-            faults.addAll(NamesChecks.now(nodes));
-            return faults;
-        }
-    }
-
-    /// A run that has not begun.
-    ///
-    /// @param stop how long a process is stopped
-    RegistryScenario(
-            Plan plan,
-            InjectedBug plant,
-            int nodes,
+    /// @param names how many were held after the fault
+    /// @param granted how many claims the surviving nodes granted in this cycle
+    record Figures(
             int names,
-            Duration stop,
-            String logLevel,
-            Consumer<String> progress) {
-        this.plan = plan;
-        this.plant = plant;
-        this.agree = plant == InjectedBug.NONE ? AGREE : AGREE_PLANTED;
-        this.names = names;
-        this.testbed = new Testbed(
-                new Testbed.Setting(nodes, NodeSettings.Work.NAMES, names, plant, stop, logLevel, progress));
-        this.history = testbed.history();
+            long granted,
+            long conflicts,
+            @JsonUnwrapped Convergence convergence) implements Convergence.Figures {
+        static final Figures NONE = new Figures(0, 0, 0, Convergence.NONE);
     }
 
-    /// Carries it out.
-    ///
-    /// @throws IllegalStateException when the nodes do not find each other, or do not come to hold names, to begin
-    ///     with
-    NamesReport run() throws IOException, InterruptedException {
-        long begun = System.nanoTime();
-        List<Cycle> cycles = testbed.play(plan, this::cycle, Cycle::failed);
-        double took = (System.nanoTime() - begun) / (Testbed.MILLI * 1_000);
-        return NamesReport.of(plan.seed(), plant, names, cycles, testbed.leftOut(), took);
+    private record Found(Optional<Agreement> agreement, Map<String, NamesSnapshot> nodes) {}
+
+    public RegistryScenario() {
+        super(
+                InjectedBug.HOLD_UNGRANTED,
+                InjectedBug.FORGET_GRANT,
+                InjectedBug.SWALLOW_CONFLICT,
+                InjectedBug.TELL_TWICE,
+                InjectedBug.SKIP_UPDATE,
+                InjectedBug.MISS_NOTICES);
     }
 
-    private Cycle cycle(PlannedFault cycle) throws IOException, InterruptedException {
-        boolean busy = AgreedCycle.isBusy(cycle);
+    @Override
+    protected int nodesMax() {
+        return nodes;
+    }
+
+    @Override
+    protected void validate() {
+        between("--names", names, 10, NAMES_MAX);
+        between("--nodes", nodes, Plan.NODES_MIN, Plan.NODES_MAX);
+        super.validate();
+    }
+
+    @Override
+    protected void run(Report report) throws IOException, InterruptedException {
+        openTestbed(nodes, NodeSettings.Work.NAMES, names);
+        report.put("names", names).putAll(Convergence.summarize(Outcome.figuresOf(play(report, Figures.NONE))));
+    }
+
+    @Override
+    protected Figures cycle(PlannedFault cycle, List<String> violations) throws IOException, InterruptedException {
+        boolean busy = Convergence.isBusy(cycle);
         fill();
         history.forgetSamples();
         int from = history.size();
@@ -114,73 +125,42 @@ final class RegistryScenario implements AutoCloseable {
                     testbed.pass(WITHOUT);
                 }
                 if (!busy) {
-                    rest();
+                    testbed.sendAll(Request.of(What.REST));
                 }
             }
         });
         if (busy) {
             testbed.passTogether(span);
-            rest();
+            testbed.sendAll(Request.of(What.REST));
         }
-        Testbed.Looked<Found> looked = testbed.lookWhenQuiet(cycle, span.healed(), this::look);
-        List<Event> events = history.since(from);
-        List<String> faults = new ArrayList<>(looked.faults());
-        looked.found().ifPresent(found -> {
-            faults.addAll(found.now());
-            faults.addAll(newlyLogged(found.nodes()));
-        });
-        faults.addAll(history.newFaults());
-        Counts counts = looked.found().map(found -> newlyCounted(found.nodes())).orElse(new Counts(0, 0));
-        return new Cycle(
-                cycle.number(),
-                cycle.fault().id(),
-                cycle.what(),
-                cycle.nodes(),
-                looked.found().map(found -> held(found.nodes())).orElse(0),
-                counts.granted(),
-                counts.conflicts(),
-                busy,
-                AgreedCycle.Took.of(
-                        span.healed(),
-                        events,
-                        busy,
-                        looked.found().isPresent(),
-                        looked.found().flatMap(Found::agreement)),
-                faults.size(),
-                AgreedCycle.few(faults));
+        Found found = testbed.lookWhenQuiet(cycle, span.healed(), violations, this::look)
+                .orElse(null);
+        if (found == null) {
+            return Figures.NONE;
+        }
+        if (found.agreement().isEmpty()) {
+            violations.add("not all nodes find what is held in time");
+        }
+        violations.addAll(NamesChecks.now(found.nodes()));
+        violations.addAll(newlyLogged(found.nodes()));
+        Counts counts = newlyCounted(found.nodes());
+        Convergence convergence = Convergence.of(cycle, span.healed(), history.since(from), found.agreement());
+        return new Figures(held(found.nodes()), counts.granted(), counts.conflicts(), convergence);
     }
 
     /// Has all nodes claim names until there are about as many as there are to be.
     private void fill() throws InterruptedException {
-        Collection<Member> all = testbed.members().values();
-        long until = System.nanoTime() + FILL;
-        while (fewest(all) * 10 < names * 9) {
-            if (System.nanoTime() - until > 0) {
-                throw new IllegalStateException("the nodes do not come to hold " + names + " names");
-            }
-            testbed.pass(Testbed.seconds(1) / 4);
+        Request work = Request.of(What.WORK, names / testbed.names().size());
+        if (!testbed.poll(
+                () -> Collections.min(testbed.askAll(work, Integer.class).values()) * 10 >= names * 9, FILL)) {
+            throw new IllegalStateException("the nodes do not come to hold " + names + " names");
         }
     }
 
-    /// Has all claim names, and asks how many that node finds that finds the fewest.
-    private int fewest(Collection<Member> all) {
-        int fewest = names;
-        for (Member member : all) {
-            fewest = Math.min(fewest, member.work(names / all.size()));
-        }
-        return fewest;
-    }
-
-    private void rest() {
-        testbed.members().values().forEach(Member::rest);
-    }
-
-    /// Waits until all agree, or a node notices something, and asks each.
     private Found look() throws InterruptedException {
-        testbed.awaitAgreement(agree);
-        Map<String, NamesSnapshot> nodes = new TreeMap<>();
-        testbed.members().forEach((name, member) -> nodes.put(name, member.names()));
-        return new Found(testbed.agreement(), nodes);
+        testbed.awaitAgreement(bug() == InjectedBug.NONE ? AGREE : AGREE_PLANTED);
+        Map<String, NamesSnapshot> snapshots = testbed.askAll(Request.of(What.LOOK), NamesSnapshot.class);
+        return new Found(testbed.agreement(), snapshots);
     }
 
     // ---- what came of it
@@ -221,10 +201,5 @@ final class RegistryScenario implements AutoCloseable {
                 .flatMap(snapshot -> snapshot.held().stream())
                 .filter(NamesSnapshot.Held::isOwed)
                 .count();
-    }
-
-    @Override
-    public void close() {
-        testbed.close();
     }
 }

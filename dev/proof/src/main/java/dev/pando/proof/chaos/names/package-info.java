@@ -1,7 +1,5 @@
-/// `pando chaos registry`: the names of a `HordeRegistry`. Start with [RegistryScenario].
-///
-/// - On the nodes: [NamesWorkload] claims names, each as a [Claim].
-/// - [NamesChecks] compares what the nodes find; [NamesReport] and [NamesText] are the report.
+/// `pando chaos registry`: the names of a `HordeRegistry`. Start with [RegistryScenario]. On the nodes,
+/// [NamesWorkload] makes [Claim]s, and [NamesChecks] compares what the nodes find.
 @NullMarked
 package dev.pando.proof.chaos.names;
 

@@ -14,7 +14,6 @@ import dev.pando.core.Ref;
 import dev.pando.core.Self;
 import dev.pando.core.Signal;
 import dev.pando.core.Step;
-import dev.pando.proof.chaos.testbed.TalkSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

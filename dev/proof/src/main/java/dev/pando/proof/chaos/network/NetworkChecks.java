@@ -1,11 +1,10 @@
 package dev.pando.proof.chaos.network;
 
+import dev.pando.proof.chaos.network.TalkSnapshot.Arm;
+import dev.pando.proof.chaos.network.TalkSnapshot.Heard;
+import dev.pando.proof.chaos.network.TalkSnapshot.Run;
+import dev.pando.proof.chaos.network.TalkSnapshot.Told;
 import dev.pando.proof.chaos.testbed.History.Event;
-import dev.pando.proof.chaos.testbed.TalkSnapshot;
-import dev.pando.proof.chaos.testbed.TalkSnapshot.Arm;
-import dev.pando.proof.chaos.testbed.TalkSnapshot.Heard;
-import dev.pando.proof.chaos.testbed.TalkSnapshot.Run;
-import dev.pando.proof.chaos.testbed.TalkSnapshot.Told;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

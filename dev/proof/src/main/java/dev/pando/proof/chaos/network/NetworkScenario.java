@@ -1,44 +1,48 @@
 package dev.pando.proof.chaos.network;
 
 import dev.pando.cluster.NodeDown.Reason;
+import dev.pando.proof.chaos.network.TalkSnapshot.Trips;
 import dev.pando.proof.chaos.testbed.Fault;
-import dev.pando.proof.chaos.testbed.History;
 import dev.pando.proof.chaos.testbed.History.Event;
 import dev.pando.proof.chaos.testbed.InjectedBug;
 import dev.pando.proof.chaos.testbed.Member;
-import dev.pando.proof.chaos.testbed.NetworkReport;
-import dev.pando.proof.chaos.testbed.NetworkReport.Cycle;
 import dev.pando.proof.chaos.testbed.NodeSettings;
-import dev.pando.proof.chaos.testbed.Plan;
+import dev.pando.proof.chaos.testbed.Outcome;
 import dev.pando.proof.chaos.testbed.PlannedFault;
+import dev.pando.proof.chaos.testbed.PlannedScenario;
+import dev.pando.proof.chaos.testbed.Report;
 import dev.pando.proof.chaos.testbed.Request;
-import dev.pando.proof.chaos.testbed.TalkSnapshot;
-import dev.pando.proof.chaos.testbed.TalkSnapshot.Trips;
+import dev.pando.proof.chaos.testbed.Request.What;
 import dev.pando.proof.chaos.testbed.Testbed;
+import dev.pando.proof.chaos.testbed.Times;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import picocli.CommandLine.Command;
 
-/// Carries a plan out with nodes that talk to each other, and looks after each fault at what came of that.
-///
-/// Reads from top to bottom: one cycle, those beside it, what is looked at.
-final class NetworkScenario implements AutoCloseable {
+/// `pando chaos network`: after each fault, the guarantees of messages, calls, links, monitors and node events must
+/// hold between all pairs of nodes, and detection and merge must be fast enough.
+@Command(
+        name = "network",
+        description =
+                "Partitions, slows, stops and kills three or four nodes that send to, call, link to and monitor each"
+                        + " other. Needs Linux and root.")
+public final class NetworkScenario extends PlannedScenario<NetworkScenario.Figures> {
 
     private static final long FLOW = Testbed.seconds(15);
-    private static final double MILLI = Testbed.MILLI;
-    static final int NODES_MAX = 4;
 
-    private final Plan plan;
-    private final InjectedBug plant;
-    private final Testbed testbed;
-    private final History history;
+    // The limits, in milliseconds.
+    private static final double REMERGE_MEDIAN = 3_000;
+    private static final double REMERGE_MAX = 10_000;
+    private static final double KILL_MEDIAN = 500;
+    private static final double SILENCE_MAX = 7_000;
+    static final double ROUND_TRIP_MAX = 50;
 
     /// What the last look found in the nodes' logs, by whose they are and their starts.
     private Map<String, List<String>> known = Map.of();
@@ -69,71 +73,112 @@ final class NetworkScenario implements AutoCloseable {
     /// @param logged what the logs have of all cycles so far, by whose they are
     private record Found(List<String> now, Map<String, List<String>> logged, int pairs) {}
 
-    /// A run that has not begun.
-    ///
-    /// @param stop how long a process is stopped
-    NetworkScenario(Plan plan, InjectedBug plant, Duration stop, String logLevel, Consumer<String> progress) {
-        this.plan = plan;
-        this.plant = plant;
-        this.testbed =
-                new Testbed(new Testbed.Setting(NODES_MAX, NodeSettings.Work.TALK, 0, plant, stop, logLevel, progress));
-        this.history = testbed.history();
+    /// @param noticed the detection time of each node that had to detect a loss
+    /// @param roundTrip the worst measurable one between healthy nodes
+    /// @param hiccup the longest pause of a healthy node's process
+    /// @param unmeasurable round trips that were too slow only because the measuring process was paused
+    /// @param gone from the kill until the process was gone, and with it its connections
+    /// @param bystanders sessions that ended between nodes that the fault did not separate
+    /// @param pairs ordered pairs of nodes that were checked
+    record Figures(
+            List<Double> noticed,
+            Optional<Double> remerge,
+            Optional<Double> roundTrip,
+            Optional<Double> hiccup,
+            long unmeasurable,
+            Optional<Double> gone,
+            int events,
+            int bystanders,
+            int pairs)
+            implements Remerged {
+        static final Figures NONE = new Figures(
+                List.of(), Optional.empty(), Optional.empty(), Optional.empty(), 0, Optional.empty(), 0, 0, 0);
     }
 
-    /// Carries it out.
-    ///
-    /// @throws IllegalStateException when the nodes do not find each other to begin with
-    NetworkReport run() throws IOException, InterruptedException {
-        long begun = System.nanoTime();
-        List<Cycle> cycles = testbed.play(plan, this::cycle, Cycle::failed);
-        double took = (System.nanoTime() - begun) / (MILLI * 1_000);
-        return NetworkReport.of(plan.seed(), plant, cycles, testbed.leftOut(), took);
+    public NetworkScenario() {
+        super(InjectedBug.DROP_SESSIONS, InjectedBug.DROP_SIGNALS);
     }
 
-    // ---- one cycle
+    @Override
+    protected int nodesMax() {
+        return 4;
+    }
 
-    private Cycle cycle(PlannedFault cycle) throws IOException, InterruptedException {
+    @Override
+    protected void run(Report report) throws IOException, InterruptedException {
+        openTestbed(nodesMax(), NodeSettings.Work.TALK, 0);
+        summarize(play(report, Figures.NONE), report);
+    }
+
+    static void summarize(List<Outcome<Figures>> cycles, Report report) {
+        List<Figures> stops = Outcome.figuresOf(cycles, Fault.STOP);
+        Times detection = noticed(cycles, Fault.CUT_2_1, Fault.CUT_2_2, Fault.CUT_3_1, Fault.CUT_1_1_1);
+        Times remerge = Times.of(Outcome.figuresOf(cycles), Figures::remerge);
+        Times killed = noticed(cycles, Fault.KILL);
+        Times hung = noticed(cycles, Fault.STOP);
+        Times trips = Times.of(stops, Figures::roundTrip);
+        report.put("detection", detection)
+                .put("remerge", remerge)
+                .put("killNoticed", killed)
+                .put("hungNoticed", hung)
+                .put("hungRoundTrip", trips)
+                .put(
+                        "unmeasurable",
+                        stops.stream().mapToLong(Figures::unmeasurable).sum());
+        atMost(report, "median time to re-merge", remerge.median(), REMERGE_MEDIAN);
+        atMost(report, "longest time to re-merge", remerge.max(), REMERGE_MAX);
+        atMost(report, "median time to detect a kill", killed.median(), KILL_MEDIAN);
+        atMost(report, "longest time to detect a partition", detection.max(), SILENCE_MAX);
+        atMost(report, "longest time to detect a stopped process", hung.max(), SILENCE_MAX);
+        atMost(report, "longest round trip beside a stopped process", trips.max(), ROUND_TRIP_MAX);
+    }
+
+    private static Times noticed(List<Outcome<Figures>> cycles, Fault... kinds) {
+        return Times.of(Outcome.figuresOf(cycles, kinds).stream()
+                .flatMap(cycle -> cycle.noticed().stream())
+                .toList());
+    }
+
+    private static void atMost(Report report, String what, Optional<Double> millis, double limit) {
+        if (millis.orElse(0.0) > limit) {
+            report.violations(List.of(
+                    what + ": " + Math.round(millis.orElseThrow()) + " ms, limit " + Math.round(limit) + " ms"));
+        }
+    }
+
+    @Override
+    protected Figures cycle(PlannedFault cycle, List<String> violations) throws IOException, InterruptedException {
         int from = history.size();
         Watch watch = new Watch();
         Testbed.Span span = testbed.disturb(cycle, watch);
-        Testbed.Looked<Found> looked = testbed.lookWhenQuiet(cycle, span.healed(), this::look);
+        Optional<Found> looked = testbed.lookWhenQuiet(cycle, span.healed(), violations, this::look);
         List<Event> events = history.since(from);
-        List<String> faults = new ArrayList<>(looked.faults());
-        looked.found().ifPresent(found -> {
-            faults.addAll(found.now());
-            found.logged().forEach((whose, all) -> faults.addAll(added(whose, all)));
+        looked.ifPresent(found -> {
+            violations.addAll(found.now());
+            found.logged().forEach((whose, all) -> violations.addAll(added(whose, all)));
             known = found.logged();
         });
-        Optional<Double> remerge =
-                looked.found().map(_ -> Math.max(0, (Testbed.last(events, span.healed()) - span.healed()) / MILLI));
-        faults.addAll(NetworkChecks.events(history.since(0), from, reasons(cycle.fault())));
-        List<Double> noticed = noticed(cycle, events, span, faults);
+        violations.addAll(NetworkChecks.events(history.since(0), from, reasons(cycle.fault())));
         watch.beside.ifPresent(beside -> {
-            faults.addAll(beside.unanswered());
+            violations.addAll(beside.unanswered());
             if (cycle.fault() == Fault.STOP) {
-                faults.addAll(beside.unmeasured());
+                violations.addAll(beside.unmeasured());
             }
         });
-        faults.addAll(history.newFaults());
         int bystanders = bystanders(cycle, events);
         if (bystanders > 0 && cycle.fault().isClean()) {
-            faults.add(bystanders + " sessions ended between nodes that nothing parted");
+            violations.add(bystanders + " sessions ended between nodes that the fault did not separate");
         }
-        return new Cycle(
-                cycle.number(),
-                cycle.fault().id(),
-                cycle.what(),
-                cycle.nodes(),
-                noticed,
-                remerge,
+        return new Figures(
+                noticed(cycle, events, span, violations),
+                looked.map(_ -> Times.millis(Testbed.merged(events, span.healed()) - span.healed())),
                 watch.beside.flatMap(Beside::roundTrip),
                 watch.beside.map(Beside::hiccup),
                 watch.beside.map(Beside::unmeasurable).orElse(0L),
                 span.gone(),
                 events.size(),
                 bystanders,
-                looked.found().map(Found::pairs).orElse(0),
-                faults);
+                looked.map(Found::pairs).orElse(0));
     }
 
     /// Looks after those that nothing happens to while a process is stopped or killed, and floods the stopped one.
@@ -142,14 +187,14 @@ final class NetworkScenario implements AutoCloseable {
 
         @Override
         public void before(PlannedFault cycle) {
-            others(cycle).forEach(other -> other.ask(Request.What.REST));
+            others(cycle).forEach(other -> other.run(Request.of(What.REST)));
         }
 
         @Override
         public void begun(PlannedFault cycle) {
             if (cycle.fault() == Fault.STOP) {
                 // All that lies between them fills up.
-                others(cycle).forEach(other -> other.ask(Request.What.FLOOD, testbed.name(cycle.victim())));
+                others(cycle).forEach(other -> other.run(Request.of(What.FLOOD, testbed.name(cycle.victim()))));
             }
         }
 
@@ -170,7 +215,7 @@ final class NetworkScenario implements AutoCloseable {
     /// How those fare that nothing happens to.
     private static Beside beside(List<Member> others) {
         Map<String, TalkSnapshot> all = new TreeMap<>();
-        others.forEach(member -> all.put(member.name(), member.ask(Request.What.SNAPSHOT)));
+        others.forEach(member -> all.put(member.name(), member.ask(Request.of(What.LOOK), TalkSnapshot.class)));
         List<Trips> trips = new ArrayList<>();
         List<String> unanswered = new ArrayList<>();
         List<String> unmeasured = new ArrayList<>();
@@ -202,19 +247,19 @@ final class NetworkScenario implements AutoCloseable {
 
     /// Messages, calls, links and monitors between all pairs.
     private Found look() throws InterruptedException {
-        Map<String, Member> all = testbed.members();
-        Map<String, TalkSnapshot> told = new TreeMap<>();
-        all.forEach((name, member) -> told.put(name, member.ask(Request.What.SNAPSHOT)));
-        Map<String, TalkSnapshot> heard = awaitHeard(all, told);
+
+        Map<String, TalkSnapshot> told = testbed.askAll(Request.of(What.LOOK), TalkSnapshot.class);
+        Map<String, TalkSnapshot> heard = awaitHeard(told);
         List<String> now = new ArrayList<>(missing(told, heard));
         Map<String, List<String>> logged = new TreeMap<>();
-        all.forEach((name, member) -> {
+        testbed.members().forEach((name, member) -> {
             TalkSnapshot snapshot = of(heard, name);
             List<String> own = snapshot.faults();
             logged.put(
                     start(name, snapshot),
                     own.stream().map(fault -> name + ": " + fault).toList());
-            List<String> with = member.ask(Request.What.CALLS).faults();
+            List<String> with =
+                    member.ask(Request.of(What.CALLS), TalkSnapshot.class).faults();
             with.subList(Math.min(own.size(), with.size()), with.size()).forEach(fault -> now.add(name + ": " + fault));
         });
         List<Pair> pairs = pairs(heard);
@@ -239,11 +284,7 @@ final class NetworkScenario implements AutoCloseable {
     }
 
     private static TalkSnapshot of(Map<String, TalkSnapshot> all, String name) {
-        TalkSnapshot snapshot = all.get(name);
-        if (snapshot == null) {
-            throw new IllegalStateException("nothing is known of " + name);
-        }
-        return snapshot;
+        return Objects.requireNonNull(all.get(name), name);
     }
 
     private static String start(String name, TalkSnapshot snapshot) {
@@ -259,13 +300,11 @@ final class NetworkScenario implements AutoCloseable {
     }
 
     /// Asks until all that was told has been heard, every link is back, and its end is known on both sides.
-    private Map<String, TalkSnapshot> awaitHeard(Map<String, Member> all, Map<String, TalkSnapshot> told)
-            throws InterruptedException {
+    private Map<String, TalkSnapshot> awaitHeard(Map<String, TalkSnapshot> told) throws InterruptedException {
         long until = System.nanoTime() + FLOW;
         int size = history.size();
         while (true) {
-            Map<String, TalkSnapshot> heard = new TreeMap<>();
-            all.forEach((name, member) -> heard.put(name, member.ask(Request.What.SNAPSHOT)));
+            Map<String, TalkSnapshot> heard = testbed.askAll(Request.of(What.LOOK), TalkSnapshot.class);
             boolean sound = missing(told, heard).isEmpty()
                     && pairs(heard).stream()
                             .allMatch(pair -> added(starts(pair, heard), links(pair, heard))
@@ -314,7 +353,7 @@ final class NetworkScenario implements AutoCloseable {
                             && event.peer().equals(testbed.name(way.to())))
                     .findFirst();
             down.ifPresentOrElse(
-                    event -> times.add((event.nanos() - span.begun()) / MILLI),
+                    event -> times.add(Times.millis(event.nanos() - span.begun())),
                     () -> faults.add(
                             testbed.name(way.from()) + " did not notice the loss of " + testbed.name(way.to())));
         }
@@ -329,10 +368,5 @@ final class NetworkScenario implements AutoCloseable {
         return (int) events.stream()
                 .filter(event -> !event.up() && !parted.contains(event.observer() + event.peer()))
                 .count();
-    }
-
-    @Override
-    public void close() {
-        testbed.close();
     }
 }

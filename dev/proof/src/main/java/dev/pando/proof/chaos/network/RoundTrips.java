@@ -1,7 +1,6 @@
 package dev.pando.proof.chaos.network;
 
 import dev.pando.proof.chaos.testbed.Pauses;
-import dev.pando.proof.chaos.testbed.TalkSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,6 @@ import dev.pando.core.NodeName;
 import dev.pando.core.Notice;
 import dev.pando.core.ProcessBody;
 import dev.pando.core.Self;
-import dev.pando.proof.chaos.testbed.TalkSnapshot;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,8 +1,6 @@
 package dev.pando.proof.chaos.network;
 
-import dev.pando.proof.chaos.testbed.NetworkReport;
-import dev.pando.proof.chaos.testbed.TalkSnapshot;
-import dev.pando.proof.chaos.testbed.TalkSnapshot.Run;
+import dev.pando.proof.chaos.network.TalkSnapshot.Run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +14,7 @@ public final class TalkLog {
     private final List<TalkSnapshot.Arm> arms = new ArrayList<>();
     private final Map<String, Integer> downs = new TreeMap<>();
     private final Map<String, Map<Long, Integer>> ended = new TreeMap<>();
-    private final RoundTrips trips = new RoundTrips(NetworkReport.ROUND_TRIP_MAX);
+    private final RoundTrips trips = new RoundTrips(NetworkScenario.ROUND_TRIP_MAX);
     private final List<String> faults = new ArrayList<>();
 
     private static final class Session {

@@ -10,7 +10,6 @@ import dev.pando.core.NodeName;
 import dev.pando.core.Notice;
 import dev.pando.core.Self;
 import dev.pando.proof.chaos.testbed.InjectedBug;
-import dev.pando.proof.chaos.testbed.NodeLine;
 import dev.pando.proof.chaos.testbed.NodeSettings;
 import dev.pando.proof.chaos.testbed.Request;
 import dev.pando.proof.chaos.testbed.Workload;
@@ -95,17 +94,16 @@ public final class TalkWorkload implements Workload {
     }
 
     @Override
-    public NodeLine.Answered answer(Request ask) {
-        List<String> found = new ArrayList<>();
-        switch (ask.what()) {
-            case SNAPSHOT -> {}
-            case CALLS -> found.addAll(callAll());
+    public Object answer(Request request) {
+        List<String> failed = new ArrayList<>();
+        switch (request.what()) {
+            case LOOK -> {}
+            case CALLS -> failed.addAll(callAll());
             case REST -> log.rest();
-            case WORK, LOOK, START, TERMINATE, WAIT, ADD, REMOVE, SET_CLOCK, COMPUTE, LEAVE ->
-                throw new IllegalArgumentException("nothing is held here");
-            case FLOOD -> node.spawn(() -> flood(NodeName.of(ask.peer())));
+            case FLOOD -> node.spawn(() -> flood(NodeName.of(request.peer())));
+            default -> throw request.unsupported();
         }
-        return new NodeLine.Answer(ask.number(), log.snapshot(node.incarnation(), found));
+        return log.snapshot(node.incarnation(), failed);
     }
 
     private List<String> callAll() {

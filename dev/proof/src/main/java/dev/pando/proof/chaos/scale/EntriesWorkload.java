@@ -13,7 +13,6 @@ import dev.pando.core.RegistryEntry;
 import dev.pando.core.Self;
 import dev.pando.horde.HordeRegistry;
 import dev.pando.proof.chaos.testbed.InjectedBug;
-import dev.pando.proof.chaos.testbed.NodeLine;
 import dev.pando.proof.chaos.testbed.NodeSettings;
 import dev.pando.proof.chaos.testbed.Request;
 import dev.pando.proof.chaos.testbed.Sample.Sum;
@@ -37,6 +36,12 @@ public final class EntriesWorkload implements Workload {
     private final InjectedBug plant;
     private final Map<String, Pid> holders = new ConcurrentHashMap<>();
 
+    /// @param held the keys of the node's own living processes
+    /// @param joined the groups of these processes
+    /// @param found the keys that the node finds in the whole cluster
+    /// @param members the group members that it finds
+    record Counted(Sum held, Sum joined, Sum found, Sum members) {}
+
     public EntriesWorkload(Node node, Cluster cluster, NodeSettings settings) {
         this.node = node;
         this.names = HordeRegistry.of(cluster, "scale");
@@ -50,16 +55,16 @@ public final class EntriesWorkload implements Workload {
     }
 
     @Override
-    public NodeLine.Answered answer(Request ask) {
+    public Object answer(Request ask) {
         if (ask.what() == Request.What.START) {
             // All at the same time, as processes that register themselves when they start.
             try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
                 ask.ids().forEach(key -> callers.execute(() -> hold(key)));
             }
         } else if (ask.what() != Request.What.LOOK) {
-            throw new IllegalArgumentException("there are only entries here");
+            throw ask.unsupported();
         }
-        return look(ask.number());
+        return look();
     }
 
     private void hold(String key) {
@@ -101,7 +106,7 @@ public final class EntriesWorkload implements Workload {
         }
     }
 
-    private NodeLine.Counted look(long number) {
+    private Counted look() {
         Sum held = Sum.NONE;
         Sum joined = Sum.NONE;
         int index = 0;
@@ -122,6 +127,6 @@ public final class EntriesWorkload implements Workload {
                 members = members.plus((String) group, member);
             }
         }
-        return new NodeLine.Counted(number, held, joined, found, members);
+        return new Counted(held, joined, found, members);
     }
 }

@@ -1,14 +1,23 @@
 package dev.pando.proof.chaos.scale;
 
-import dev.pando.proof.chaos.testbed.History;
+import dev.pando.cli.Json;
+import dev.pando.cluster.ClusterConfig;
+import dev.pando.proof.chaos.scale.EntriesWorkload.Counted;
 import dev.pando.proof.chaos.testbed.InjectedBug;
 import dev.pando.proof.chaos.testbed.Member;
-import dev.pando.proof.chaos.testbed.NodeLine.Counted;
 import dev.pando.proof.chaos.testbed.NodeSettings;
 import dev.pando.proof.chaos.testbed.PlannedFault.Way;
+import dev.pando.proof.chaos.testbed.Report;
+import dev.pando.proof.chaos.testbed.Request;
+import dev.pando.proof.chaos.testbed.Request.What;
 import dev.pando.proof.chaos.testbed.Sample.Sum;
+import dev.pando.proof.chaos.testbed.Scenario;
+import dev.pando.proof.chaos.testbed.SystemCommand;
 import dev.pando.proof.chaos.testbed.Testbed;
+import dev.pando.proof.chaos.testbed.Times;
+import dev.pando.testkit.TemporaryFolder;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,98 +26,152 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /// Starts many nodes, measures them when they are idle, kills some and cuts them into halves. After each step all
 /// entries have to be found by all nodes, once.
-final class ScaleScenario implements AutoCloseable {
+@Command(
+        name = "scale",
+        description =
+                "Measures the idle traffic of many nodes, then kills a tenth of them and partitions them into halves."
+                        + " Needs Linux and root. Takes about 170 MB of memory for each node.")
+public final class ScaleScenario extends Scenario {
 
     /// How many JVMs start at the same time.
     private static final int STARTING = 4;
     /// How many JVMs start between two lines of progress.
     private static final int PROGRESS = 10;
     private static final int CONTESTED = 100;
+    private static final String HEAP = "-Xmx96m";
     private static final long REST = Testbed.seconds(5);
     private static final long LOOK_AGAIN = Testbed.seconds(1) / 2;
     /// How long a step is waited for between two lines of progress.
     private static final long SILENCE = Testbed.seconds(20);
     private static final long CUT = Testbed.seconds(10);
 
-    private final long seed;
-    private final int nodes;
-    private final int entries;
-    private final Duration idle;
-    private final Duration within;
-    private final Duration failureTimeout;
-    private final Testbed testbed;
-    private final History history;
-    private final ClassArchive archive = new ClassArchive();
-    private final ExecutorService asking = Executors.newVirtualThreadPerTaskExecutor();
-    private final List<ScaleReport.Step> steps = new ArrayList<>();
+    private static final int FAILURE_SECONDS = (int) ClusterConfig.FAILURE_TIMEOUT.toSeconds();
+    private static final int FAILURE_SECONDS_MAX = 60;
+
+    /// So many sessions can share a processor, and end or begin together within the default failure timeout.
+    private static final int SESSIONS_PER_PROCESSOR = 400;
+
+    /// How many failure timeouts a step may take.
+    private static final int TIMEOUTS_PER_STEP = 12;
+
+    @Option(names = "--nodes", paramLabel = "N", description = "How many nodes, 4 to 250. Default: ${DEFAULT-VALUE}.")
+    private int nodes = 100;
+
+    @Option(
+            names = "--entries",
+            paramLabel = "N",
+            description = "How many names and group members. Default: ${DEFAULT-VALUE}.")
+    private int entries = 10_000;
+
+    @Option(
+            names = "--idle-seconds",
+            paramLabel = "S",
+            description = "How long idle nodes are measured. Default: ${DEFAULT-VALUE}.")
+    private int idleSeconds = 30;
+
+    @Option(
+            names = "--within-seconds",
+            paramLabel = "S",
+            description = "How long a step may take. Default: 12 failure timeouts, plus 2 seconds for each node.")
+    private @Nullable Integer withinSeconds;
+
+    @Option(
+            names = "--failure-seconds",
+            paramLabel = "S",
+            description =
+                    "The failure timeout of the nodes, 5 to 60. The default grows with the nodes per processor: on two"
+                            + " processors it is 5 up to 28 nodes, and 60 for 100.")
+    private @Nullable Integer failureSeconds;
+
+    @Option(names = "--only-idle", description = "Only measures the idle nodes.")
+    private boolean onlyIdle;
+
+    private Duration within = Duration.ZERO;
+    private final List<Step> steps = new ArrayList<>();
     private final List<Traffic> traffic = new ArrayList<>();
     private final List<String> faults = new ArrayList<>();
     /// Which keys each node was told to hold.
-    private final Map<Integer, List<String>> keys = new ConcurrentHashMap<>();
+    private final Map<Integer, List<String>> keys = new TreeMap<>();
     /// Nodes with different numbers are parted, or have been killed.
-    private final Map<String, Integer> sides = new ConcurrentHashMap<>();
+    private final Map<String, Integer> sides = new TreeMap<>();
 
-    /// A run that has not begun.
-    ///
-    /// @param idle for how long idle nodes are measured
-    /// @param within how long a step may take
-    ScaleScenario(
-            long seed,
-            int nodes,
-            int entries,
-            InjectedBug plant,
-            Duration idle,
-            Duration within,
-            Duration failureTimeout,
-            String logLevel,
-            Consumer<String> progress) {
-        this.seed = seed;
-        this.nodes = nodes;
-        this.entries = entries;
-        this.idle = idle;
-        this.within = within;
-        this.failureTimeout = failureTimeout;
-        this.testbed = new Testbed(new Testbed.Setting(
-                nodes, NodeSettings.Work.ENTRIES, entries, plant, Duration.ZERO, logLevel, progress));
-        this.history = testbed.history();
+    /// @param lost sessions that ended between nodes that no fault had separated
+    record Step(String what, double seconds, long lost) {}
+
+    public ScaleScenario() {
+        super(InjectedBug.FORGET_GRANT);
     }
 
-    ScaleReport run(boolean onlyIdle) throws IOException, InterruptedException {
-        long begun = System.nanoTime();
-        testbed.open();
-        testbed.failureTimeout(failureTimeout);
+    /// A cut ends half of all sessions at once, and the heal begins them again. That work is shared by the processors.
+    static int failureSeconds(int nodes, int processors) {
+        return Math.min(
+                FAILURE_SECONDS * Math.ceilDiv(nodes * nodes, SESSIONS_PER_PROCESSOR * processors),
+                FAILURE_SECONDS_MAX);
+    }
+
+    private int failureSeconds() {
+        return failureSeconds != null
+                ? failureSeconds
+                : failureSeconds(nodes, Runtime.getRuntime().availableProcessors());
+    }
+
+    @Override
+    protected void validate() {
+        between("--nodes", nodes, 4, 250);
+        between("--entries", entries, 1, 100_000);
+        between("--idle-seconds", idleSeconds, 1, 600);
+        between("--failure-seconds", failureSeconds(), FAILURE_SECONDS, FAILURE_SECONDS_MAX);
+        int seconds = withinSeconds != null ? withinSeconds : TIMEOUTS_PER_STEP * failureSeconds() + 2 * nodes;
+        between("--within-seconds", seconds, 1, 3_600);
+        within = Duration.ofSeconds(seconds);
+    }
+
+    @Override
+    protected void run(Report report) throws IOException, InterruptedException {
+        Path archive = own(TemporaryFolder.create("classes")).path().resolve("node.jsa");
+        openTestbed(nodes, NodeSettings.Work.ENTRIES, entries);
+        testbed.failureTimeout(Duration.ofSeconds(failureSeconds()));
         List<Integer> all = IntStream.rangeClosed(1, nodes).boxed().toList();
-        for (int node : all) {
-            testbed.network().add(node);
-        }
-        testbed.use(archive.flags(testbed));
+        all.forEach(testbed.network()::add);
+        shareClasses(archive);
         try {
-            play(all, onlyIdle);
+            play(all);
         } catch (Member.SilentException e) {
             faults.add(String.valueOf(e.getMessage()));
         }
-        faults.addAll(history.newFaults());
-        return new ScaleReport(seed, nodes, entries, failureTimeout.toSeconds(), steps, traffic, since(begun), faults);
+        report.put("nodes", nodes)
+                .put("entries", entries)
+                .put("failureSeconds", failureSeconds())
+                .put("steps", steps)
+                .put("idle", traffic)
+                .violations(faults)
+                .violations(history.newFaults());
+    }
+
+    /// Runs the first node briefly to create a class data archive, which halves the start-up time of the JVMs and saves
+    /// memory. If that fails, they start without one.
+    private void shareClasses(Path archive) throws IOException {
+        List<String> flags = List.of(HEAP, "-Xlog:disable", "-XX:ArchiveClassesAtExit=" + archive);
+        String settings = Json.mapper().writeValueAsString(testbed.settings(1));
+        SystemCommand.attempt(settings + "\n", testbed.command(1, flags, "OFF"), Duration.ofMinutes(1));
+        testbed.use(List.of(HEAP, "-Xlog:disable", "-XX:SharedArchiveFile=" + archive));
     }
 
     /// Runs the steps until one fails.
-    private void play(List<Integer> all, boolean onlyIdle) throws IOException, InterruptedException {
+    private void play(List<Integer> all) throws IOException, InterruptedException {
         List<Integer> shuffled = new ArrayList<>(all);
-        Collections.shuffle(shuffled, new Random(seed));
+        Collections.shuffle(shuffled, new Random(seed()));
         boolean _ = start("one cluster, since the last JVM started", all)
                 && measure("nothing to hold")
                 && (onlyIdle
@@ -116,10 +179,6 @@ final class ScaleScenario implements AutoCloseable {
                                 && measure("%,d entries".formatted(entries))
                                 && kill(shuffled.subList(0, Math.max(1, nodes / 10)))
                                 && cut(shuffled.subList(0, nodes / 2), shuffled.subList(nodes / 2, nodes))));
-    }
-
-    private static double since(long nanos) {
-        return (System.nanoTime() - nanos) / (Testbed.MILLI * 1_000);
     }
 
     // ---- the steps
@@ -136,7 +195,7 @@ final class ScaleScenario implements AutoCloseable {
             keys.remove(node);
             testbed.start(node);
             if (node % PROGRESS == 0 && started.size() == nodes) {
-                testbed.say("%d JVMs are started: %.0f s".formatted(node, since(begun)));
+                progress("%d JVMs are started: %.0f s".formatted(node, Times.secondsSince(begun)));
             }
         }
         history.await(() -> history.joined() == testbed.names().size(), System.nanoTime() + within.toNanos());
@@ -153,9 +212,9 @@ final class ScaleScenario implements AutoCloseable {
         long begun = System.nanoTime();
         int place = history.size();
         testbed.pass(REST);
-        Traffic measured = Traffic.measure(when, testbed, idle);
+        Traffic measured = Traffic.measure(when, testbed, Duration.ofSeconds(idleSeconds));
         traffic.add(measured);
-        testbed.say("each node sends %.0f bytes/s and takes %.1f %% of a processor"
+        progress("each node sends %.0f bytes/s and takes %.1f %% of a processor"
                 .formatted(measured.bytes(), measured.processorPercent()));
         note("idle, " + when, begun, place);
         return true;
@@ -172,7 +231,7 @@ final class ScaleScenario implements AutoCloseable {
                         .mapToObj(entry -> "entry-" + entry)
                         .toList()));
         // One after the other: what one node registers keeps all others busy, and they share the processors.
-        holders.forEach(node -> testbed.member(node).hold(keys.getOrDefault(node, List.of()), within));
+        holders.forEach(node -> ask(List.of(node), Request.of(What.START, keys.getOrDefault(node, List.of()))));
         return found(what, begun, place, keys.keySet(), entries);
     }
 
@@ -194,24 +253,16 @@ final class ScaleScenario implements AutoCloseable {
         killed.forEach(Member::close);
         List<Integer> left = new ArrayList<>(keys.keySet());
         left.removeAll(victims);
-        int held = left.stream()
-                .mapToInt(node -> keys.getOrDefault(node, List.of()).size())
-                .sum();
+
         boolean again = noticed
-                && found("their entries are found nowhere", begun, place, left, held)
+                && found("their entries are found nowhere", begun, place, left, held(left))
                 && start("one cluster, since the last was started again", victims);
         sides.clear();
         return again && hold("all entries are found everywhere", victims);
     }
 
     private boolean cut(List<Integer> one, List<Integer> other) throws IOException, InterruptedException {
-        List<Way> ways = new ArrayList<>();
-        for (int from : one) {
-            for (int to : other) {
-                ways.add(new Way(from, to));
-                ways.add(new Way(to, from));
-            }
-        }
+        List<Way> ways = Way.between(one, other);
         List<String> ones = one.stream().map(testbed::name).toList();
         List<String> others = other.stream().map(testbed::name).toList();
         int place = history.size();
@@ -227,10 +278,7 @@ final class ScaleScenario implements AutoCloseable {
         // Held on both sides: one holder has to go.
         List<String> contested =
                 IntStream.range(0, CONTESTED).mapToObj(key -> "both-" + key).toList();
-        ask(List.of(one.getFirst(), other.getFirst()), node -> {
-            testbed.member(node).hold(contested, within);
-            return node;
-        });
+        ask(List.of(one.getFirst(), other.getFirst()), Request.of(What.START, contested));
         boolean settled = apart
                 && found("one half finds what it holds", begun, place, one, held(one) + CONTESTED)
                 && found("the other half finds what it holds", begun, place, other, held(other) + CONTESTED);
@@ -269,7 +317,7 @@ final class ScaleScenario implements AutoCloseable {
             throws InterruptedException {
         long until = System.nanoTime() + within.toNanos();
         while (until - System.nanoTime() > SILENCE && !history.await(holds, System.nanoTime() + SILENCE)) {
-            testbed.say("not yet after %.0f s: %s; %s".formatted(since(begun), what, otherwise.get()));
+            progress("not yet after %.0f s: %s; %s".formatted(Times.secondsSince(begun), what, otherwise.get()));
         }
         boolean held = history.await(holds, until);
         note(what, begun, place);
@@ -284,8 +332,8 @@ final class ScaleScenario implements AutoCloseable {
                 .filter(event -> !event.up())
                 .filter(event -> sides.getOrDefault(event.observer(), 0).equals(sides.getOrDefault(event.peer(), 0)))
                 .count();
-        steps.add(new ScaleReport.Step(what, since(begun), lost));
-        testbed.say("%s: %.1f s, %d sessions lost".formatted(what, since(begun), lost));
+        steps.add(new Step(what, Times.secondsSince(begun), lost));
+        progress("%s: %.1f s, %d sessions lost".formatted(what, Times.secondsSince(begun), lost));
     }
 
     /// Waits until each of some nodes finds exactly what they hold together.
@@ -295,10 +343,7 @@ final class ScaleScenario implements AutoCloseable {
             throws InterruptedException {
         long until = System.nanoTime() + within.toNanos();
         while (true) {
-            Map<Integer, Counted> counts = new TreeMap<>();
-            ask(some, node -> Map.entry(node, testbed.member(node).entries(within)))
-                    .forEach(entry -> counts.put(entry.getKey(), entry.getValue()));
-            List<String> wrong = wrong(counts, expected);
+            List<String> wrong = wrong(ask(some, Request.of(What.LOOK)), expected);
             if (wrong.isEmpty()) {
                 note(what, begun, place);
                 return true;
@@ -334,26 +379,11 @@ final class ScaleScenario implements AutoCloseable {
         return wrong;
     }
 
-    private <R> List<R> ask(Collection<Integer> some, Function<Integer, R> question) throws InterruptedException {
-        List<R> answers = new ArrayList<>();
-        for (Future<R> answer : asking.invokeAll(some.stream()
-                .<Callable<R>>map(node -> () -> question.apply(node))
-                .toList())) {
-            try {
-                answers.add(answer.get());
-            } catch (ExecutionException e) {
-                throw e.getCause() instanceof RuntimeException failure
-                        ? failure
-                        : new IllegalStateException(e.getCause());
-            }
-        }
-        return answers;
-    }
-
-    @Override
-    public void close() {
-        asking.shutdownNow();
-        testbed.close();
-        archive.close();
+    /// Asks some nodes at the same time.
+    private Map<Integer, Counted> ask(Collection<Integer> some, Request request) {
+        return some.stream()
+                .gather(Gatherers.mapConcurrent(
+                        nodes, node -> Map.entry(node, testbed.member(node).ask(request, Counted.class, within))))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, _) -> one, TreeMap::new));
     }
 }

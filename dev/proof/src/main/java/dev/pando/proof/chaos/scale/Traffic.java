@@ -3,10 +3,14 @@ package dev.pando.proof.chaos.scale;
 import dev.pando.proof.chaos.testbed.Member;
 import dev.pando.proof.chaos.testbed.Network.Sent;
 import dev.pando.proof.chaos.testbed.Testbed;
+import dev.pando.proof.chaos.testbed.Times;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
 
 /// What nodes send and compute in a while. Frames count with all their headers, and TCP's acknowledgements.
 ///
@@ -20,38 +24,44 @@ record Traffic(
 
     /// Lets the nodes alone for a while, and measures them.
     static Traffic measure(String when, Testbed testbed, Duration time) throws IOException, InterruptedException {
-        Map<String, Member> members = testbed.members();
-        Map<String, Duration> computed = new TreeMap<>();
-        members.forEach((name, member) -> computed.put(name, member.processorTime()));
+        Collection<Member> members = testbed.members().values();
+        long busyBefore = processorNanos(members);
         Map<Integer, Sent> before = testbed.network().sent();
         long begun = System.nanoTime();
         testbed.pass(time.toNanos());
         Map<Integer, Sent> after = testbed.network().sent();
-        double seconds = (System.nanoTime() - begun) / (Testbed.MILLI * 1_000);
+        double seconds = Times.secondsSince(begun);
+        double busy = (processorNanos(members) - busyBefore) / 1e9;
         double bytes = 0;
         double bytesMax = 0;
         double packets = 0;
         for (Map.Entry<Integer, Sent> node : after.entrySet()) {
-            Sent earlier = before.get(node.getKey());
-            if (earlier != null) {
-                double sent = (node.getValue().bytes() - earlier.bytes()) / seconds;
-                bytes += sent;
-                bytesMax = Math.max(bytesMax, sent);
-                packets += (node.getValue().packets() - earlier.packets()) / seconds;
-            }
+            Sent earlier = Objects.requireNonNull(before.get(node.getKey()));
+            double sent = (node.getValue().bytes() - earlier.bytes()) / seconds;
+            bytes += sent;
+            bytesMax = Math.max(bytesMax, sent);
+            packets += (node.getValue().packets() - earlier.packets()) / seconds;
         }
-        double busy = 0;
         double megabytes = 0;
-        for (Map.Entry<String, Member> member : members.entrySet()) {
-            busy += member.getValue()
-                            .processorTime()
-                            .minus(computed.get(member.getKey()))
-                            .toNanos()
-                    / (Testbed.MILLI * 1_000);
-            megabytes += member.getValue().residentKilobytes() / 1_000.0;
+        for (Member member : members) {
+            megabytes += residentKilobytes(member.program().handle()) / 1_000.0;
         }
         int nodes = members.size();
         return new Traffic(
                 when, bytes / nodes, bytesMax, packets / nodes, 100 * busy / seconds / nodes, megabytes / nodes);
+    }
+
+    private static long processorNanos(Collection<Member> members) {
+        return members.stream()
+                .flatMap(member -> member.program().handle().info().totalCpuDuration().stream())
+                .mapToLong(Duration::toNanos)
+                .sum();
+    }
+
+    private static long residentKilobytes(ProcessHandle process) throws IOException {
+        return Files.readAllLines(Path.of("/proc/" + process.pid() + "/status")).stream()
+                .filter(line -> line.startsWith("VmRSS:"))
+                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                .sum();
     }
 }

@@ -1,8 +1,5 @@
-/// `pando chaos scale`: a cluster of many nodes. Start with [ScaleScenario].
-///
-/// - On the nodes: [EntriesWorkload] holds names and members of groups.
-/// - [ClassArchive] has the JVMs of the nodes share their classes.
-/// - [Traffic] measures what nodes send and compute; [ScaleReport] and [ScaleText] are the report.
+/// `pando chaos scale`: a cluster of many nodes. Start with [ScaleScenario]. On the nodes, [EntriesWorkload] holds
+/// names and group memberships. [Traffic] measures what idle nodes send and compute.
 @NullMarked
 package dev.pando.proof.chaos.scale;
 

@@ -1,10 +1,7 @@
 package dev.pando.proof.chaos.testbed;
 
-import java.util.List;
-import java.util.Locale;
-
 /// A known bug that `--plant` injects into one node, to prove that the checks catch it.
-public enum InjectedBug {
+public enum InjectedBug implements Choice {
     NONE,
     /// Once it has lost a node, it ends each session that begins again.
     DROP_SESSIONS,
@@ -51,36 +48,6 @@ public enum InjectedBug {
 
     private static final int PLANTED = 2;
 
-    /// Those of `chaos network`.
-    public static List<InjectedBug> ofTalk() {
-        return List.of(DROP_SESSIONS, DROP_SIGNALS);
-    }
-
-    /// Those of `chaos registry`.
-    public static List<InjectedBug> ofNames() {
-        return List.of(HOLD_UNGRANTED, FORGET_GRANT, SWALLOW_CONFLICT, TELL_TWICE, SKIP_UPDATE, MISS_NOTICES);
-    }
-
-    /// Those of `chaos horde`.
-    public static List<InjectedBug> ofChildren() {
-        return List.of(KEEP_LOSER, FORGET_ORPHANS, TELL_TWICE, LIE, RESET_STATE, OUTLIVE_END, FORGET_COPIES);
-    }
-
-    /// Those of `chaos global`.
-    public static List<InjectedBug> ofGrants() {
-        return List.of(FORGET_LOG, IGNORE_LEASE, STALE_READ, FORGET_FENCE);
-    }
-
-    /// Those of `chaos donations`.
-    public static List<InjectedBug> ofDonations() {
-        return List.of(ANSWER_EARLY, COMMIT_LATE, FORGET_KEY);
-    }
-
-    /// Those of `chaos scale`.
-    public static List<InjectedBug> ofEntries() {
-        return List.of(FORGET_GRANT);
-    }
-
     /// Whether it is built into this node.
     boolean isIn(int node) {
         return switch (this) {
@@ -89,9 +56,5 @@ public enum InjectedBug {
             case STALE_READ -> node > NodeSettings.FOUNDERS;
             default -> node == PLANTED;
         };
-    }
-
-    public String id() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

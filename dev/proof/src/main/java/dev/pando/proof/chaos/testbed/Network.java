@@ -93,7 +93,9 @@ public final class Network implements AutoCloseable {
         SystemCommand.attempt("ip", "netns", "del", namespace);
     }
 
+    /// Creates the bridge, after removing what killed runs have left.
     public synchronized void open() {
+        sweep();
         SystemCommand.run("ip", "netns", "add", hub);
         batch(hub, "link add " + BRIDGE + " type bridge forward_delay 0", "link set " + BRIDGE + " up");
     }
@@ -106,22 +108,9 @@ public final class Network implements AutoCloseable {
         String namespace = namespace(node);
         SystemCommand.run("ip", "netns", "add", namespace);
         nodes.add(node);
-        SystemCommand.run(
-                "ip",
-                "-n",
+        batch(
                 namespace,
-                "link",
-                "add",
-                "eth0",
-                "address",
-                hardware(node),
-                "type",
-                "veth",
-                "peer",
-                "name",
-                port(node),
-                "netns",
-                hub);
+                "link add eth0 address " + hardware(node) + " type veth peer name " + port(node) + " netns " + hub);
         batch(hub, "link set " + port(node) + " master " + BRIDGE, "link set " + port(node) + " up");
         List<String> lines = new ArrayList<>(
                 List.of("link set lo up", "addr add " + address(node) + "/24 dev eth0", "link set eth0 up"));
@@ -133,9 +122,10 @@ public final class Network implements AutoCloseable {
         batch(namespace, lines.toArray(String[]::new));
     }
 
-    /// The words before a command that is to run where a node is.
-    public List<String> inside(int node) {
-        return List.of("ip", "netns", "exec", namespace(node));
+    /// Wraps a command so that it runs in the namespace of a node.
+    public List<String> inside(int node, List<String> command) {
+        return Stream.concat(Stream.of("ip", "netns", "exec", namespace(node)), command.stream())
+                .toList();
     }
 
     public static String address(int node) {
@@ -218,10 +208,10 @@ public final class Network implements AutoCloseable {
 
     private boolean losing(int node, String action) {
         return Stream.of("INPUT", "OUTPUT").allMatch(chain -> {
-            List<String> words = new ArrayList<>(inside(node));
-            words.addAll(List.of("iptables", action, chain, "!", chain.equals("INPUT") ? "-i" : "-o", "lo"));
+            List<String> words =
+                    new ArrayList<>(List.of("iptables", action, chain, "!", chain.equals("INPUT") ? "-i" : "-o", "lo"));
             words.addAll(List.of("-m", "statistic", "--mode", "random", "--probability", "0.1", "-j", "DROP"));
-            return SystemCommand.attempt("", words).isDone();
+            return SystemCommand.attempt("", inside(node, words)).isDone();
         });
     }
 

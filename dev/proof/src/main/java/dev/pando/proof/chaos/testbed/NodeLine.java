@@ -1,28 +1,13 @@
 package dev.pando.proof.chaos.testbed;
 
-import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.pando.core.Pid;
 import dev.pando.core.Token;
 import java.util.Optional;
 
 /// A line from a node in a namespace. Times are of the machine's monotonic clock, which all processes share.
-@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "line")
-@JsonSubTypes({
-    @JsonSubTypes.Type(value = NodeLine.Ready.class, name = "ready"),
-    @JsonSubTypes.Type(value = NodeLine.Joined.class, name = "joined"),
-    @JsonSubTypes.Type(value = NodeLine.Changed.class, name = "changed"),
-    @JsonSubTypes.Type(value = NodeLine.Answer.class, name = "answer"),
-    @JsonSubTypes.Type(value = NodeLine.Sampled.class, name = "sampled"),
-    @JsonSubTypes.Type(value = NodeLine.Named.class, name = "named"),
-    @JsonSubTypes.Type(value = NodeLine.Listed.class, name = "listed"),
-    @JsonSubTypes.Type(value = NodeLine.Stands.class, name = "stands"),
-    @JsonSubTypes.Type(value = NodeLine.Counted.class, name = "counted"),
-    @JsonSubTypes.Type(value = NodeLine.Asked.class, name = "asked"),
-    @JsonSubTypes.Type(value = NodeLine.Told.class, name = "told"),
-    @JsonSubTypes.Type(value = NodeLine.Wrote.class, name = "wrote"),
-    @JsonSubTypes.Type(value = NodeLine.Lost.class, name = "lost")
-})
+@JsonTypeInfo(use = JsonTypeInfo.Id.MINIMAL_CLASS)
 public sealed interface NodeLine {
 
     /// The process runs, and begins to look for the others.
@@ -36,27 +21,8 @@ public sealed interface NodeLine {
     /// @param reason empty when the peer is up
     record Changed(long nanos, String peer, long incarnation, boolean up, String reason) implements NodeLine {}
 
-    /// The one answer to a question.
-    sealed interface Answered extends NodeLine {
-        long number();
-    }
-
-    record Answer(long number, TalkSnapshot snapshot) implements Answered {}
-
-    record Named(long number, NamesSnapshot snapshot) implements Answered {}
-
-    record Listed(long number, ChildrenSnapshot snapshot) implements Answered {}
-
-    record Stands(long number, GrantsSnapshot snapshot) implements Answered {}
-
-    /// The entries of a node.
-    ///
-    /// @param held the keys of its own living processes
-    /// @param joined the groups of these processes
-    /// @param found the keys that the node finds, wherever their holders are
-    /// @param members the members of groups that the node finds
-    record Counted(long number, Sample.Sum held, Sample.Sum joined, Sample.Sum found, Sample.Sum members)
-            implements Answered {}
+    /// The answer to the [Request] with this number.
+    record Answer(long number, JsonNode value) implements NodeLine {}
 
     /// What happens on a node to names that a majority grants.
     sealed interface Noted extends NodeLine {}

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 
 /// What a run does, drawn from a seed: the same seed, kinds and number give the same plan.
 ///
@@ -50,10 +51,8 @@ public record Plan(long seed, List<PlannedFault> cycles) {
     }
 
     private static List<List<Integer>> parts(Fault fault, int nodes, Random random) {
-        List<Integer> order = new ArrayList<>();
-        for (int node = 1; node <= nodes; node++) {
-            order.add(node);
-        }
+        List<Integer> order =
+                new ArrayList<>(IntStream.rangeClosed(1, nodes).boxed().toList());
         Collections.shuffle(order, random);
         return switch (fault) {
             case CUT_1_1_1 -> order.stream().map(List::of).toList();

@@ -3,6 +3,8 @@ package dev.pando.proof.chaos.testbed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// One fault of a plan.
 ///
@@ -18,7 +20,14 @@ public record PlannedFault(int number, Fault fault, int nodes, List<List<Integer
     }
 
     /// A direction from one node to another.
-    public record Way(int from, int to) {}
+    public record Way(int from, int to) {
+
+        /// Both directions between each of some nodes and each of others.
+        public static List<Way> between(List<Integer> some, List<Integer> others) {
+            return Stream.concat(ways(some, others).stream(), ways(others, some).stream())
+                    .toList();
+        }
+    }
 
     public int victim() {
         return parts.getFirst().getFirst();
@@ -26,11 +35,7 @@ public record PlannedFault(int number, Fault fault, int nodes, List<List<Integer
 
     /// The nodes, in order.
     public List<Integer> all() {
-        List<Integer> all = new ArrayList<>();
-        for (int node = 1; node <= nodes; node++) {
-            all.add(node);
-        }
-        return all;
+        return IntStream.rangeClosed(1, nodes).boxed().toList();
     }
 
     /// The directions in which frames are lost.
@@ -60,24 +65,20 @@ public record PlannedFault(int number, Fault fault, int nodes, List<List<Integer
     /// Who has to notice the loss of whom.
     public List<Way> noticed() {
         return switch (fault) {
-            case CUT_2_1, CUT_2_2, CUT_3_1, CUT_1_1_1, CUT_4_1, CUT_3_2, CUT_2_2_1, CUT_2_1_1, CUT_TWICE, LOST_LINK ->
-                across();
             case STOP, KILL, REPLACE ->
                 across().stream().filter(way -> way.to() == victim()).toList();
-            case ONE_WAY, FLAP, SLOW, LEAVE, BUSY -> List.of();
+            case CUT_TWICE, LOST_LINK -> across();
+            default -> fault.isCut() ? across() : List.of();
         };
     }
 
     /// All directions between some nodes and all others.
     List<Way> around(List<Integer> some) {
-        List<Integer> others =
-                all().stream().filter(node -> !some.contains(node)).toList();
-        List<Way> around = new ArrayList<>(ways(some, others));
-        around.addAll(ways(others, some));
-        return around;
+        return Way.between(
+                some, all().stream().filter(node -> !some.contains(node)).toList());
     }
 
-    public static List<Way> ways(List<Integer> from, List<Integer> to) {
+    private static List<Way> ways(List<Integer> from, List<Integer> to) {
         List<Way> ways = new ArrayList<>();
         from.forEach(sender -> to.forEach(receiver -> ways.add(new Way(sender, receiver))));
         return ways;

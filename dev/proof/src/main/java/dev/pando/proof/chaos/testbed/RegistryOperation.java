@@ -16,7 +16,7 @@ import java.util.Optional;
 public record RegistryOperation(
         String node, Kind kind, String key, Optional<Pid> pid, long invoked, Optional<Answer> answer, long returned) {
 
-    public enum Kind {
+    public enum Kind implements Choice {
         REGISTER,
         /// Takes the key from its holder.
         REREGISTER,
@@ -25,11 +25,7 @@ public record RegistryOperation(
         FREE,
         READ,
         /// Asked by nobody: the key is free because its holder has ended, or its node has lost its lease.
-        LAPSE;
-
-        public String id() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        LAPSE
     }
 
     /// What came of it.
@@ -75,7 +71,7 @@ public record RegistryOperation(
         }
     }
 
-    public enum Outcome {
+    public enum Outcome implements Choice {
         GRANTED,
         /// Somebody holds the key.
         HELD,
@@ -83,11 +79,7 @@ public record RegistryOperation(
         NOBODY,
         DONE,
         /// No majority has answered: it may have been done, and may still be.
-        REFUSED;
-
-        public String id() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        REFUSED
     }
 
     public RegistryOperation answered(Answer with, long nanos) {
@@ -113,8 +105,8 @@ public record RegistryOperation(
         return String.format(
                 Locale.ROOT,
                 "%.3f to %.3f: %s -> %s",
-                (invoked - origin) / Testbed.MILLI,
-                (returned - origin) / Testbed.MILLI,
+                Times.millis(invoked - origin),
+                Times.millis(returned - origin),
                 this,
                 answer.map(Answer::toString).orElse("?"));
     }

@@ -2,46 +2,63 @@ package dev.pando.proof.chaos.testbed;
 
 import java.util.List;
 
-/// A line to a node in a namespace. Each is answered by one [NodeLine.Answered] with the same number.
+/// A request to the [Workload] of a node.
 ///
-/// @param peer whom it concerns; empty when nobody
-/// @param names how many to hold; with a voter's names or a clock another number
-/// @param ids of the children whom it concerns
-public record Request(long number, What what, String peer, int names, List<String> ids) {
-
-    public Request {
-        ids = List.copyOf(ids);
-    }
+/// @param peer the node that it concerns, or empty
+/// @param count its meaning depends on `what`
+/// @param ids the children or keys that it concerns
+public record Request(What what, String peer, int count, List<String> ids) {
 
     public enum What {
-        /// Tells what was seen so far.
-        SNAPSHOT,
-        /// Calls each other node, and tells which call failed as a fault.
-        CALLS,
-        /// Forgets the times of round trips, or leaves the names or the children alone.
-        REST,
-        /// Sends to the peer as fast as it takes it, until the session ends.
-        FLOOD,
-        /// Claims, changes and gives up names until the next rest, and holds so many; or forgets
-        /// what was told of children, and calls so many of them.
-        WORK,
-        /// Tells all names that are held here, and all that can be found; or all children.
+        /// Returns a snapshot of the workload.
         LOOK,
-        /// Starts children.
+        /// Starts the workload, with `count` as its size or turn.
+        WORK,
+        /// Pauses the workload, or resets its measurements.
+        REST,
+        /// Calls each other node, and reports the calls that failed as faults.
+        CALLS,
+        /// Sends to the peer as fast as back-pressure allows, until the session ends.
+        FLOOD,
+        /// Starts children, or registers keys.
         START,
-        /// Terminates children, or all that hold a name.
+        /// Terminates children, or the holders of the turns up to `count`.
         TERMINATE,
-        /// Waits for the children's starts and ends.
+        /// Waits until earlier starts and terminations are done.
         WAIT,
-        /// Has the peer be a voter.
+        /// Makes the peer a voter.
         ADD,
-        /// Has the peer be a voter no longer.
+        /// Removes the peer from the voters.
         REMOVE,
-        /// Sets the time of day so many minutes ahead.
+        /// Sets the wall clock `count` minutes ahead.
         SET_CLOCK,
-        /// Computes on all processors for so many milliseconds.
+        /// Keeps all processors busy for `count` milliseconds.
         COMPUTE,
-        /// Stops in order, and ends; the one question that is not answered.
+        /// Shuts the node down gracefully. This request has no answer.
         LEAVE
+    }
+
+    /// A line of a node's standard input. The node's [NodeLine.Answer] has the same number.
+    public record Numbered(long number, Request request) {}
+
+    public static Request of(What what) {
+        return of(what, 0);
+    }
+
+    public static Request of(What what, int count) {
+        return new Request(what, "", count, List.of());
+    }
+
+    public static Request of(What what, String peer) {
+        return new Request(what, peer, 0, List.of());
+    }
+
+    public static Request of(What what, List<String> ids) {
+        return new Request(what, "", 0, List.copyOf(ids));
+    }
+
+    /// For a workload that does not know this request.
+    public IllegalArgumentException unsupported() {
+        return new IllegalArgumentException("this workload does not handle " + what);
     }
 }

@@ -1,8 +1,10 @@
 package dev.pando.proof.chaos.testbed;
 
+import dev.pando.cli.NodeJvm;
 import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.Cookie;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -13,13 +15,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /// A network with nodes in it, and the faults that happen to them: carries a plan out, cycle after cycle. What the
 /// nodes do, and what is looked at, is for its user.
 public final class Testbed implements AutoCloseable {
-
-    public static final double MILLI = 1e6;
 
     private static final long START = seconds(90);
     private static final Duration MERGE = Duration.ofSeconds(20);
@@ -32,49 +33,26 @@ public final class Testbed implements AutoCloseable {
     private static final long TOGETHER = seconds(1);
     private static final long TURN = seconds(1);
     private static final int TURNS = 10;
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(45);
+    private static final long POLL_INTERVAL = seconds(1) / 10;
 
-    private final Setting setting;
-    private final long mergeNanos;
+    private final Scenario scenario;
+    private final int nodesMax;
+    private final NodeSettings.Work work;
+    private final int size;
     private final Network network;
-    private final History history = new History();
+    private final History history;
     private final Map<Integer, Member> members = new ConcurrentHashMap<>();
     private final Map<Integer, Integer> ports = new ConcurrentHashMap<>();
     /// Processes whose name another one has now.
     private final List<Member> replaced = new CopyOnWriteArrayList<>();
     private final Set<String> leftOut = new LinkedHashSet<>();
     private final String cookie = Cookie.random().secret();
-    private volatile List<String> flags = List.of();
-    private volatile Duration failureTimeout = ClusterConfig.FAILURE_TIMEOUT;
-    private final Thread shutdown = new Thread(this::remove, "pando-chaos-shutdown");
-
-    /// What is the same in all cycles.
-    ///
-    /// @param nodesMax how many nodes there will be at last
-    /// @param names how many names all nodes are to hold together, or children to run
-    /// @param stop how long a process is stopped
-    /// @param journals where voters keep their logs; empty when there are none
-    public record Setting(
-            int nodesMax,
-            NodeSettings.Work work,
-            int names,
-            InjectedBug plant,
-            Duration stop,
-            String logLevel,
-            Consumer<String> progress,
-            String journals) {
-
-        /// Without voters.
-        public Setting(
-                int nodesMax,
-                NodeSettings.Work work,
-                int names,
-                InjectedBug plant,
-                Duration stop,
-                String logLevel,
-                Consumer<String> progress) {
-            this(nodesMax, work, names, plant, stop, logLevel, progress, "");
-        }
-    }
+    private List<String> flags = List.of();
+    private Duration failureTimeout = ClusterConfig.FAILURE_TIMEOUT;
+    private Duration stopDuration = Duration.ZERO;
+    private long mergeNanos = MERGE.toNanos();
+    private String journals = "";
 
     /// What is done beside a fault.
     public interface Attendant {
@@ -95,41 +73,18 @@ public final class Testbed implements AutoCloseable {
         }
     }
 
-    /// One cycle.
-    public interface Act<C extends Outcome> {
-        C play(PlannedFault cycle) throws IOException, InterruptedException;
-    }
-
-    /// Makes what is told of a cycle that could not be carried out.
-    public interface Failure<C extends Outcome> {
-        C of(PlannedFault cycle, String why);
-    }
-
-    /// What came of a cycle.
-    public interface Outcome {
-        /// From the end of the fault until all had sessions with all again, if they had.
-        Optional<Double> remerge();
-
-        List<String> faults();
-    }
-
     /// What is looked at when all have sessions with all again.
     public interface Look<F> {
         F look() throws InterruptedException;
     }
 
-    /// What was found then, or why there was nothing to be looked at.
-    public record Looked<F>(Optional<F> found, List<String> faults) {}
-
-    public Testbed(Setting setting) {
-        this(setting, MERGE);
-    }
-
-    /// One that waits for another time until all nodes have sessions with all others again.
-    public Testbed(Setting setting, Duration merge) {
-        this.setting = setting;
-        this.mergeNanos = merge.toNanos();
-        this.network = new Network(setting.nodesMax());
+    Testbed(Scenario scenario, int nodesMax, NodeSettings.Work work, int size) {
+        this.scenario = scenario;
+        this.history = scenario.history;
+        this.nodesMax = nodesMax;
+        this.work = work;
+        this.size = size;
+        this.network = new Network(nodesMax);
     }
 
     public static long seconds(long seconds) {
@@ -149,48 +104,10 @@ public final class Testbed implements AutoCloseable {
         return List.copyOf(leftOut);
     }
 
-    // ---- from start to end
-
-    /// Carries a plan out; ends early when a node does not answer, or they do not find each other again.
-    ///
-    /// @throws IllegalStateException when the nodes do not find each other to begin with
-    public <C extends Outcome> List<C> play(Plan plan, Act<C> act, Failure<C> failure)
-            throws IOException, InterruptedException {
-        open();
-        List<C> done = new ArrayList<>();
-        for (PlannedFault cycle : plan.cycles()) {
-            grow(cycle.nodes());
-            say("cycle %d of %d: %s".formatted(cycle.number(), plan.cycles().size(), cycle.what()));
-            C outcome = outcome(cycle, act, failure);
-            done.add(outcome);
-            outcome.faults().forEach(fault -> say("  " + fault));
-            if (outcome.remerge().isEmpty()) {
-                say("not all nodes are there again: that is the end of it");
-                break;
-            }
-        }
-        return done;
-    }
-
-    /// What was found in the cycles before it is not to be lost with a node.
-    private static <C extends Outcome> C outcome(PlannedFault cycle, Act<C> act, Failure<C> failure)
-            throws IOException, InterruptedException {
-        try {
-            return act.play(cycle);
-        } catch (Member.SilentException e) {
-            return failure.of(cycle, String.valueOf(e.getMessage()));
-        }
-    }
-
-    /// Opens the network, which has no nodes yet.
-    public void open() {
-        Runtime.getRuntime().addShutdownHook(shutdown);
-        Network.sweep();
-        network.open();
-    }
+    // ---- starting nodes
 
     public void say(String what) {
-        setting.progress().accept(what);
+        scenario.progress(what);
     }
 
     /// Starts nodes until there are so many, and waits until they are one cluster.
@@ -215,14 +132,14 @@ public final class Testbed implements AutoCloseable {
 
     /// Starts a node that is not there yet, or has been killed.
     public void start(int node) throws IOException {
-        members.put(node, Member.start(network.inside(node), settings(node), flags, setting.logLevel(), history));
+        members.put(node, new Member(command(node, flags, scenario.logLevel()), settings(node), history));
     }
 
     /// What a node is told when it starts.
     public NodeSettings settings(int node) {
         List<String> others = new ArrayList<>();
         List<String> hosts = new ArrayList<>();
-        for (int other = 1; other <= setting.nodesMax(); other++) {
+        for (int other = 1; other <= nodesMax; other++) {
             hosts.add(Network.address(other) + ":" + port(other));
             if (other != node) {
                 others.add("node" + other);
@@ -235,10 +152,10 @@ public final class Testbed implements AutoCloseable {
                 others,
                 hosts,
                 cookie,
-                setting.work(),
-                setting.names(),
-                setting.plant().isIn(node) ? setting.plant() : InjectedBug.NONE,
-                setting.journals(),
+                work,
+                size,
+                scenario.bug().isIn(node) ? scenario.bug() : InjectedBug.NONE,
+                journals,
                 failureTimeout.toSeconds());
     }
 
@@ -250,6 +167,28 @@ public final class Testbed implements AutoCloseable {
     /// Gives nodes that start from now on another failure timeout than the default.
     public void failureTimeout(Duration timeout) {
         failureTimeout = timeout;
+    }
+
+    /// Sets how long the nodes may take to merge after a fault.
+    public void mergeTimeout(Duration timeout) {
+        mergeNanos = timeout.toNanos();
+    }
+
+    /// Sets the folder in which voters keep their logs.
+    public void journals(Path folder) {
+        journals = folder.toString();
+    }
+
+    void stopDuration(Duration duration) {
+        stopDuration = duration;
+    }
+
+    /// The command line of a node, which expects its [#settings] on standard input.
+    public List<String> command(int node, List<String> moreFlags, String logLevel) {
+        List<String> jvm = NodeJvm.command("node" + node, logLevel, "chaos-node");
+        // Of two values for one flag the later one counts.
+        jvm.addAll(jvm.indexOf("-cp"), moreFlags);
+        return network.inside(node, jvm);
     }
 
     private int port(int node) {
@@ -294,8 +233,32 @@ public final class Testbed implements AutoCloseable {
                 .toList();
     }
 
+    /// Sends a request to one node after the other, and returns their answers by name.
+    public <A> Map<String, A> askAll(Request request, Class<A> type) {
+        Map<String, A> answers = new TreeMap<>();
+        members().forEach((name, member) -> answers.put(name, member.ask(request, type)));
+        return answers;
+    }
+
+    /// Sends a request to all nodes, and does not wait.
+    public void sendAll(Request request) {
+        members.values().forEach(member -> member.send(request));
+    }
+
+    /// Polls a condition until it holds or the time is up, and returns whether it holds.
+    public boolean poll(BooleanSupplier holds, long timeoutNanos) throws InterruptedException {
+        long until = System.nanoTime() + timeoutNanos;
+        while (!holds.getAsBoolean()) {
+            if (System.nanoTime() - until > 0) {
+                return false;
+            }
+            pass(POLL_INTERVAL);
+        }
+        return true;
+    }
+
     public void pass(long nanos) throws InterruptedException {
-        history.await(() -> false, System.nanoTime() + nanos);
+        TimeUnit.NANOSECONDS.sleep(nanos);
     }
 
     // ---- the faults
@@ -307,7 +270,7 @@ public final class Testbed implements AutoCloseable {
         attendant.before(cycle);
         return switch (cycle.fault()) {
             case CUT_2_1, CUT_2_2, CUT_3_1, CUT_1_1_1, CUT_4_1, CUT_3_2, CUT_2_2_1, CUT_2_1_1, ONE_WAY ->
-                hold(cycle, attendant, hold(cycle), () -> network.cut(cycle.lost()), () -> network.heal(cycle.lost()));
+                partition(cycle, attendant, hold(cycle));
             case CUT_TWICE -> cutTwice(cycle, attendant);
             case FLAP -> flap(cycle, attendant);
             case SLOW ->
@@ -318,25 +281,27 @@ public final class Testbed implements AutoCloseable {
                         () -> network.slow(cycle.victim()).ifPresent(leftOut::add),
                         () -> network.quick(cycle.victim()));
             case STOP -> {
-                Member victim = member(cycle.victim());
-                yield hold(cycle, attendant, setting.stop().toNanos(), victim::pause, victim::goOn);
+                Program victim = member(cycle.victim()).program();
+                yield hold(cycle, attendant, stopDuration.toNanos(), victim::pause, victim::resume);
             }
             case KILL -> kill(cycle, attendant);
-            case LOST_LINK ->
-                hold(
-                        cycle,
-                        attendant,
-                        2 * hold(cycle),
-                        () -> network.cut(cycle.lost()),
-                        () -> network.heal(cycle.lost()));
+            case LOST_LINK -> partition(cycle, attendant, 2 * hold(cycle));
             case LEAVE -> leave(cycle, attendant);
             case REPLACE -> replace(cycle, attendant);
             case BUSY -> {
-                Member victim = member(cycle.victim());
-                Duration time = Duration.ofMillis(cycle.holdMillis());
-                yield hold(cycle, attendant, time.toNanos(), () -> victim.compute(time), () -> {});
+                Request compute = Request.of(Request.What.COMPUTE, (int) cycle.holdMillis());
+                yield hold(
+                        cycle,
+                        attendant,
+                        hold(cycle),
+                        () -> member(cycle.victim()).send(compute),
+                        () -> {});
             }
         };
+    }
+
+    private Span partition(PlannedFault cycle, Attendant attendant, long nanos) throws InterruptedException {
+        return hold(cycle, attendant, nanos, () -> network.cut(cycle.lost()), () -> network.heal(cycle.lost()));
     }
 
     private static long hold(PlannedFault cycle) {
@@ -392,9 +357,8 @@ public final class Testbed implements AutoCloseable {
     private Span kill(PlannedFault cycle, Attendant attendant) throws IOException, InterruptedException {
         Member victim = member(cycle.victim());
         long begun = System.nanoTime();
-        victim.kill();
         victim.close();
-        double gone = (System.nanoTime() - begun) / MILLI;
+        double gone = Times.millis(System.nanoTime() - begun);
         attendant.begun(cycle);
         List<Member> others = others(cycle);
         history.await(
@@ -411,7 +375,7 @@ public final class Testbed implements AutoCloseable {
         leaving.forEach(node -> member(node).leave());
         attendant.begun(cycle);
         for (int node : leaving) {
-            if (!member(node).awaitEnd()) {
+            if (!member(node).program().awaitEnd(LEAVE_TIMEOUT)) {
                 history.fault(name(node) + " does not come to a stop");
             }
             member(node).close();
@@ -428,7 +392,7 @@ public final class Testbed implements AutoCloseable {
         int node = cycle.victim();
         Member old = member(node);
         long begun = System.nanoTime();
-        old.pause();
+        old.program().pause();
         replaced.add(old);
         attendant.begun(cycle);
         List<Member> others = others(cycle);
@@ -439,7 +403,7 @@ public final class Testbed implements AutoCloseable {
         awaitSessions(System.nanoTime());
         attendant.ending(cycle);
         long healed = System.nanoTime();
-        old.goOn();
+        old.program().resume();
         return new Span(begun, healed);
     }
 
@@ -458,8 +422,8 @@ public final class Testbed implements AutoCloseable {
 
     /// Waits until all nodes agree on what they hold, or one of them notices something.
     public void awaitAgreement(long nanos) throws InterruptedException {
-        int size = history.size();
-        history.await(() -> history.size() > size || agreement().isPresent(), System.nanoTime() + nanos);
+        int seen = history.size();
+        history.await(() -> history.size() > seen || agreement().isPresent(), System.nanoTime() + nanos);
     }
 
     /// Since when they agree, if they do.
@@ -469,35 +433,27 @@ public final class Testbed implements AutoCloseable {
 
     /// Waits until all have sessions with all and nothing changes any more, and looks. What a node notices while this
     /// looks makes it look again.
-    public <F> Looked<F> lookWhenQuiet(PlannedFault cycle, long healed, Look<F> look) throws InterruptedException {
+    public <F> Optional<F> lookWhenQuiet(PlannedFault cycle, long healed, List<String> violations, Look<F> look)
+            throws InterruptedException {
         long quiet = cycle.fault().isClean() ? QUIET : QUIET_LATE;
         long until = healed + mergeNanos;
         while (history.awaitMerged(names(), until, quiet)) {
-            int size = history.size();
+            int seen = history.size();
             F found = look.look();
-            if (history.size() == size) {
-                return new Looked<>(Optional.of(found), List.of());
+            if (history.size() == seen) {
+                return Optional.of(found);
             }
             until = Math.min(System.nanoTime() + mergeNanos, healed + LOOK);
         }
         List<String> missing = history.missing(names());
         String what = missing.isEmpty() ? "sessions come and go" : "missing: " + String.join(", ", missing);
-        return new Looked<>(
-                Optional.empty(),
-                List.of("not one cluster again within " + (until - healed) / seconds(1) + " s; " + what));
+        violations.add("not one cluster again within " + (until - healed) / seconds(1) + " s; " + what);
+        return Optional.empty();
     }
 
-    /// The moment of the last event, or that in which the fault ended.
-    public static long last(List<History.Event> events, long healed) {
-        return events.stream().mapToLong(History.Event::nanos).max().orElse(healed);
-    }
-
-    // ---- the end
-
-    private void remove() {
-        members.values().forEach(Member::kill);
-        replaced.forEach(Member::kill);
-        network.close();
+    /// When the cluster was merged: at the last node event, but not before the fault ended.
+    public static long merged(List<History.Event> events, long healed) {
+        return events.stream().mapToLong(History.Event::nanos).reduce(healed, Math::max);
     }
 
     @Override
@@ -506,10 +462,5 @@ public final class Testbed implements AutoCloseable {
         members.values().forEach(Member::close);
         replaced.forEach(Member::close);
         network.close();
-        try {
-            Runtime.getRuntime().removeShutdownHook(shutdown);
-        } catch (IllegalStateException e) {
-            // It is running: this is the end of the process.
-        }
     }
 }

@@ -11,5 +11,6 @@ public interface Workload {
     /// @return what the node's tree has after the cluster
     List<ChildSpec> prepare();
 
-    NodeLine.Answered answer(Request ask);
+    /// Handles a request. The scenario gets the result as JSON.
+    Object answer(Request request);
 }

@@ -1,13 +1,11 @@
-/// What all `pando chaos` commands share. Start with [Testbed], which carries a [Plan] out on a
-/// [Network] of namespaces.
+/// What all scenarios share. Start with [Scenario], the runner, and [Testbed], which has nodes in a [Network] of
+/// namespaces.
 ///
-/// - The plan: [PlannedFault], [Fault], and [InjectedBug] for `--plant`.
-/// - The nodes: [Member] is a node as the run sees it, a JVM of its own. They talk in lines of JSON:
-///   [NodeSettings], [Request] and [NodeLine], with the `…Snapshot`s.
+/// - The faults: [PlannedScenario] runs a [Plan] of [PlannedFault]s. [InjectedBug] lists the bugs of `--inject`.
+/// - The nodes: each [Member] is a [Program] that reads its [NodeSettings] and [Request]s, and prints [NodeLine]s.
 /// - On the nodes: [Workload], [Sampler], [CallLog], [SkewedClock], [Pauses].
-/// - What was seen: [History], [Agreement], [AgreedCycle].
-/// - The reports: [NetworkReport], [NetworkText], [TimesText].
-/// - The options: [CommonOptions], [Options].
+/// - The observations: [History], [Agreement], [Convergence].
+/// - The findings: [Report], with an [Outcome] for each cycle.
 @NullMarked
 package dev.pando.proof.chaos.testbed;
 

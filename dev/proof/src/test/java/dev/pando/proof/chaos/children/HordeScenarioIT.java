@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.pando.proof.chaos.testbed.Invocation;
-import dev.pando.proof.chaos.testbed.Network;
 import dev.pando.tools.SomeCases;
-import dev.pando.tools.Tools;
 import java.io.IOException;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,46 +15,34 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Real nodes in real network namespaces, which run the children of one supervisor.
+@Tag("thorough")
 @Timeout(240)
+@ExtendWith(Invocation.NeedsNamespaces.class)
 final class HordeScenarioIT {
 
-    @BeforeAll
-    static void canBeDoneHere() {
-        Tools.need(Network.obstacle().map(why -> "chaos horde " + why));
-    }
-
     private static Invocation horde(String more) {
-        return Invocation.of(("chaos horde --json --seed 1 --children 200 --within-seconds 60 " + more).split(" ", -1));
+        return Invocation.chaos("horde --json --seed 1 --children 200 --within-seconds 60 " + more);
     }
 
-    @Tag("thorough")
     @Test
     void eachChildLivesOnceAfterACut() throws IOException {
-        Invocation outcome = horde("--nodes 3 --cycles 1 --only cut-2-1");
+        JsonNode report = horde("--nodes 3 --cycles 1 --only cut-2-1").passed();
 
-        JsonNode cycles = outcome.json().get("cycles");
-        assertThat(cycles).as(outcome.err()).hasSize(1);
-        JsonNode cycle = cycles.get(0);
-        assertThat(cycle.get("faults")).as(outcome.out()).isEmpty();
+        assertThat(report.get("cycles")).hasSize(1);
+        JsonNode cycle = report.at("/cycles/0");
         assertThat(cycle.get("children").asInt()).isGreaterThan(150);
         assertThat(cycle.get("takenOver").isNumber()).isTrue();
         assertThat(cycle.get("converged").isNumber()).isTrue();
-        assertThat(outcome.json().get("conflicts").asInt()).isPositive();
-        assertThat(outcome.exit()).isZero();
+        assertThat(report.get("conflicts").asInt()).isPositive();
     }
 
-    @Tag("thorough")
     @ExtendWith(SomeCases.class)
     @ParameterizedTest
     @ValueSource(strings = {"kill", "cut-2-1-1", "lost-link", "leave", "replace", "busy"})
     void eachChildLivesOnceAndHasLostNothingAfter(String fault) throws IOException {
-        Invocation outcome = horde("--nodes 4 --cycles 1 --only " + fault);
-
-        assertThat(outcome.json().get("faults")).as(outcome.err()).isEmpty();
-        assertThat(outcome.exit()).isZero();
+        horde("--nodes 4 --cycles 1 --only " + fault).passed();
     }
 
-    @Tag("thorough")
     @ExtendWith(SomeCases.class)
     @ParameterizedTest
     @CsvSource({
@@ -71,10 +56,7 @@ final class HordeScenarioIT {
         "forget-copies, cut-2-1, 'w-[0-9]+ has lost calls: <node[13]\\S+ answered [0-9]+, and the state at <node2\\S+"
                 + " has 0'"
     })
-    void aFaultThatIsBuiltInIsFound(String plant, String kind, String found) throws IOException {
-        Invocation outcome = horde("--nodes 3 --cycles 1 --only " + kind + " --plant " + plant);
-
-        assertThat(outcome.exit()).isOne();
-        assertThat(outcome.json().get("faults").toString()).containsPattern(found);
+    void anInjectedBugIsFound(String bug, String kind, String found) throws IOException {
+        horde("--nodes 3 --cycles 1 --only " + kind + " --inject " + bug).found(found);
     }
 }

@@ -26,27 +26,21 @@ final class DurableScenarioIT {
     }
 
     private static Invocation durable(String more) {
-        return Invocation.of(
-                ("chaos durable --json --seed 1 --servers 10 --clients 5 --seconds 20 " + more).split(" ", -1));
+        return Invocation.chaos("durable --json --seed 1 --servers 10 --clients 5 --seconds 20 " + more);
     }
 
     @Test
     void everyServerAnswersAndNoAnsweredChangeIsLostOrMadeTwice() throws IOException {
-        Invocation outcome = durable("--postgres " + PostgresServer.programs().orElseThrow());
+        JsonNode report =
+                durable("--postgres " + PostgresServer.programs().orElseThrow()).passed();
 
-        JsonNode report = outcome.json();
-        assertThat(report.get("faults")).as(outcome.err()).isEmpty();
         assertThat(report.get("answers").asLong()).isPositive();
         assertThat(List.of("killsOfNodes", "killsOfDatabase", "stopsInTransaction", "promotions", "killsOfPgBouncer"))
                 .allMatch(fault -> report.get(fault).asInt() > 0);
-        assertThat(outcome.exit()).isZero();
     }
 
     @Test
     void aChangeThatIsStoredAfterItsAnswerIsFound() throws IOException {
-        Invocation outcome = durable("--plant commit-late --faults kill-node,kill-database");
-
-        assertThat(outcome.exit()).isOne();
-        assertThat(outcome.json().get("faults").toString()).containsPattern("lost|twice|stored");
+        durable("--inject commit-late --faults kill-node,kill-database").found("lost|twice|stored");
     }
 }

@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.pando.proof.chaos.testbed.Invocation;
-import dev.pando.proof.chaos.testbed.Network;
 import dev.pando.tools.SomeCases;
-import dev.pando.tools.Tools;
 import java.io.IOException;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,23 +17,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("thorough")
 @Timeout(240)
 @ExtendWith(SomeCases.class)
+@ExtendWith(Invocation.NeedsNamespaces.class)
 final class GlobalScenarioIT {
 
-    @BeforeAll
-    static void canBeDoneHere() {
-        Tools.need(Network.obstacle().map(why -> "chaos global " + why));
-    }
-
     private static Invocation global(String more) {
-        return Invocation.of(("chaos global --json --seed 1 --minutes 2 " + more).split(" ", -1));
+        return Invocation.chaos("global --json --seed 1 --minutes 2 " + more);
     }
 
     @Test
     void aSingleCopyCouldHaveAnsweredSoWhenTheLeaderIsCutOffAndVotersAreKilled() throws IOException {
-        Invocation outcome = global("--cycles 3 --only cut-leader,kill-leader,restart-voters");
+        JsonNode report = global("--cycles 3 --only cut-leader,kill-leader,restart-voters")
+                .passed();
 
-        JsonNode report = outcome.json();
-        assertThat(report.get("faults")).as(outcome.err()).isEmpty();
         assertThat(report.get("cycles")).hasSize(3).allSatisfy(cycle -> {
             boolean kill = cycle.get("fault").asText().equals("kill-leader");
             assertThat(cycle.at("/minority/asked").asInt() == 0).isEqualTo(kill);
@@ -46,7 +38,6 @@ final class GlobalScenarioIT {
         assertThat(report.at("/minority/answered").asInt()).isZero();
         assertThat(report.at("/next/count").asInt()).isOne();
         assertThat(report.at("/writes/refused").asInt()).isPositive();
-        assertThat(outcome.exit()).isZero();
     }
 
     @ParameterizedTest
@@ -56,10 +47,7 @@ final class GlobalScenarioIT {
         "ignore-lease, split, not linearizable",
         "stale-read, split, 'read \\S+ on \\S+ was answered without a majority'"
     })
-    void aFaultThatIsBuiltInIsFound(String plant, String kind, String found) throws IOException {
-        Invocation outcome = global("--cycles 1 --only " + kind + " --plant " + plant);
-
-        assertThat(outcome.exit()).isOne();
-        assertThat(outcome.json().get("faults").toString()).containsPattern(found);
+    void anInjectedBugIsFound(String bug, String kind, String found) throws IOException {
+        global("--cycles 1 --only " + kind + " --inject " + bug).found(found);
     }
 }

@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.pando.proof.chaos.testbed.Invocation;
-import dev.pando.proof.chaos.testbed.Network;
 import dev.pando.tools.SomeCases;
-import dev.pando.tools.Tools;
 import java.io.IOException;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,30 +16,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Real nodes in real network namespaces, which hold the names of one registry.
 @Tag("thorough")
 @Timeout(240)
+@ExtendWith(Invocation.NeedsNamespaces.class)
 final class RegistryScenarioIT {
 
-    @BeforeAll
-    static void canBeDoneHere() {
-        Tools.need(Network.obstacle().map(why -> "chaos registry " + why));
-    }
-
     private static Invocation registry(String more) {
-        return Invocation.of(("chaos registry --json --seed 1 --nodes 3 --names 200 " + more).split(" ", -1));
+        return Invocation.chaos("registry --json --seed 1 --nodes 3 --names 200 " + more);
     }
 
     @Test
     void allNodesFindWhatIsHeldAfterACutAndAKill() throws IOException {
-        Invocation outcome = registry("--cycles 2 --only cut-2-1,kill");
+        JsonNode report = registry("--cycles 2 --only cut-2-1,kill").passed();
 
-        JsonNode cycles = outcome.json().get("cycles");
-        assertThat(cycles).as(outcome.err()).hasSize(2);
-        for (JsonNode cycle : cycles) {
-            assertThat(cycle.get("faults")).as(outcome.out()).isEmpty();
+        assertThat(report.get("cycles")).hasSize(2);
+        for (JsonNode cycle : report.get("cycles")) {
             assertThat(cycle.get("names").asInt()).isGreaterThan(50);
             assertThat(cycle.get("converged").isNumber()).isTrue();
         }
-        assertThat(outcome.json().get("conflicts").asInt()).isPositive();
-        assertThat(outcome.exit()).isZero();
+        assertThat(report.get("conflicts").asInt()).isPositive();
     }
 
     @ExtendWith(SomeCases.class)
@@ -56,10 +46,7 @@ final class RegistryScenarioIT {
         "skip-update, for the value of key-",
         "miss-notices, a listener on node2@localhost has "
     })
-    void aFaultThatIsBuiltInIsFound(String plant, String found) throws IOException {
-        Invocation outcome = registry("--cycles 1 --only cut-2-1 --plant " + plant);
-
-        assertThat(outcome.exit()).isOne();
-        assertThat(outcome.json().get("faults").toString()).containsPattern(found);
+    void anInjectedBugIsFound(String bug, String found) throws IOException {
+        registry("--cycles 1 --only cut-2-1 --inject " + bug).found(found);
     }
 }

@@ -9,7 +9,6 @@ import dev.pando.core.NodeName;
 import dev.pando.core.Resources;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
-import dev.pando.proof.chaos.testbed.TalkSnapshot;
 import dev.pando.testkit.SimulatedNodes;
 import dev.pando.testkit.Simulation;
 import java.time.Duration;

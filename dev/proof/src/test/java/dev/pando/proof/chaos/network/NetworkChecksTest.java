@@ -2,14 +2,13 @@ package dev.pando.proof.chaos.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pando.proof.chaos.network.TalkSnapshot.Arm;
+import dev.pando.proof.chaos.network.TalkSnapshot.Downs;
+import dev.pando.proof.chaos.network.TalkSnapshot.Ended;
+import dev.pando.proof.chaos.network.TalkSnapshot.Heard;
+import dev.pando.proof.chaos.network.TalkSnapshot.Run;
+import dev.pando.proof.chaos.network.TalkSnapshot.Told;
 import dev.pando.proof.chaos.testbed.History.Event;
-import dev.pando.proof.chaos.testbed.TalkSnapshot;
-import dev.pando.proof.chaos.testbed.TalkSnapshot.Arm;
-import dev.pando.proof.chaos.testbed.TalkSnapshot.Downs;
-import dev.pando.proof.chaos.testbed.TalkSnapshot.Ended;
-import dev.pando.proof.chaos.testbed.TalkSnapshot.Heard;
-import dev.pando.proof.chaos.testbed.TalkSnapshot.Run;
-import dev.pando.proof.chaos.testbed.TalkSnapshot.Told;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.pando.proof.chaos.testbed.Invocation;
-import dev.pando.proof.chaos.testbed.Network;
 import dev.pando.proof.chaos.testbed.SystemCommand;
 import dev.pando.tools.SomeCases;
-import dev.pando.tools.Tools;
 import java.io.IOException;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,17 +19,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("thorough")
 @Timeout(240)
 @ExtendWith(SomeCases.class)
+@ExtendWith(Invocation.NeedsNamespaces.class)
 final class NetworkScenarioIT {
-
-    @BeforeAll
-    static void canBeDoneHere() {
-        Tools.need(Network.obstacle().map(why -> "chaos network " + why));
-    }
 
     @Test
     void theNodesAreOneClusterAgainAfterACutAndAKill() throws IOException {
-        Invocation outcome =
-                Invocation.of("chaos", "network", "--json", "--seed", "1", "--cycles", "2", "--only", "cut-2-1,kill");
+        Invocation outcome = Invocation.chaos("network --json --seed 1 --cycles 2 --only cut-2-1,kill");
 
         JsonNode cycles = outcome.json().get("cycles");
         assertThat(cycles).as(outcome.err()).hasSize(2);
@@ -47,11 +39,8 @@ final class NetworkScenarioIT {
 
     @ParameterizedTest
     @CsvSource({"drop-sessions, not one cluster again", "drop-signals, messages do not flow"})
-    void aFaultThatIsBuiltInIsFound(String plant, String found) throws IOException {
-        Invocation outcome = Invocation.of(
-                ("chaos network --json --seed 1 --cycles 1 --only cut-2-1 --plant " + plant).split(" ", -1));
-
-        assertThat(outcome.exit()).isOne();
-        assertThat(outcome.json().get("faults").toString()).contains(found);
+    void anInjectedBugIsFound(String bug, String found) throws IOException {
+        Invocation.chaos("network --json --seed 1 --cycles 1 --only cut-2-1 --inject " + bug)
+                .found(found);
     }
 }

@@ -2,7 +2,7 @@ package dev.pando.proof.chaos.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pando.proof.chaos.testbed.TalkSnapshot.Trips;
+import dev.pando.proof.chaos.network.TalkSnapshot.Trips;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -2,8 +2,7 @@ package dev.pando.proof.chaos.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pando.proof.chaos.testbed.TalkSnapshot;
-import dev.pando.proof.chaos.testbed.TalkSnapshot.Run;
+import dev.pando.proof.chaos.network.TalkSnapshot.Run;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

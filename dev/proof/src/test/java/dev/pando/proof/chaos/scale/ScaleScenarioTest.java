@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
-import dev.pando.proof.chaos.testbed.NodeLine.Counted;
+import dev.pando.proof.chaos.scale.EntriesWorkload.Counted;
 import dev.pando.proof.chaos.testbed.Sample.Sum;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ScaleScenarioTest {
 
@@ -18,7 +20,7 @@ final class ScaleScenarioTest {
     private static final Sum MEMBER = Sum.NONE.plus("g", ONE);
 
     private static Counted node(Sum held, Sum joined, Sum found, Sum members) {
-        return new Counted(1, held, joined, found, members);
+        return new Counted(held, joined, found, members);
     }
 
     @Test
@@ -47,5 +49,11 @@ final class ScaleScenarioTest {
     void aMemberThatIsThereTwiceIsFound() {
         assertThat(ScaleScenario.wrong(Map.of(1, node(KEY_OF_ONE, MEMBER, KEY_OF_ONE, MEMBER.plus(MEMBER))), 1))
                 .containsExactly("node1 finds other members of groups than there are: 2 of 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6, 2, 5", "28, 2, 5", "29, 2, 10", "50, 2, 20", "100, 2, 60", "100, 32, 5", "250, 1, 60"})
+    void nodesThatCrowdAProcessorGetALongerFailureTimeout(int nodes, int processors, int seconds) {
+        assertThat(ScaleScenario.failureSeconds(nodes, processors)).isEqualTo(seconds);
     }
 }

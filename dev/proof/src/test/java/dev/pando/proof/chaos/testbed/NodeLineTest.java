@@ -7,6 +7,7 @@ import dev.pando.cli.Json;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.core.Token;
+import dev.pando.proof.chaos.children.ChildrenSnapshot;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ final class NodeLineTest {
 
     /// A public `isLiving()` of a record would be written as a property that nobody can read.
     @Test
-    void whatANodeSaysIsReadAsItWasSaid() throws Exception {
+    void anAnswerSurvivesItsSerialization() throws Exception {
         ChildrenSnapshot.Life life = new ChildrenSnapshot.Life(
                 "w-1",
                 PID,
@@ -29,22 +30,22 @@ final class NodeLineTest {
                 Optional.of(List.of(new ChildrenSnapshot.Count(PID, 3))),
                 List.of(PID),
                 false);
-        NodeLine said = new NodeLine.Listed(
-                7,
-                new ChildrenSnapshot(
-                        1,
-                        List.of(life),
-                        List.of(new ChildrenSnapshot.Found("w-1", PID)),
-                        List.of(),
-                        Optional.empty(),
-                        List.of(new ChildrenSnapshot.Answered("w-1", PID, 3)),
-                        List.of(),
-                        0,
-                        0,
-                        List.of("a fault")));
+        ChildrenSnapshot snapshot = new ChildrenSnapshot(
+                1,
+                List.of(life),
+                List.of(new ChildrenSnapshot.Found("w-1", PID)),
+                List.of(),
+                Optional.empty(),
+                List.of(new ChildrenSnapshot.Answered("w-1", PID, 3)),
+                List.of(),
+                0,
+                0,
+                List.of("a fault"));
 
-        String line = mapper.writerFor(NodeLine.class).writeValueAsString(said);
+        String line = mapper.valueToTree(new NodeLine.Answer(7, mapper.valueToTree(snapshot)))
+                .toString();
 
-        assertThat(mapper.readValue(line, NodeLine.class)).isEqualTo(said);
+        NodeLine.Answer read = (NodeLine.Answer) mapper.readValue(line, NodeLine.class);
+        assertThat(mapper.treeToValue(read.value(), ChildrenSnapshot.class)).isEqualTo(snapshot);
     }
 }

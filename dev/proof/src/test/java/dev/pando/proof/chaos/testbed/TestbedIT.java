@@ -3,22 +3,19 @@ package dev.pando.proof.chaos.testbed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.pando.cli.Main;
-import dev.pando.tools.Tools;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /// What is left of a run in which a node ends that was not to.
 @Tag("thorough")
 @Timeout(240)
+@ExtendWith(Invocation.NeedsNamespaces.class)
 final class TestbedIT {
 
     /// Kills a node as soon as the second cycle is announced.
@@ -50,36 +47,13 @@ final class TestbedIT {
         }
     }
 
-    @BeforeAll
-    static void canBeDoneHere() {
-        Tools.need(Network.obstacle().map(why -> "chaos horde " + why));
-    }
-
     @Test
     void whatWasFoundBeforeANodeBrokeIsToldAllTheSame() throws Exception {
-        StringWriter out = new StringWriter();
-        Killer err = new Killer();
+        Invocation run = Invocation.chaos(
+                "horde --json --seed 1 --cycles 3 --children 100 --nodes 3 --only cut-2-1", new Killer());
 
-        int exit = Main.commandLine()
-                .setOut(new PrintWriter(out, true))
-                .setErr(new PrintWriter(err, true))
-                .execute(
-                        "chaos",
-                        "horde",
-                        "--json",
-                        "--seed",
-                        "1",
-                        "--cycles",
-                        "3",
-                        "--children",
-                        "100",
-                        "--nodes",
-                        "3",
-                        "--only",
-                        "cut-2-1");
-
-        assertThat(exit).as("%s", err).isOne();
-        JsonNode cycles = new ObjectMapper().readTree(out.toString()).get("cycles");
+        assertThat(run.exit()).as(run.err()).isOne();
+        JsonNode cycles = run.json().get("cycles");
         assertThat(cycles).hasSize(2);
         assertThat(cycles.get(0).get("faults")).isEmpty();
         assertThat(cycles.get(1).get("faults"))

@@ -1,4 +1,4 @@
-package dev.pando.proof.chaos.testbed;
+package dev.pando.proof.chaos.names;
 
 import dev.pando.core.Pid;
 import dev.pando.core.Token;
@@ -26,11 +26,6 @@ public record NamesSnapshot(
         found = List.copyOf(found);
         heard = List.copyOf(heard);
         faults = List.copyOf(faults);
-    }
-
-    /// How many there are, and no more.
-    public static NamesSnapshot count(long incarnation, int count) {
-        return new NamesSnapshot(incarnation, List.of(), List.of(), count, List.of(), 0, List.of());
     }
 
     /// A claim that was granted.

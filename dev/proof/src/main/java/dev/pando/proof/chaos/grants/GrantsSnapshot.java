@@ -1,6 +1,6 @@
-package dev.pando.proof.chaos.testbed;
+package dev.pando.proof.chaos.grants;
 
-import dev.pando.proof.chaos.testbed.NamesSnapshot.Found;
+import dev.pando.proof.chaos.names.NamesSnapshot.Found;
 import java.util.List;
 import java.util.Optional;
 

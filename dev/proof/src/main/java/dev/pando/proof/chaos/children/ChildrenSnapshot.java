@@ -1,9 +1,10 @@
-package dev.pando.proof.chaos.testbed;
+package dev.pando.proof.chaos.children;
 
 import dev.pando.core.Pid;
 import dev.pando.core.Token;
 import dev.pando.horde.Child;
 import dev.pando.horde.SupervisorStatus;
+import dev.pando.proof.chaos.testbed.Request;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,12 +38,6 @@ public record ChildrenSnapshot(
         answered = List.copyOf(answered);
         orders = List.copyOf(orders);
         faults = List.copyOf(faults);
-    }
-
-    /// What answers where nothing is asked for.
-    public static ChildrenSnapshot none(long incarnation) {
-        return new ChildrenSnapshot(
-                incarnation, List.of(), List.of(), List.of(), Optional.empty(), List.of(), List.of(), 0, 0, List.of());
     }
 
     /// A process of a child.

@@ -7,25 +7,26 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.pando.cli.Json;
 import dev.pando.proof.chaos.donations.ClientLine.Total;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-final class ClientsTest {
+final class ClientLineTest {
 
     private static final Gift GIFT = new Gift(1, Gift.Kind.PLAIN, "JPY", new BigDecimal("700"));
 
-    private final Clients clients = new Clients(new Books(1, 1, _ -> GIFT));
+    private final Books books = new Books(1, 1, _ -> GIFT);
 
     private void hear(ClientLine line) throws JsonProcessingException {
-        clients.hear(Json.mapper().writerFor(ClientLine.class).writeValueAsString(line));
+        books.note(Json.mapper().writerFor(ClientLine.class).writeValueAsString(line));
     }
 
     @Test
     void whatTheClientsTellIsInTheBooks() throws Exception {
         hear(new ClientLine.Tried(1, Errand.GIVE, 1, 0, Optional.empty(), false, 1, 1, 2));
-        assertThat(clients.await(Books::isSettled, 0)).isFalse();
+        assertThat(books.awaitTaken(List.of(1), 0, Duration.ZERO)).containsExactly(1);
 
         Thread other = Thread.ofVirtual().start(() -> {
             try {
@@ -34,19 +35,16 @@ final class ClientsTest {
                 throw new IllegalStateException(e);
             }
         });
-        assertThat(clients.await(Books::isSettled, 20)).isTrue();
+        assertThat(books.awaitTaken(List.of(1), 0, Duration.ofSeconds(20))).isEmpty();
         other.join();
         hear(new ClientLine.Totals(1, Map.of("JPY", new Total(1, new BigDecimal("700")))));
 
-        assertThat(clients.<List<?>>read(
-                        books -> books.compare(List.of(new Books.Row(GIFT.donor(), "JPY", GIFT.amount())))))
+        assertThat(books.compare(List.of(new Books.Row(GIFT.donor(), "JPY", GIFT.amount()))))
                 .isEmpty();
     }
 
     @Test
     void aLineThatCannotBeReadIsShown() {
-        assertThatIllegalStateException()
-                .isThrownBy(() -> clients.hear("{oops"))
-                .withMessageContaining("{oops");
+        assertThatIllegalStateException().isThrownBy(() -> books.note("{oops")).withMessageContaining("{oops");
     }
 }

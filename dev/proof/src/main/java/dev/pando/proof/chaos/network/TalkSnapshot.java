@@ -1,4 +1,4 @@
-package dev.pando.proof.chaos.testbed;
+package dev.pando.proof.chaos.network;
 
 import java.util.List;
 import java.util.Optional;
