@@ -7,7 +7,7 @@ import dev.pando.core.StateNotStored;
 import dev.pando.core.StateStore;
 import dev.pando.core.TimerStore;
 import dev.pando.core.Token;
-import dev.pando.proof.simulate.SimulationSuite.Plant;
+import dev.pando.proof.simulate.SimulationSuite.Bug;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,14 +18,13 @@ import java.util.function.BiFunction;
 /// The bugs that can be injected into [SimulatedCrossing]: around its store, and around the start of its accounts.
 final class CrossingBugs {
 
-    static StateStore around(StateStore store, SimulationSuite.Setting setting) {
-        boolean splits = setting.has(Plant.SPLIT_COMMIT);
-        boolean forgets = setting.has(Plant.FORGET_STORED_ANSWERS);
+    static StateStore around(StateStore store, Trial trial) {
+        boolean splits = trial.has(Bug.SPLIT_COMMIT);
+        boolean forgets = trial.has(Bug.FORGET_STORED_ANSWERS);
         return splits || forgets ? new FaultyStore(store, splits, forgets) : store;
     }
 
-    static BiFunction<String, Duration, Pid> around(
-            BiFunction<String, Duration, Pid> startOrGet, SimulationSuite.Setting setting) {
+    static BiFunction<String, Duration, Pid> around(BiFunction<String, Duration, Pid> startOrGet, Trial trial) {
         Set<String> dead = new LinkedHashSet<>();
         return (id, within) -> {
             if (dead.contains(id)) {
@@ -34,10 +33,10 @@ final class CrossingBugs {
             try {
                 return startOrGet.apply(id, within);
             } catch (ExitException e) {
-                if (setting.has(Plant.DEAD_FOR_GOOD) && e.reason() instanceof ExitReason.Overloaded) {
+                if (trial.has(Bug.DEAD_FOR_GOOD) && e.reason() instanceof ExitReason.Overloaded) {
                     dead.add(id);
                 }
-                if (setting.has(Plant.ROUTER_GIVES_UP)
+                if (trial.has(Bug.ROUTER_GIVES_UP)
                         && StateNotStored.in(e.reason()).isPresent()) {
                     throw new ExitException(ExitReason.Other.of("the store is unavailable"));
                 }

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
@@ -57,12 +56,9 @@ final class CrossingClients {
         stopped = true;
     }
 
-    /// The requests whose callers live and have no answer.
-    List<String> unanswered(Predicate<Pid> isAlive) {
-        return waiting.entrySet().stream()
-                .filter(caller -> isAlive.test(caller.getKey()))
-                .map(caller -> caller.getValue() + " has no answer")
-                .toList();
+    /// The request of each caller that has no answer yet.
+    Map<Pid, String> waiting() {
+        return waiting;
     }
 
     private void send(Router<String> router, RandomGenerator random) {

@@ -19,6 +19,7 @@ import dev.pando.core.Signal;
 import dev.pando.core.Step;
 import dev.pando.core.Token;
 import dev.pando.core.wire.Payload;
+import dev.pando.proof.simulate.SimulationSuite.Bug;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,9 +61,9 @@ final class FixtureRegistry implements Registry {
         this.node = node;
     }
 
-    static FixtureRegistry start(Cluster cluster, SimulationSuite.Setting setting) {
+    static FixtureRegistry start(Cluster cluster, Trial trial) {
         FixtureRegistry registry = new FixtureRegistry(cluster.node());
-        cluster.node().start(new Server(registry, cluster, setting), SERVER);
+        cluster.node().start(new Server(registry, cluster, trial), SERVER);
         return registry;
     }
 
@@ -94,7 +95,7 @@ final class FixtureRegistry implements Registry {
         return held.size();
     }
 
-    private record Server(FixtureRegistry registry, Cluster cluster, SimulationSuite.Setting setting)
+    private record Server(FixtureRegistry registry, Cluster cluster, Trial trial)
             implements GenServer<Message, Set<NodeName>> {
 
         @Override
@@ -140,7 +141,7 @@ final class FixtureRegistry implements Registry {
 
         private void hear(Held claim) {
             Held known = registry.held.putIfAbsent(claim.key(), claim);
-            if (known == null || known.equals(claim) || setting.has(SimulationSuite.Plant.NO_MERGE_RULE)) {
+            if (known == null || known.equals(claim) || trial.has(Bug.NO_MERGE_RULE)) {
                 return;
             }
             if (claim.beats(known)) {
@@ -157,7 +158,7 @@ final class FixtureRegistry implements Registry {
             }
             ExitReason lost = new ExitReason.NameConflict(new Payload(loser.key()), winner.pid());
             Self.exit(loser.pid(), lost);
-            if (setting.has(SimulationSuite.Plant.ENDED_TWICE)) {
+            if (trial.has(Bug.ENDED_TWICE)) {
                 Self.exit(loser.pid(), lost);
             }
             tellAll(new GivenUp(loser.key(), loser.pid()));
@@ -182,7 +183,7 @@ final class FixtureRegistry implements Registry {
             switch (signal) {
                 case NodeUp up -> {
                     boolean first = greeted.add(up.node());
-                    if (first || !setting.has(SimulationSuite.Plant.NO_REANNOUNCE)) {
+                    if (first || !trial.has(Bug.NO_REANNOUNCE)) {
                         announce(up.node());
                     }
                 }

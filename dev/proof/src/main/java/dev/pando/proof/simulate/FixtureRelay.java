@@ -11,6 +11,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.Signal;
 import dev.pando.core.Step;
+import dev.pando.proof.simulate.SimulationSuite.Bug;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -42,8 +43,8 @@ record FixtureRelay() implements Talker.Line {
 
     record Seen(NodeName from, Talker.Word word) implements Message, Cast {}
 
-    static FixtureRelay start(Cluster cluster, SimulationSuite.Setting setting) {
-        boolean planted = setting.has(SimulationSuite.Plant.EARLIER_SESSION);
+    static FixtureRelay start(Cluster cluster, Trial trial) {
+        boolean planted = trial.has(Bug.EARLIER_SESSION);
         cluster.node().start(new Server(cluster, planted), SERVER);
         return new FixtureRelay();
     }

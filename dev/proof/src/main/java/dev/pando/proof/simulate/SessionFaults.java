@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /// Faults that are hard on sessions, beside those that all suites have.
-record SessionFaults(SimulatedNodes<?> nodes, SimulationSuite.Setting setting) {
+record SessionFaults(SimulatedNodes<?> nodes, Trial trial) {
 
     private static final int BLINK_MAX_MILLIS = 2_000;
     private static final int STALL_MAX_MILLIS = 2_000;
@@ -48,7 +48,7 @@ record SessionFaults(SimulatedNodes<?> nodes, SimulationSuite.Setting setting) {
     /// Has nodes lose others for a moment, which do not lose them, while much is on its way to them.
     void blink() {
         RandomGenerator chance = simulation().chance("blinks");
-        for (int i = 0; i < setting.faults(); i++) {
+        for (int i = 0; i < trial.faults(); i++) {
             Pair pair = Pair.of(nodes.names(), chance);
             Duration way = Duration.ofMillis(chance.nextInt(BLINK_MAX_MILLIS));
             Duration time = Duration.ofMillis(chance.nextInt(BLINK_MAX_MILLIS));
@@ -65,8 +65,8 @@ record SessionFaults(SimulatedNodes<?> nodes, SimulationSuite.Setting setting) {
     /// @param loaders where those are put that send so much
     void fail(List<Pid> loaders) {
         RandomGenerator chance = simulation().chance("engines");
-        int fills = chance.nextInt(2 * setting.faults() + 1);
-        for (int i = 0; i < setting.faults(); i++) {
+        int fills = chance.nextInt(2 * trial.faults() + 1);
+        for (int i = 0; i < trial.faults(); i++) {
             Pair pair = Pair.of(nodes.names(), chance);
             Duration loss = Duration.ofMillis(1 + chance.nextInt(LOSS_MAX_MILLIS));
             Duration stall = Duration.ofMillis(1 + chance.nextInt(STALL_MAX_MILLIS));
@@ -88,7 +88,7 @@ record SessionFaults(SimulatedNodes<?> nodes, SimulationSuite.Setting setting) {
     }
 
     private void later(RandomGenerator chance, Runnable fault) {
-        simulation().after(Duration.ofNanos(chance.nextLong(setting.window().toNanos())), fault);
+        simulation().after(Duration.ofNanos(chance.nextLong(trial.window().toNanos())), fault);
     }
 
     /// Has all wait who send to a node, until it takes something again or is lost.

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.pando.cli.Json;
 import dev.pando.cli.Subcommand;
 import dev.pando.cli.UsageException;
+import dev.pando.testkit.Simulation;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -71,10 +73,10 @@ public final class SimulateCommand implements Subcommand, Callable<Integer> {
     List<SimulationSuite> only = new ArrayList<>();
 
     @Option(
-            names = "--plant",
-            paramLabel = "FAULT",
-            description = "Builds a fault in, which must be found: ${COMPLETION-CANDIDATES}.")
-    SimulationSuite.@Nullable Plant plant;
+            names = {"--inject", "--plant"},
+            paramLabel = "BUG",
+            description = "Injects a known bug, which its suite must find: ${COMPLETION-CANDIDATES}.")
+    SimulationSuite.@Nullable Bug bug;
 
     @Option(names = "--verbose", description = "Leaves the log on, as the nodes of the one run of --seed write it.")
     boolean verbose;
@@ -104,18 +106,18 @@ public final class SimulateCommand implements Subcommand, Callable<Integer> {
     }
 
     private int simulate() throws Exception {
-        SimulationSuite.Setting setting =
-                new SimulationSuite.Setting(nodes, faults, Duration.ofSeconds(seconds), Optional.ofNullable(plant));
+        Function<Simulation, Trial> trials = simulation ->
+                new Trial(simulation, nodes, faults, Duration.ofSeconds(seconds), Optional.ofNullable(bug));
         long begun = System.nanoTime();
         OptionalLong end =
                 minutes == null ? OptionalLong.empty() : OptionalLong.of(begun + TimeUnit.MINUTES.toNanos(minutes));
-        SimulationRuns runs = new SimulationRuns(suites(), setting, firstSeed(), count(), end);
+        SimulationRuns runs = new SimulationRuns(suites(), trials, firstSeed(), count(), end);
         Optional<SimulationRuns.Failed> failed = runs.run();
         double took = (System.nanoTime() - begun) / NANOS;
         double passed = runs.virtualNanos() / NANOS;
         SimulationReport report = new SimulationReport(
                 suites().stream().map(SimulateCommand::id).toList(),
-                setting.plant().map(SimulateCommand::id),
+                Optional.ofNullable(bug).map(SimulateCommand::id),
                 nodes,
                 faults,
                 runs.runs(),
@@ -130,27 +132,16 @@ public final class SimulateCommand implements Subcommand, Callable<Integer> {
     }
 
     private void check() {
-        if (nodes < NODES_MIN || nodes > NODES_MAX) {
-            throw new UsageException("--nodes: " + nodes + " is not between " + NODES_MIN + " and " + NODES_MAX);
-        }
-        if (faults < 0) {
-            throw new UsageException("--faults: " + faults + " is negative");
-        }
-        if (seconds < 1) {
-            throw new UsageException("--seconds: " + seconds + " is less than 1");
-        }
-        if (seeds != null && seeds < 1) {
-            throw new UsageException("--seeds: " + seeds + " is less than 1");
-        }
-        atMost("--first", first);
-        atMost("--seed", seed);
-        atMost("--seeds", seeds);
-        if (minutes != null && minutes < 1) {
-            throw new UsageException("--minutes: " + minutes + " is less than 1");
-        }
-        if (plant != null && !suites().contains(plant.suite())) {
+        between("--nodes", nodes, NODES_MIN, NODES_MAX);
+        between("--faults", faults, 0, Integer.MAX_VALUE);
+        between("--seconds", seconds, 1, Integer.MAX_VALUE);
+        between("--minutes", minutes, 1, Integer.MAX_VALUE);
+        between("--seeds", seeds, 1, SimulationRuns.SEEDS_MAX);
+        between("--seed", seed, Long.MIN_VALUE, SimulationRuns.SEEDS_MAX);
+        between("--first", first, Long.MIN_VALUE, SimulationRuns.SEEDS_MAX);
+        if (bug != null && !suites().contains(bug.suite())) {
             throw new UsageException(
-                    "--plant: " + id(plant) + " is built into suite " + id(plant.suite()) + "; run that one");
+                    "--inject: " + id(bug) + " belongs to the suite " + id(bug.suite()) + "; run that one");
         }
         if (verbose && seed == null) {
             throw new UsageException("--verbose shows the log of one run; give its --seed");
@@ -160,9 +151,10 @@ public final class SimulateCommand implements Subcommand, Callable<Integer> {
         }
     }
 
-    private static void atMost(String option, @Nullable Long value) {
-        if (value != null && value > SimulationRuns.SEEDS_MAX) {
-            throw new UsageException(option + ": " + value + " is above " + SimulationRuns.SEEDS_MAX);
+    private static void between(String option, @Nullable Number value, long min, long max) {
+        if (value != null && (value.longValue() < min || value.longValue() > max)) {
+            throw new UsageException(option + ": " + value
+                    + (value.longValue() < min ? " is less than " + min : " is more than " + max));
         }
     }
 
@@ -184,24 +176,14 @@ public final class SimulateCommand implements Subcommand, Callable<Integer> {
         if (!only.isEmpty()) {
             return only;
         }
-        return plant == null ? Arrays.asList(SimulationSuite.values()) : List.of(plant.suite());
+        return bug == null ? Arrays.asList(SimulationSuite.values()) : List.of(bug.suite());
     }
 
     private SimulationReport.Failure failure(SimulationRuns.Failed failed) {
-        StringBuilder replay = new StringBuilder("./pando simulate --suite ")
-                .append(id(failed.suite()))
-                .append(" --seed ")
-                .append(failed.seed())
-                .append(" --nodes ")
-                .append(nodes)
-                .append(" --faults ")
-                .append(faults)
-                .append(" --seconds ")
-                .append(seconds);
-        if (plant != null) {
-            replay.append(" --plant ").append(id(plant));
-        }
-        return new SimulationReport.Failure(id(failed.suite()), failed.seed(), failed.what(), replay.toString());
+        String replay = "./pando simulate --suite %s --seed %d --nodes %d --faults %d --seconds %d"
+                        .formatted(id(failed.suite()), failed.seed(), nodes, faults, seconds)
+                + (bug == null ? "" : " --inject " + id(bug));
+        return new SimulationReport.Failure(id(failed.suite()), failed.seed(), failed.what(), replay);
     }
 
     /// As it is given on the command line, where case does not matter.

@@ -17,9 +17,7 @@ import dev.pando.core.Step;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Placement;
 import dev.pando.testkit.SimulatedNodes;
-import dev.pando.testkit.Simulation;
 import dev.pando.testkit.SingleOwner;
-import dev.pando.testkit.TestCluster;
 import dev.pando.testkit.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +30,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /// Children of a distributed supervisor, started and moved from all nodes while faults happen.
-final class SimulatedChildren implements SimulationSuite.Body {
+final class SimulatedChildren {
 
     private static final int IDS = 20;
     private static final Duration CONVERGES = Duration.ofSeconds(60);
@@ -55,7 +53,7 @@ final class SimulatedChildren implements SimulationSuite.Body {
             Map<String, List<Pid>> living = new LinkedHashMap<>();
             births.forEach((id, pids) -> {
                 List<Pid> alive =
-                        pids.stream().filter(pid -> isAlive(nodes, pid)).toList();
+                        pids.stream().filter(pid -> Trial.isAlive(nodes, pid)).toList();
                 if (!alive.isEmpty()) {
                     living.put(id, alive);
                 }
@@ -105,18 +103,14 @@ final class SimulatedChildren implements SimulationSuite.Body {
     /// What a client was promised, and on which node.
     private record Promise(String id, String node) {}
 
-    @Override
-    public void run(Simulation simulation, SimulationSuite.Setting setting) {
+    void run(Trial trial) {
         Census census = new Census();
         Set<Promise> promises = new LinkedHashSet<>();
-        try (SimulatedNodes<DistributedSupervisor> nodes = SimulatedNodes.start(
-                simulation,
-                setting.nodes(),
+        try (SimulatedNodes<DistributedSupervisor> nodes = trial.start(
                 Protocols.of(Worker.class),
-                () -> Resources.of(census),
-                (node, cluster) -> boot(simulation, setting, node, cluster, promises))) {
-            Set<String> down = nodes.faults(setting.faults(), setting.window());
-            nodes.heal();
+                Resources.of(census),
+                (node, cluster) -> boot(trial, node, cluster, promises))) {
+            Set<String> down = trial.disturb(nodes);
             Set<String> expected = new LinkedHashSet<>();
             promises.stream()
                     .filter(promise -> !down.contains(promise.node()))
@@ -126,25 +120,19 @@ final class SimulatedChildren implements SimulationSuite.Body {
         }
     }
 
-    private static DistributedSupervisor boot(
-            Simulation simulation, SimulationSuite.Setting setting, Node node, Cluster cluster, Set<Promise> promises) {
+    private static DistributedSupervisor boot(Trial trial, Node node, Cluster cluster, Set<Promise> promises) {
         DistributedSupervisor supervisor = DistributedSupervisor.start(cluster, "workers", Placement.consistentHash());
-        node.spawn(() -> {
-            var chance = node.host().entropy().random();
-            long end = simulation.nanos() + setting.window().toNanos();
-            while (simulation.nanos() < end) {
-                Self.sleep(Duration.ofMillis(chance.nextInt(1_000)));
-                String id = "child-" + chance.nextInt(IDS);
-                if (chance.nextInt(4) == 0) {
-                    move(supervisor, id, cluster, chance);
-                    continue;
-                }
-                try {
-                    supervisor.startOrGet(ChildSpec.of(id, new Worker(id)), Duration.ofSeconds(2));
-                    promises.add(new Promise(id, node.name().name()));
-                } catch (ExitException e) {
-                    simulation.note(node.name().name(), "has no promise of", id + ": " + e.reason());
-                }
+        trial.repeat(node, chance -> chance.nextInt(1_000), chance -> {
+            String id = "child-" + chance.nextInt(IDS);
+            if (chance.nextInt(4) == 0) {
+                move(supervisor, id, cluster, chance);
+                return;
+            }
+            try {
+                supervisor.startOrGet(ChildSpec.of(id, new Worker(id)), Duration.ofSeconds(2));
+                promises.add(new Promise(id, node.name().name()));
+            } catch (ExitException e) {
+                trial.simulation().note(node.name().name(), "has no promise of", id + ": " + e.reason());
             }
         });
         return supervisor;
@@ -165,24 +153,8 @@ final class SimulatedChildren implements SimulationSuite.Body {
 
     private static Verdict verdict(SimulatedNodes<DistributedSupervisor> nodes, Census census, Set<String> expected) {
         List<String> ids = IntStream.range(0, IDS).mapToObj(i -> "child-" + i).toList();
-        return SingleOwner.check(expected, census.living(nodes), known(nodes, ids));
-    }
-
-    /// Where each node finds these children.
-    static Map<String, Map<String, Pid>> known(SimulatedNodes<DistributedSupervisor> nodes, List<String> ids) {
-        Map<String, Map<String, Pid>> known = new LinkedHashMap<>();
-        for (TestCluster.Member<DistributedSupervisor> member : nodes.alive()) {
-            Map<String, Pid> seen = new LinkedHashMap<>();
-            ids.forEach(id -> member.app().lookup(id).ifPresent(pid -> seen.put(id, pid)));
-            known.put(member.name(), seen);
-        }
-        return known;
-    }
-
-    static boolean isAlive(SimulatedNodes<?> nodes, Pid pid) {
-        return nodes.alive().stream()
-                .map(TestCluster.Member::node)
-                .anyMatch(node -> node.isHere(pid) && node.isAlive(pid));
+        return SingleOwner.check(
+                expected, census.living(nodes), Trial.known(nodes, ids, DistributedSupervisor::lookup));
     }
 
     private static Verdict endedOnce(Census census) {

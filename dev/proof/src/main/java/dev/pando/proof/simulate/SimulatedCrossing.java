@@ -20,7 +20,6 @@ import dev.pando.horde.SupervisorOptions;
 import dev.pando.sql.DurableTimers;
 import dev.pando.testkit.SimulatedNodes;
 import dev.pando.testkit.SimulatedStateStore;
-import dev.pando.testkit.Simulation;
 import dev.pando.testkit.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +36,7 @@ import java.util.random.RandomGenerator;
 /// Safety: nothing that was answered is lost or applied twice, no read is stale, and a timer exists exactly if its
 /// change does ([CrossingBooks]). Liveness: each request is answered, each timer fires, and each account answers and
 /// has its name after the faults.
-final class SimulatedCrossing implements SimulationSuite.Body {
+final class SimulatedCrossing {
 
     private static final Duration PASSIVATE_AFTER = Duration.ofSeconds(2);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
@@ -45,29 +44,28 @@ final class SimulatedCrossing implements SimulationSuite.Body {
 
     private record App(HordeRegistry names, DistributedSupervisor accounts, Router<String> router) {}
 
-    @Override
-    public void run(Simulation simulation, SimulationSuite.Setting setting) {
-        SimulatedStateStore store = SimulatedStateStore.of(simulation);
-        StateStore states = CrossingBugs.around(store, setting);
+    void run(Trial trial) {
+        SimulatedStateStore store = SimulatedStateStore.of(trial.simulation());
+        StateStore states = CrossingBugs.around(store, trial);
         CrossingClients clients = new CrossingClients();
         try (SimulatedNodes<App> nodes = SimulatedNodes.start(
-                simulation,
-                setting.nodes(),
+                trial.simulation(),
+                trial.nodes(),
                 Protocols.of(CrossingAccount.Message.class),
                 () -> Resources.of(states, new CrossingAccount.Names()),
-                (node, cluster) -> boot(node, cluster, setting, clients))) {
-            injectFaults(nodes, store, setting);
+                (node, cluster) -> boot(node, cluster, trial, clients))) {
+            injectFaults(nodes, store, trial);
             clients.stop();
             nodes.converge(
                     CrossingClients.TIMEOUT.plusMinutes(1),
-                    new PeriodicCheck(simulation, CHECK_INTERVAL, () -> pending(nodes, store, clients)));
+                    new PeriodicCheck(trial.simulation(), CHECK_INTERVAL, () -> pending(nodes, store, clients)));
             // The last fault of the store may still go on.
             store.heal();
             nodes.require(check(nodes, clients));
         }
     }
 
-    private static App boot(Node node, Cluster cluster, SimulationSuite.Setting setting, CrossingClients clients) {
+    private static App boot(Node node, Cluster cluster, Trial trial, CrossingClients clients) {
         boolean later = Integer.parseInt(node.name().name().substring(1)) % 2 == 0;
         node.speak(Protocols.of(later ? CrossingAccount.LaterBuild.class : CrossingAccount.EarlierBuild.class));
         HordeRegistry names = HordeRegistry.of(cluster, "names");
@@ -83,41 +81,42 @@ final class SimulatedCrossing implements SimulationSuite.Body {
         DurableTimers timers = DurableTimers.of(
                 node.resources().get(StateStore.class), CrossingAccount.TIMERS, id -> startOrGet.apply(id, Node.CALL));
         node.start(Supervisor.of(Strategy.REST_FOR_ONE, names, accounts, timers));
-        Router<String> router = Router.to(node, CrossingBugs.around(startOrGet, setting));
+        Router<String> router = Router.to(node, CrossingBugs.around(startOrGet, trial));
         clients.start(node, router);
         return new App(names, accounts, router);
     }
 
     /// Two rounds of faults, with a step of a rolling upgrade between them. Partitions last through both.
-    private static void injectFaults(
-            SimulatedNodes<App> nodes, SimulatedStateStore store, SimulationSuite.Setting setting) {
+    private static void injectFaults(SimulatedNodes<App> nodes, SimulatedStateStore store, Trial trial) {
         RandomGenerator random = nodes.chance("crossing");
-        failStore(nodes.simulation(), store, setting, random);
-        nodes.faults(setting.faults() / 2, setting.window());
+        failStore(store, trial, random);
+        nodes.faults(trial.faults() / 2, trial.window());
         if (random.nextBoolean()) {
             nodes.addNode();
             String leaving = nodes.names().get(random.nextInt(nodes.names().size()));
             nodes.shutDown(leaving);
             nodes.restart(leaving);
         }
-        nodes.faults(setting.faults() - setting.faults() / 2, setting.window());
+        nodes.faults(trial.faults() - trial.faults() / 2, trial.window());
         nodes.heal();
     }
 
-    private static void failStore(
-            Simulation simulation, SimulatedStateStore store, SimulationSuite.Setting setting, RandomGenerator random) {
+    private static void failStore(SimulatedStateStore store, Trial trial, RandomGenerator random) {
         List<Consumer<Duration>> faults =
                 List.of(store::hang, store::readOnly, store::loseAnswers, store::fail, store::crash);
-        for (int i = 0; i < setting.faults(); i++) {
+        for (int i = 0; i < trial.faults(); i++) {
             Consumer<Duration> fault = faults.get(random.nextInt(faults.size()));
             Duration lasts = Duration.ofMillis(random.nextInt(1 + random.nextInt(STORE_FAULT_MAX_MILLIS)) + 1L);
-            simulation.after(
-                    Duration.ofMillis(random.nextLong(2 * setting.window().toMillis())), () -> fault.accept(lasts));
+            trial.simulation()
+                    .after(
+                            Duration.ofMillis(random.nextLong(2 * trial.window().toMillis())),
+                            () -> fault.accept(lasts));
         }
     }
 
     private static Verdict pending(SimulatedNodes<App> nodes, SimulatedStateStore store, CrossingClients clients) {
-        List<String> pending = new ArrayList<>(clients.unanswered(caller -> SimulatedChildren.isAlive(nodes, caller)));
+        List<String> pending =
+                new ArrayList<>(Trial.answered(nodes, clients.waiting()).violations());
         if (!nodes.isWhole()) {
             pending.add("the nodes do not see each other");
         }

@@ -19,9 +19,9 @@ import dev.pando.core.Step;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Placement;
 import dev.pando.horde.SupervisorOptions;
+import dev.pando.proof.simulate.SimulationSuite.Bug;
 import dev.pando.testkit.SimulatedNodes;
 import dev.pando.testkit.SimulatedStateStore;
-import dev.pando.testkit.Simulation;
 import dev.pando.testkit.TestCluster;
 import dev.pando.testkit.Verdict;
 import java.time.Duration;
@@ -37,7 +37,7 @@ import java.util.random.RandomGenerator;
 ///
 /// Each request has an id, and is sent until it is answered or its caller's node is gone. Afterwards each one
 /// that was answered is in the state of its server, and none is there twice.
-final class SimulatedDurable implements SimulationSuite.Body {
+final class SimulatedDurable {
 
     private static final int BOOKS = 4;
     private static final Duration TRY = Duration.ofSeconds(2);
@@ -124,33 +124,31 @@ final class SimulatedDurable implements SimulationSuite.Body {
         }
     }
 
-    @Override
-    public void run(Simulation simulation, SimulationSuite.Setting setting) {
+    void run(Trial trial) {
         Journal journal = new Journal();
-        SimulatedStateStore states = setting.has(SimulationSuite.Plant.LYING_DISK)
-                ? SimulatedStateStore.confirmingEarly(simulation)
-                : SimulatedStateStore.of(simulation);
-        try (SimulatedNodes<DistributedSupervisor> nodes = SimulatedNodes.start(
-                simulation,
-                setting.nodes(),
+        SimulatedStateStore states = trial.has(Bug.LYING_DISK)
+                ? SimulatedStateStore.confirmingEarly(trial.simulation())
+                : SimulatedStateStore.of(trial.simulation());
+        try (SimulatedNodes<DistributedSupervisor> nodes = trial.start(
                 Protocols.of(Book.class),
-                () -> Resources.of(states),
-                (node, cluster) -> boot(simulation, setting, node, cluster, journal))) {
-            failStates(simulation, setting, states);
-            nodes.faults(setting.faults(), setting.window());
-            nodes.heal();
-            nodes.converge(CONVERGES, new PeriodicCheck(simulation, LOOKS, () -> open(nodes, journal)));
-            nodes.require(check(simulation, nodes, journal));
+                Resources.of(states),
+                (node, cluster) -> boot(trial, node, cluster, journal))) {
+            failStates(trial, states);
+            trial.disturb(nodes);
+            nodes.converge(
+                    CONVERGES,
+                    new PeriodicCheck(trial.simulation(), LOOKS, () -> Trial.answered(nodes, journal.asking)));
+            nodes.require(check(nodes, journal));
         }
     }
 
-    private static void failStates(Simulation simulation, SimulationSuite.Setting setting, SimulatedStateStore states) {
-        RandomGenerator chance = simulation.chance("faults of states");
-        for (int i = 0; i < setting.faults(); i++) {
-            Duration time = Duration.ofMillis(chance.nextLong(setting.window().toMillis()));
+    private static void failStates(Trial trial, SimulatedStateStore states) {
+        RandomGenerator chance = trial.simulation().chance("faults of states");
+        for (int i = 0; i < trial.faults(); i++) {
+            Duration time = Duration.ofMillis(chance.nextLong(trial.window().toMillis()));
             Duration away = Duration.ofMillis(chance.nextInt(1_500));
             boolean crashes = chance.nextBoolean();
-            simulation.after(time, () -> {
+            trial.simulation().after(time, () -> {
                 if (crashes) {
                     states.crash(away);
                 } else {
@@ -160,21 +158,15 @@ final class SimulatedDurable implements SimulationSuite.Body {
         }
     }
 
-    private static DistributedSupervisor boot(
-            Simulation simulation, SimulationSuite.Setting setting, Node node, Cluster cluster, Journal journal) {
+    private static DistributedSupervisor boot(Trial trial, Node node, Cluster cluster, Journal journal) {
         SupervisorOptions options = SupervisorOptions.of(Placement.consistentHash())
                 .intensity(1_000, Duration.ofSeconds(5))
                 .backOff(Duration.ofMillis(20), Duration.ofSeconds(1));
         DistributedSupervisor books = DistributedSupervisor.start(cluster, "books", options);
-        node.spawn(() -> {
-            RandomGenerator chance = node.host().entropy().random();
-            long end = simulation.nanos() + setting.window().toNanos();
-            while (simulation.nanos() < end) {
-                Self.sleep(Duration.ofMillis(chance.nextLong(PAUSE_MAX.toMillis())));
-                int number = journal.requests++;
-                String id = "book-" + chance.nextInt(BOOKS);
-                node.spawn(() -> enter(node, books, id, number, journal));
-            }
+        trial.repeat(node, chance -> (int) chance.nextLong(PAUSE_MAX.toMillis()), chance -> {
+            int number = journal.requests++;
+            String id = "book-" + chance.nextInt(BOOKS);
+            node.spawn(() -> enter(node, books, id, number, journal));
         });
         return books;
     }
@@ -200,17 +192,6 @@ final class SimulatedDurable implements SimulationSuite.Body {
         }
     }
 
-    /// Every caller that lives has its answer.
-    private static Verdict open(SimulatedNodes<DistributedSupervisor> nodes, Journal journal) {
-        List<String> open = new ArrayList<>();
-        journal.asking.forEach((caller, request) -> {
-            if (SimulatedChildren.isAlive(nodes, caller)) {
-                open.add("request " + request + " has no answer");
-            }
-        });
-        return new Verdict(open);
-    }
-
     /// The last fault of the store may still go on.
     private static List<Integer> read(Node node, String id) {
         for (int tries = 1; ; tries++) {
@@ -226,12 +207,12 @@ final class SimulatedDurable implements SimulationSuite.Body {
     }
 
     /// Reads the states from the store, by servers that were not there before.
-    private static Verdict check(Simulation simulation, SimulatedNodes<DistributedSupervisor> nodes, Journal journal) {
+    private static Verdict check(SimulatedNodes<DistributedSupervisor> nodes, Journal journal) {
         List<String> wrong = new ArrayList<>();
         TestCluster.Member<DistributedSupervisor> member = nodes.alive().getFirst();
         for (int i = 0; i < BOOKS; i++) {
             String id = "book-" + i;
-            List<Integer> numbers = simulation.call(member.node(), () -> read(member.node(), id));
+            List<Integer> numbers = nodes.call(member.node(), () -> read(member.node(), id));
             Set<Integer> once = new LinkedHashSet<>();
             numbers.stream()
                     .filter(number -> !once.add(number))

@@ -17,6 +17,7 @@ import dev.pando.global.GlobalConfig;
 import dev.pando.global.GlobalRegistry;
 import dev.pando.global.spi.Disk;
 import dev.pando.global.spi.MemoryDisks;
+import dev.pando.proof.simulate.SimulationSuite.Bug;
 import dev.pando.testkit.Linearizability;
 import dev.pando.testkit.Operation;
 import dev.pando.testkit.SimulatedNodes;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// What callers were answered has to be explained by one copy of the names, and nobody may act for a key after a
 /// later holder has.
-final class SimulatedGlobal implements SimulationSuite.Body {
+final class SimulatedGlobal {
 
     private static final int KEYS = 3;
     private static final int CALLS_MAX = 12;
@@ -169,38 +170,33 @@ final class SimulatedGlobal implements SimulationSuite.Body {
         }
     }
 
-    @Override
-    public void run(Simulation simulation, SimulationSuite.Setting setting) {
-        History history = new History(simulation);
-        MemoryDisks disks = new MemoryDisks(simulation.chance("disks"));
-        int voters = setting.nodes() < 3 ? 1 : 3;
+    void run(Trial trial) {
+        History history = new History(trial.simulation());
+        MemoryDisks disks = new MemoryDisks(trial.simulation().chance("disks"));
+        int voters = trial.nodes() < 3 ? 1 : 3;
         GlobalConfig config = GlobalConfig.voters(IntStream.rangeClosed(1, voters)
                         .mapToObj(i -> NodeName.of("n" + i))
                         .toArray(NodeName[]::new))
                 .lease(LEASE)
                 .disks(
-                        setting.has(SimulationSuite.Plant.FORGETFUL_DISKS)
+                        trial.has(Bug.FORGETFUL_DISKS)
                                 ? (voter, name) -> new Forgetful(disks.open(voter, name))
                                 : disks::open);
-        Optional<String> careless = setting.has(SimulationSuite.Plant.ENDLESS_LEASE)
-                ? Optional.of("n" + setting.nodes())
-                : Optional.empty();
+        Optional<String> careless = trial.has(Bug.ENDLESS_LEASE) ? Optional.of("n" + trial.nodes()) : Optional.empty();
         boolean operated =
-                setting.nodes() > voters && simulation.chance("operator").nextInt(3) == 0;
-        long end = simulation.nanos() + setting.window().toNanos();
-        try (SimulatedNodes<GlobalRegistry> nodes = SimulatedNodes.start(
-                simulation, setting.nodes(), Protocols.none(), Resources::none, (node, cluster) -> {
-                    boolean endless =
-                            careless.filter(node.name().name()::equals).isPresent();
-                    GlobalRegistry registry = GlobalRegistry.start(cluster, "names", config);
-                    node.spawn(() -> comeAndGo(simulation, end, registry, history, endless));
-                    node.spawn(() -> holdOwn(registry));
-                    if (operated && node.name().name().equals("n2")) {
-                        node.spawn(() -> regroup(simulation, setting, registry));
-                    }
-                    return registry;
-                })) {
-            disturb(nodes, setting, voters);
+                trial.nodes() > voters && trial.simulation().chance("operator").nextInt(3) == 0;
+        long end = trial.simulation().nanos() + trial.window().toNanos();
+        try (SimulatedNodes<GlobalRegistry> nodes = trial.start(Protocols.none(), Resources.none(), (node, cluster) -> {
+            boolean endless = careless.filter(node.name().name()::equals).isPresent();
+            GlobalRegistry registry = GlobalRegistry.start(cluster, "names", config);
+            node.spawn(() -> comeAndGo(trial.simulation(), end, registry, history, endless));
+            node.spawn(() -> holdOwn(registry));
+            if (operated && node.name().name().equals("n2")) {
+                node.spawn(() -> regroup(trial, registry));
+            }
+            return registry;
+        })) {
+            disturb(nodes, trial, voters);
             nodes.heal();
             nodes.converge(CONVERGES, () -> works(nodes));
             nodes.require(history.verdict().and(remembered(nodes)));
@@ -208,22 +204,22 @@ final class SimulatedGlobal implements SimulationSuite.Body {
     }
 
     /// The faults of all suites, and what a lease and a log are there for.
-    private static void disturb(SimulatedNodes<GlobalRegistry> nodes, SimulationSuite.Setting setting, int voters) {
+    private static void disturb(SimulatedNodes<GlobalRegistry> nodes, Trial trial, int voters) {
         RandomGenerator chance = nodes.simulation().chance("names");
-        if (setting.faults() > 0 && chance.nextBoolean()) {
+        if (trial.faults() > 0 && chance.nextBoolean()) {
             String stopped = nodes.names().get(chance.nextInt(nodes.names().size()));
             nodes.simulation()
                     .after(
                             Duration.ofMillis(chance.nextInt(
-                                    Math.toIntExact(setting.window().toMillis()))),
+                                    Math.toIntExact(trial.window().toMillis()))),
                             () -> {
                                 if (!nodes.simulation().isDown(stopped)) {
                                     nodes.pause(stopped, Duration.ofMillis(chance.nextInt(STOP_MAX_MILLIS)));
                                 }
                             });
         }
-        nodes.faults(setting.faults(), setting.window());
-        if (setting.faults() > 0 && chance.nextInt(4) == 0) {
+        nodes.faults(trial.faults(), trial.window());
+        if (trial.faults() > 0 && chance.nextInt(4) == 0) {
             // All voters lose their power, one after the other or at once.
             for (int i = 1; i <= voters; i++) {
                 if (!nodes.simulation().isDown("n" + i)) {
@@ -251,11 +247,11 @@ final class SimulatedGlobal implements SimulationSuite.Body {
     }
 
     /// An operator adds voters and takes others out, never so many that three are not left.
-    private static void regroup(Simulation simulation, SimulationSuite.Setting setting, GlobalRegistry registry) {
-        RandomGenerator chance = simulation.chance("operator");
+    private static void regroup(Trial trial, GlobalRegistry registry) {
+        RandomGenerator chance = trial.simulation().chance("operator");
         for (int changes = 1 + chance.nextInt(4); changes > 0; changes--) {
             Self.sleep(Duration.ofMillis(chance.nextInt(PAUSE_MILLIS * 2)));
-            NodeName voter = NodeName.of("n" + (1 + chance.nextInt(setting.nodes())));
+            NodeName voter = NodeName.of("n" + (1 + chance.nextInt(trial.nodes())));
             List<NodeName> voters = registry.status().voters();
             try {
                 if (!voters.contains(voter)) {

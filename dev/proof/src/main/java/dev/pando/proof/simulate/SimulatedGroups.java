@@ -13,9 +13,9 @@ import dev.pando.core.Resources;
 import dev.pando.core.Self;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisor;
+import dev.pando.proof.simulate.SimulationSuite.Bug;
 import dev.pando.testkit.GroupMembership;
 import dev.pando.testkit.SimulatedNodes;
-import dev.pando.testkit.Simulation;
 import dev.pando.testkit.TestCluster;
 import dev.pando.testkit.Verdict;
 import java.time.Duration;
@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /// Groups that processes of all nodes join and leave while faults happen, and the servers that keep them are killed.
-final class SimulatedGroups implements SimulationSuite.Body {
+final class SimulatedGroups {
 
     private static final int GROUPS = 4;
     private static final Duration CONVERGES = Duration.ofSeconds(60);
@@ -47,7 +47,7 @@ final class SimulatedGroups implements SimulationSuite.Body {
             List<Pid> pids = new ArrayList<>();
             List<String> groups = new ArrayList<>();
             joined.forEach((pid, own) -> {
-                if (SimulatedChildren.isAlive(nodes, pid)) {
+                if (Trial.isAlive(nodes, pid)) {
                     own.forEach(group -> {
                         pids.add(pid);
                         groups.add(group);
@@ -145,35 +145,25 @@ final class SimulatedGroups implements SimulationSuite.Body {
         }
     }
 
-    @Override
-    public void run(Simulation simulation, SimulationSuite.Setting setting) {
+    void run(Trial trial) {
         Truth truth = new Truth();
-        boolean forgets = setting.has(SimulationSuite.Plant.FORGET_GROUPS);
-        try (SimulatedNodes<Station> nodes = SimulatedNodes.start(
-                simulation, setting.nodes(), Protocols.none(), Resources::none, (node, cluster) -> {
-                    Station station = new Station(node, cluster, forgets);
-                    node.spawn(() -> comeAndGo(simulation, setting, station, truth));
-                    node.spawn(() -> crash(simulation, setting, station));
-                    if (!forgets) {
-                        node.spawn(station::watch);
-                    }
-                    return station;
-                })) {
-            nodes.faults(setting.faults(), setting.window());
-            nodes.heal();
-            nodes.converge(CONVERGES, new PeriodicCheck(simulation, GLANCE, () -> verdict(nodes, truth, forgets)));
+        boolean forgets = trial.has(Bug.FORGET_GROUPS);
+        try (SimulatedNodes<Station> nodes = trial.start(Protocols.none(), Resources.none(), (node, cluster) -> {
+            Station station = new Station(node, cluster, forgets);
+            trial.repeat(
+                    node,
+                    chance -> chance.nextInt(1_000),
+                    chance -> Self.spawn(() -> member(station, truth, chance.nextInt(8), chance)));
+            trial.repeat(node, chance -> 500 + chance.nextInt(5_000), _ -> station.crashScope());
+            if (!forgets) {
+                node.spawn(station::watch);
+            }
+            return station;
+        })) {
+            trial.disturb(nodes);
+            nodes.converge(
+                    CONVERGES, new PeriodicCheck(trial.simulation(), GLANCE, () -> verdict(nodes, truth, forgets)));
             nodes.require(new Verdict(truth.violations));
-        }
-    }
-
-    /// Starts processes, again and again for a while, that join and leave.
-    private static void comeAndGo(
-            Simulation simulation, SimulationSuite.Setting setting, Station station, Truth truth) {
-        RandomGenerator chance = station.node.host().entropy().random();
-        long end = simulation.nanos() + setting.window().toNanos();
-        while (simulation.nanos() < end) {
-            Self.sleep(Duration.ofMillis(chance.nextInt(1_000)));
-            Self.spawn(() -> member(station, truth, chance.nextInt(8), chance));
         }
     }
 
@@ -204,15 +194,6 @@ final class SimulatedGroups implements SimulationSuite.Body {
             own.add(group);
         } else if (groups.leave(group, Self.pid())) {
             own.remove(group);
-        }
-    }
-
-    private static void crash(Simulation simulation, SimulationSuite.Setting setting, Station station) {
-        RandomGenerator chance = station.node.host().entropy().random();
-        long end = simulation.nanos() + setting.window().toNanos();
-        while (simulation.nanos() < end) {
-            Self.sleep(Duration.ofMillis(500L + chance.nextInt(5_000)));
-            station.crashScope();
         }
     }
 

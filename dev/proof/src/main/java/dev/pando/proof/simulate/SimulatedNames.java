@@ -21,7 +21,6 @@ import dev.pando.core.Supervisor;
 import dev.pando.horde.HordeDuplicateRegistry;
 import dev.pando.horde.HordeRegistry;
 import dev.pando.testkit.SimulatedNodes;
-import dev.pando.testkit.Simulation;
 import dev.pando.testkit.SingleOwner;
 import dev.pando.testkit.TestCluster;
 import dev.pando.testkit.Verdict;
@@ -35,12 +34,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /// Names of the available registry, claimed, changed and given up on all nodes while faults happen, and the servers
 /// that keep them are killed.
-final class SimulatedNames implements SimulationSuite.Body {
+final class SimulatedNames {
 
-    static final int KEYS = 12;
+    private static final int KEYS = 12;
+    private static final List<String> ALL_KEYS =
+            IntStream.range(0, KEYS).mapToObj(i -> "key-" + i).toList();
     private static final int TOPICS = 3;
     private static final int PAUSE_MILLIS = 2_000;
     private static final Duration CONVERGES = Duration.ofSeconds(60);
@@ -72,7 +74,7 @@ final class SimulatedNames implements SimulationSuite.Body {
         Map<String, List<Pid>> living(SimulatedNodes<?> nodes) {
             Map<String, List<Pid>> living = new LinkedHashMap<>();
             keys.forEach((pid, key) -> {
-                if (SimulatedChildren.isAlive(nodes, pid)) {
+                if (Trial.isAlive(nodes, pid)) {
                     living.computeIfAbsent(key, _ -> new ArrayList<>()).add(pid);
                 }
             });
@@ -83,7 +85,7 @@ final class SimulatedNames implements SimulationSuite.Body {
         Map<String, Set<Pid>> subscribers(SimulatedNodes<?> nodes) {
             Map<String, Set<Pid>> living = new TreeMap<>();
             topics.forEach((pid, topic) -> {
-                if (SimulatedChildren.isAlive(nodes, pid)) {
+                if (Trial.isAlive(nodes, pid)) {
                     living.computeIfAbsent(topic, _ -> new TreeSet<>()).add(pid);
                 }
             });
@@ -116,14 +118,9 @@ final class SimulatedNames implements SimulationSuite.Body {
                     .intensity(100, Duration.ofSeconds(1)));
         }
 
-        void killServers(Simulation simulation, SimulationSuite.Setting setting) {
-            RandomGenerator chance = node.host().entropy().random();
-            long end = simulation.nanos() + setting.window().toNanos();
-            while (simulation.nanos() < end) {
-                Self.sleep(Duration.ofMillis(500L + chance.nextInt(10_000)));
-                Name server = new Name(chance.nextBoolean() ? names.toString() : topics.toString());
-                node.whereis(server).ifPresent(pid -> node.exit(pid, ExitReason.killed()));
-            }
+        void killServer(RandomGenerator chance) {
+            Name server = new Name(chance.nextBoolean() ? names.toString() : topics.toString());
+            node.whereis(server).ifPresent(pid -> node.exit(pid, ExitReason.killed()));
         }
 
         /// Claims keys for processes of other nodes, and looks whether what was granted can be read here.
@@ -161,15 +158,6 @@ final class SimulatedNames implements SimulationSuite.Body {
             }
         }
 
-        Map<String, Pid> known() {
-            Map<String, Pid> known = new LinkedHashMap<>();
-            for (int i = 0; i < KEYS; i++) {
-                String key = "key-" + i;
-                names.lookup(key).ifPresent(pid -> known.put(key, pid));
-            }
-            return known;
-        }
-
         Map<String, Set<Pid>> subscribers() {
             Map<String, Set<Pid>> known = new TreeMap<>();
             topics.select(_ -> true)
@@ -179,27 +167,24 @@ final class SimulatedNames implements SimulationSuite.Body {
         }
     }
 
-    @Override
-    public void run(Simulation simulation, SimulationSuite.Setting setting) {
+    void run(Trial trial) {
         Holders holders = new Holders();
-        try (SimulatedNodes<Station> nodes = SimulatedNodes.start(
-                simulation,
-                setting.nodes(),
-                Protocols.of(Enrol.class, Enrolled.class),
-                Resources::none,
-                (node, cluster) -> {
+        try (SimulatedNodes<Station> nodes =
+                trial.start(Protocols.of(Enrol.class, Enrolled.class), Resources.none(), (node, cluster) -> {
                     Station station = new Station(node, cluster);
-                    node.spawn(() -> comeAndGo(simulation, setting, station, holders));
-                    node.spawn(() -> station.killServers(simulation, setting));
+                    trial.repeat(
+                            node,
+                            chance -> chance.nextInt(PAUSE_MILLIS),
+                            chance -> Self.spawn(() -> hold(station, chance, holders)));
+                    trial.repeat(node, chance -> 500 + chance.nextInt(10_000), station::killServer);
                     node.spawn(station::listen);
                     ProcessBody clerk = () -> station.enrol(holders);
                     node.start(clerk, CLERK);
                     return station;
                 })) {
-            nodes.faults(setting.faults(), setting.window());
-            nodes.heal();
+            trial.disturb(nodes);
             PeriodicCheck glances = new PeriodicCheck(
-                    simulation, GLANCE, () -> verdict(nodes, holders).and(holders.toldOnce()));
+                    trial.simulation(), GLANCE, () -> verdict(nodes, holders).and(holders.toldOnce()));
             nodes.converge(CONVERGES, glances);
             nodes.require(repairs(nodes).and(new Verdict(holders.violations)));
         }
@@ -273,14 +258,14 @@ final class SimulatedNames implements SimulationSuite.Body {
     private static Verdict verdict(SimulatedNodes<Station> nodes, Holders holders) {
         Map<String, List<Pid>> living = holders.living(nodes);
         Map<String, Set<Pid>> subscribers = holders.subscribers(nodes);
-        Map<String, Map<String, Pid>> known = new LinkedHashMap<>();
+        var known = Trial.known(nodes, ALL_KEYS, (station, key) -> station.names.lookup(key));
         List<String> violations = new ArrayList<>();
         for (TestCluster.Member<Station> member : nodes.alive()) {
             Station station = member.app();
-            known.put(member.name(), station.known());
-            if (!station.heard.equals(station.known())) {
+
+            if (!station.heard.equals(known.get(member.name()))) {
                 violations.add("a listener on " + member.name() + " has heard of " + station.heard + "; there are "
-                        + station.known());
+                        + known.get(member.name()));
             }
             if (!station.subscribers().equals(subscribers)) {
                 violations.add(member.name() + " knows the subscribers " + station.subscribers() + "; there are "
@@ -312,21 +297,26 @@ final class SimulatedNames implements SimulationSuite.Body {
         return new Verdict(violations);
     }
 
-    // ---- for the fixture as well
-
-    /// Starts, again and again for a while, a process that claims a key and keeps it for a time.
-    static void claim(
-            Simulation simulation, SimulationSuite.Setting setting, Node node, Registry registry, Holders holders) {
-        node.spawn(() -> {
-            RandomGenerator chance = node.host().entropy().random();
-            long end = simulation.nanos() + setting.window().toNanos();
-            while (simulation.nanos() < end) {
-                Self.sleep(Duration.ofMillis(chance.nextInt(1_000)));
-                String key = "key-" + chance.nextInt(KEYS);
-                Duration keeps = Duration.ofMillis(500L + chance.nextInt(200_000));
-                Self.spawn(() -> keep(registry, key, keeps, holders));
-            }
-        });
+    /// The same faults and checks for [FixtureRegistry], whose holders only claim a key and keep it for a time.
+    void runFixture(Trial trial) {
+        Holders holders = new Holders();
+        try (SimulatedNodes<Registry> nodes =
+                trial.start(Protocols.of(FixtureRegistry.Message.class), Resources.none(), (node, cluster) -> {
+                    Registry registry = FixtureRegistry.start(cluster, trial);
+                    trial.repeat(node, chance -> chance.nextInt(1_000), chance -> {
+                        String key = "key-" + chance.nextInt(KEYS);
+                        Duration keeps = Duration.ofMillis(500L + chance.nextInt(200_000));
+                        Self.spawn(() -> keep(registry, key, keeps, holders));
+                    });
+                    return registry;
+                })) {
+            trial.disturb(nodes);
+            nodes.converge(
+                    CONVERGES,
+                    () -> SingleOwner.check(
+                                    Set.of(), holders.living(nodes), Trial.known(nodes, ALL_KEYS, Registry::lookup))
+                            .and(holders.toldOnce()));
+        }
     }
 
     private static void keep(Registry registry, String key, Duration keeps, Holders holders) {
@@ -339,35 +329,5 @@ final class SimulatedNames implements SimulationSuite.Body {
         } catch (ExitException e) {
             // The key may be ours and is given up with our end.
         }
-    }
-
-    private static void comeAndGo(
-            Simulation simulation, SimulationSuite.Setting setting, Station station, Holders holders) {
-        RandomGenerator chance = station.node.host().entropy().random();
-        long end = simulation.nanos() + setting.window().toNanos();
-        while (simulation.nanos() < end) {
-            Self.sleep(Duration.ofMillis(chance.nextInt(PAUSE_MILLIS)));
-            Self.spawn(() -> hold(station, chance, holders));
-        }
-    }
-
-    /// Lets faults happen, ends them, and looks.
-    static void watch(SimulatedNodes<Registry> nodes, SimulationSuite.Setting setting, Holders holders) {
-        nodes.faults(setting.faults(), setting.window());
-        nodes.heal();
-        nodes.converge(CONVERGES, () -> fixtureVerdict(nodes, holders).and(holders.toldOnce()));
-    }
-
-    private static Verdict fixtureVerdict(SimulatedNodes<Registry> nodes, Holders holders) {
-        Map<String, Map<String, Pid>> known = new LinkedHashMap<>();
-        for (TestCluster.Member<Registry> member : nodes.alive()) {
-            Map<String, Pid> seen = new LinkedHashMap<>();
-            for (int i = 0; i < KEYS; i++) {
-                String key = "key-" + i;
-                member.app().lookup(key).ifPresent(pid -> seen.put(key, pid));
-            }
-            known.put(member.name(), seen);
-        }
-        return SingleOwner.check(Set.of(), holders.living(nodes), known);
     }
 }

@@ -19,8 +19,8 @@ import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Placement;
 import dev.pando.horde.Router;
 import dev.pando.horde.SupervisorOptions;
+import dev.pando.proof.simulate.SimulationSuite.Bug;
 import dev.pando.testkit.SimulatedNodes;
-import dev.pando.testkit.Simulation;
 import dev.pando.testkit.TestCluster;
 import dev.pando.testkit.Verdict;
 import java.time.Duration;
@@ -30,13 +30,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.random.RandomGenerator;
 
 /// Requests to workers that end when they have nothing to do, from all nodes while faults happen.
 ///
 /// Two copies of a worker may handle one request when faults part them, and a crash may take an answer with it. But no
 /// request is handled again because its worker has ended.
-final class SimulatedPassivation implements SimulationSuite.Body {
+final class SimulatedPassivation {
 
     private static final int KEYS = 8;
     private static final Duration IDLE = Duration.ofMillis(400);
@@ -120,39 +119,29 @@ final class SimulatedPassivation implements SimulationSuite.Body {
         }
     }
 
-    @Override
-    public void run(Simulation simulation, SimulationSuite.Setting setting) {
+    void run(Trial trial) {
         Journal journal = new Journal();
-        try (SimulatedNodes<DistributedSupervisor> nodes = SimulatedNodes.start(
-                simulation,
-                setting.nodes(),
+        try (SimulatedNodes<DistributedSupervisor> nodes = trial.start(
                 Protocols.of(Worker.class),
-                () -> Resources.of(journal),
-                (node, cluster) -> boot(simulation, setting, node, cluster, journal))) {
-            nodes.faults(setting.faults(), setting.window());
-            nodes.heal();
-            nodes.converge(CONVERGES, new PeriodicCheck(simulation, LOOKS, () -> forgotten(nodes, journal)));
+                Resources.of(journal),
+                (node, cluster) -> boot(trial, node, cluster, journal))) {
+            trial.disturb(nodes);
+            nodes.converge(CONVERGES, new PeriodicCheck(trial.simulation(), LOOKS, () -> forgotten(nodes, journal)));
             nodes.require(new Verdict(journal.faults));
         }
     }
 
-    private static DistributedSupervisor boot(
-            Simulation simulation, SimulationSuite.Setting setting, Node node, Cluster cluster, Journal journal) {
-        boolean planted = setting.has(SimulationSuite.Plant.FORGET_ANSWERS);
+    private static DistributedSupervisor boot(Trial trial, Node node, Cluster cluster, Journal journal) {
+        boolean planted = trial.has(Bug.FORGET_ANSWERS);
         SupervisorOptions options = SupervisorOptions.of(Placement.consistentHash());
         DistributedSupervisor workers =
                 DistributedSupervisor.start(cluster, "workers", planted ? options : options.passivateAfter(IDLE));
         Router<String> router = Router.byKey(
                 workers, key -> ChildSpec.of(key, new Worker(planted)).restart(Restart.TRANSIENT));
-        node.spawn(() -> {
-            RandomGenerator chance = node.host().entropy().random();
-            long end = simulation.nanos() + setting.window().toNanos();
-            while (simulation.nanos() < end) {
-                Self.sleep(Duration.ofMillis(chance.nextInt(1_000)));
-                int request = journal.requests++;
-                String key = "worker-" + chance.nextInt(KEYS);
-                node.spawn(() -> ask(router, key, request, journal));
-            }
+        trial.repeat(node, chance -> chance.nextInt(1_000), chance -> {
+            int request = journal.requests++;
+            String key = "worker-" + chance.nextInt(KEYS);
+            node.spawn(() -> ask(router, key, request, journal));
         });
         return workers;
     }
@@ -175,14 +164,9 @@ final class SimulatedPassivation implements SimulationSuite.Body {
     /// Every caller has its answer, and no node knows a worker any more.
     private static Verdict forgotten(SimulatedNodes<DistributedSupervisor> nodes, Journal journal) {
         List<String> known = new ArrayList<>();
-        journal.asking.forEach((caller, request) -> {
-            if (SimulatedChildren.isAlive(nodes, caller)) {
-                known.add("request " + request + " has no answer");
-            }
-        });
         for (TestCluster.Member<DistributedSupervisor> member : nodes.alive()) {
             member.app().children().forEach(child -> known.add(member.name() + " still knows " + child));
         }
-        return new Verdict(known);
+        return Trial.answered(nodes, journal.asking).and(new Verdict(known));
     }
 }

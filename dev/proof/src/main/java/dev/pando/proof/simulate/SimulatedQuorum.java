@@ -16,6 +16,7 @@ import dev.pando.core.Self;
 import dev.pando.core.Step;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Placement;
+import dev.pando.proof.simulate.SimulatedChildren.Census;
 import dev.pando.testkit.SimulatedNodes;
 import dev.pando.testkit.Simulation;
 import dev.pando.testkit.SingleOwner;
@@ -34,7 +35,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Children that run only with a majority of the voters, under faults that part the cluster in sides.
-final class SimulatedQuorum implements SimulationSuite.Body {
+final class SimulatedQuorum {
 
     private static final int IDS = 12;
     private static final int LATE = 50;
@@ -56,29 +57,29 @@ final class SimulatedQuorum implements SimulationSuite.Body {
     }
 
     /// A child that may take longer to stop than it has time.
-    record Slow(String id) implements GenServer<Slow.Nudge, SimulatedChildren.Census> {
+    record Slow(String id) implements GenServer<Slow.Nudge, Census> {
         record Nudge() implements Cast {}
 
         @Override
         public List<Class<?>> resources() {
-            return List.of(SimulatedChildren.Census.class);
+            return List.of(Census.class);
         }
 
         @Override
-        public SimulatedChildren.Census init() {
+        public Census init() {
             Self.trapExits(true);
-            SimulatedChildren.Census census = Self.resource(SimulatedChildren.Census.class);
+            Census census = Self.resource(Census.class);
             census.born(id, Self.pid());
             return census;
         }
 
         @Override
-        public Step<SimulatedChildren.Census> handle(Nudge nudge, SimulatedChildren.Census census) {
+        public Step<Census> handle(Nudge nudge, Census census) {
             return Step.noReply(census);
         }
 
         @Override
-        public void terminate(ExitReason reason, SimulatedChildren.Census census) {
+        public void terminate(ExitReason reason, Census census) {
             Self.sleep(Duration.ofMillis(Self.node().host().entropy().random().nextInt(END_MAX_MILLIS)));
         }
     }
@@ -90,7 +91,7 @@ final class SimulatedQuorum implements SimulationSuite.Body {
     /// A cluster whose first nodes are the voters, and what is looked for in it.
     static final class Stage implements AutoCloseable {
         final SimulatedNodes<DistributedSupervisor> nodes;
-        private final SimulatedChildren.Census census = new SimulatedChildren.Census();
+        private final Census census = new Census();
         private final Map<String, Pid> servers = new LinkedHashMap<>();
         private final Set<String> asleep = new LinkedHashSet<>();
         private final Set<String> settled = new LinkedHashSet<>();
@@ -192,7 +193,7 @@ final class SimulatedQuorum implements SimulationSuite.Body {
                 List<String> ids = Stream.concat(settled.stream(), living.keySet().stream())
                         .distinct()
                         .toList();
-                return SingleOwner.check(settled, living, SimulatedChildren.known(nodes, ids));
+                return SingleOwner.check(settled, living, Trial.known(nodes, ids, DistributedSupervisor::lookup));
             });
             List<String> gone = nodes.alive().stream()
                     .filter(member -> servers.containsKey(member.name())
@@ -216,14 +217,13 @@ final class SimulatedQuorum implements SimulationSuite.Body {
         }
     }
 
-    @Override
-    public void run(Simulation simulation, SimulationSuite.Setting setting) {
-        RandomGenerator chance = simulation.chance("quorum");
-        int voters = 1 + 2 * chance.nextInt((setting.nodes() + 1) / 2);
-        try (Stage stage = new Stage(simulation, setting.nodes(), voters)) {
+    void run(Trial trial) {
+        RandomGenerator chance = trial.simulation().chance("quorum");
+        int voters = 1 + 2 * chance.nextInt((trial.nodes() + 1) / 2);
+        try (Stage stage = new Stage(trial.simulation(), trial.nodes(), voters)) {
             stage.start(IntStream.range(0, IDS).mapToObj(i -> "child-" + i).toList());
-            stage.nodes.alive().forEach(member -> member.node().spawn(() -> ask(member, simulation)));
-            for (int i = 0; i < setting.faults(); i++) {
+            stage.nodes.alive().forEach(member -> member.node().spawn(() -> ask(member, trial.simulation())));
+            for (int i = 0; i < trial.faults(); i++) {
                 fault(stage, chance);
                 stage.watch(Duration.ofMillis(chance.nextInt(HOLD_MAX_MILLIS)));
                 if (chance.nextInt(3) > 0) {

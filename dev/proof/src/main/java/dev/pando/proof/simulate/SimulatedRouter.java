@@ -10,9 +10,9 @@ import dev.pando.core.Step;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.HordeRegistry;
 import dev.pando.horde.Placement;
+import dev.pando.proof.simulate.SimulationSuite.Bug;
 import dev.pando.testkit.Conservation;
 import dev.pando.testkit.SimulatedNodes;
-import dev.pando.testkit.Simulation;
 import dev.pando.testkit.TestCluster;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -23,7 +23,7 @@ import java.util.Map;
 
 /// Every donation comes in on all nodes at once, and has to have one worker, which records it. No faults: what a router
 /// does wrong here, it does on a good day.
-final class SimulatedRouter implements SimulationSuite.Body {
+final class SimulatedRouter {
 
     private static final int DONATIONS = 10;
     private static final Duration LONG_ENOUGH = Duration.ofSeconds(10);
@@ -67,33 +67,28 @@ final class SimulatedRouter implements SimulationSuite.Body {
         return new BigDecimal(donation.length() * 100 + donation.charAt(donation.length() - 1));
     }
 
-    @Override
-    public void run(Simulation simulation, SimulationSuite.Setting setting) {
+    void run(Trial trial) {
         Ledger ledger = new Ledger();
         Map<String, BigDecimal> in = new LinkedHashMap<>();
         for (int i = 0; i < DONATIONS; i++) {
             in.put("donation-" + i, amount("donation-" + i));
         }
-        boolean planted = setting.has(SimulationSuite.Plant.CHECK_THEN_ACT);
-        try (SimulatedNodes<Router> nodes = SimulatedNodes.start(
-                simulation,
-                setting.nodes(),
-                Protocols.of(Recorder.class),
-                () -> Resources.of(ledger),
-                (node, cluster) -> {
+        boolean planted = trial.has(Bug.CHECK_THEN_ACT);
+        try (SimulatedNodes<Router> nodes =
+                trial.start(Protocols.of(Recorder.class), Resources.of(ledger), (node, cluster) -> {
                     DistributedSupervisor workers =
                             DistributedSupervisor.start(cluster, "workers", Placement.consistentHash());
                     HordeRegistry names = HordeRegistry.start(cluster, "names");
                     return planted ? checkThenAct(names) : donation -> workers.startOrGet(worker(donation));
                 })) {
             // Supervisors that have not met yet place children on what they know, which is themselves.
-            simulation.runFor(LONG_ENOUGH);
+            trial.simulation().runFor(LONG_ENOUGH);
             for (TestCluster.Member<Router> member : nodes.alive()) {
                 in.keySet()
                         .forEach(donation ->
                                 member.node().spawn(() -> member.app().route(donation)));
             }
-            simulation.runFor(LONG_ENOUGH);
+            trial.simulation().runFor(LONG_ENOUGH);
             nodes.require(Conservation.check(in, ledger.entries));
         }
     }

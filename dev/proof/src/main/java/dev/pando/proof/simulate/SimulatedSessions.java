@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /// Words, calls, monitors and links between all pairs of nodes while faults happen.
-final class SimulatedSessions implements SimulationSuite.Body {
+final class SimulatedSessions {
 
     private static final Duration CONVERGES = Duration.ofSeconds(60);
     private static final Duration ARRIVES = Duration.ofSeconds(5);
@@ -35,7 +35,7 @@ final class SimulatedSessions implements SimulationSuite.Body {
     /// How the talkers of a node reach the others.
     @FunctionalInterface
     interface Lines {
-        Talker.Line line(Cluster cluster, SimulationSuite.Setting setting);
+        Talker.Line line(Cluster cluster, Trial trial);
     }
 
     /// What all talkers of a run have in common.
@@ -71,14 +71,14 @@ final class SimulatedSessions implements SimulationSuite.Body {
         /// Whoever waits for room has it in the end, or is told that the session is over.
         private Verdict nobodyWaits(SimulatedNodes<?> nodes) {
             return new Verdict(loaders.stream()
-                    .filter(loader -> SimulatedChildren.isAlive(nodes, loader))
+                    .filter(loader -> Trial.isAlive(nodes, loader))
                     .map(loader -> loader + " still waits to send a load")
                     .toList());
         }
 
         private List<SessionLog> living(SimulatedNodes<?> nodes) {
             return all.stream()
-                    .filter(notes -> SimulatedChildren.isAlive(nodes, notes.self()))
+                    .filter(notes -> Trial.isAlive(nodes, notes.self()))
                     .toList();
         }
     }
@@ -104,30 +104,27 @@ final class SimulatedSessions implements SimulationSuite.Body {
         }
     }
 
-    @Override
-    public void run(Simulation simulation, SimulationSuite.Setting setting) {
-        Talk talk = new Talk(simulation);
-        try (SimulatedNodes<List<CallOutcomes.Made>> nodes = SimulatedNodes.start(
-                simulation,
-                setting.nodes(),
+    void run(Trial trial) {
+        Talk talk = new Talk(trial.simulation());
+        try (SimulatedNodes<List<CallOutcomes.Made>> nodes = trial.start(
                 Protocols.of(Talker.Message.class, FixtureRelay.Message.class),
-                Resources::none,
-                (node, cluster) -> boot(node, lines.line(cluster, setting), talk, setting.nodes()))) {
-            SessionFaults faults = new SessionFaults(nodes, setting);
+                Resources.none(),
+                (node, cluster) -> boot(node, lines.line(cluster, trial), talk, trial.nodes()))) {
+            SessionFaults faults = new SessionFaults(nodes, trial);
             faults.blink();
             if (enginesFail) {
                 faults.fail(talk.loaders);
             }
-            nodes.faults(setting.faults(), setting.window());
+            nodes.faults(trial.faults(), trial.window());
             nodes.require(SessionChecks.never(talk.all));
             nodes.heal();
-            long healed = simulation.nanos();
+            long healed = trial.simulation().nanos();
             nodes.converge(CONVERGES, () -> SessionChecks.reachEachOther(talk.living(nodes), healed));
             endTalk(nodes, talk, faults);
             nodes.require(SessionChecks.never(talk.all)
                     .and(SessionChecks.nothingUnderWay(talk.living(nodes)))
                     .and(talk.nobodyWaits(nodes))
-                    .and(calls(nodes, setting.window())));
+                    .and(calls(nodes, trial.window())));
         }
     }
 

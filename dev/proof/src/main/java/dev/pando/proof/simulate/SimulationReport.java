@@ -1,5 +1,6 @@
 package dev.pando.proof.simulate;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,7 +12,7 @@ import java.util.Optional;
 /// @param failure the run of the lowest seed that failed
 record SimulationReport(
         List<String> suites,
-        Optional<String> plant,
+        @JsonProperty("plant") Optional<String> bug,
         int nodes,
         int faults,
         long runs,

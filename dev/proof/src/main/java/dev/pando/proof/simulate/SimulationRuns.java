@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /// Runs suites with seed after seed, on all processors, until there are enough or one has failed.
 final class SimulationRuns {
@@ -20,7 +21,7 @@ final class SimulationRuns {
     private static final int BATCH = 1_000;
 
     private final List<SimulationSuite> suites;
-    private final SimulationSuite.Setting setting;
+    private final Function<Simulation, Trial> trials;
     private final long firstSeed;
     private final long lastSeed;
     private final OptionalLong endNanos;
@@ -40,7 +41,7 @@ final class SimulationRuns {
     /// @param endNanos when to stop, seeds or no seeds
     SimulationRuns(
             List<SimulationSuite> suites,
-            SimulationSuite.Setting setting,
+            Function<Simulation, Trial> trials,
             long firstSeed,
             long seeds,
             OptionalLong endNanos) {
@@ -48,7 +49,7 @@ final class SimulationRuns {
             throw new IllegalArgumentException("seed " + firstSeed + " and " + seeds + ": above " + SEEDS_MAX);
         }
         this.suites = List.copyOf(suites);
-        this.setting = setting;
+        this.trials = trials;
         this.firstSeed = firstSeed;
         this.lastSeed = firstSeed + seeds - 1;
         this.endNanos = endNanos;
@@ -123,7 +124,7 @@ final class SimulationRuns {
     private Optional<Failed> run(SimulationSuite suite, long seed, boolean traced) {
         Simulation simulation = traced ? Simulation.traced(seed) : Simulation.of(seed);
         try {
-            suite.run(simulation, setting);
+            suite.run(trials.apply(simulation));
             return Optional.empty();
         } catch (SimulationFailure e) {
             return Optional.of(new Failed(suite, seed, String.valueOf(e.getMessage())));

@@ -1,9 +1,5 @@
 package dev.pando.proof.simulate;
 
-import dev.pando.testkit.Simulation;
-import java.time.Duration;
-import java.util.Optional;
-
 /// A protocol of the library under simulated faults, and what is wanted of it.
 enum SimulationSuite {
     /// Sessions between nodes: words in order, none missing, none of an earlier session in a later, each end told
@@ -39,17 +35,8 @@ enum SimulationSuite {
     /// Small sessions of this command's own, which are sound, and in which a fault can be planted.
     RELAY;
 
-    /// What a run is like.
-    ///
-    /// @param window how long faults go on, in virtual time
-    record Setting(int nodes, int faults, Duration window, Optional<Plant> plant) {
-        boolean has(Plant fault) {
-            return plant.equals(Optional.of(fault));
-        }
-    }
-
     /// A fault that is built in to see that it is found.
-    enum Plant {
+    enum Bug {
         /// The guide's own sample: look whether there is a worker, and start one if not.
         CHECK_THEN_ACT(ROUTER),
         /// Workers that end by themselves when nothing has come for a while, and forget what they have answered.
@@ -81,7 +68,7 @@ enum SimulationSuite {
 
         private final SimulationSuite suite;
 
-        Plant(SimulationSuite suite) {
+        Bug(SimulationSuite suite) {
             this.suite = suite;
         }
 
@@ -91,30 +78,23 @@ enum SimulationSuite {
         }
     }
 
-    /// One run.
-    @FunctionalInterface
-    interface Body {
-        void run(Simulation simulation, Setting setting);
-    }
-
     /// Runs it once.
     ///
     /// @throws dev.pando.testkit.SimulationFailure when something is not as wanted
-    void run(Simulation simulation, Setting setting) {
-        Body body = switch (this) {
-            case SESSIONS -> new SimulatedSessions((cluster, _) -> new SimulatedSessions.Own(cluster), true);
-            case CHILDREN -> new SimulatedChildren();
-            case QUORUM -> new SimulatedQuorum();
-            case NAMES -> new SimulatedNames();
-            case GLOBAL -> new SimulatedGlobal();
-            case GROUPS -> new SimulatedGroups();
-            case ROUTER -> new SimulatedRouter();
-            case PASSIVATION -> new SimulatedPassivation();
-            case DURABLE -> new SimulatedDurable();
-            case CROSSING -> new SimulatedCrossing();
-            case FIXTURE -> new SimulatedFixture();
-            case RELAY -> new SimulatedSessions(FixtureRelay::start, false);
-        };
-        body.run(simulation, setting);
+    void run(Trial trial) {
+        switch (this) {
+            case SESSIONS -> new SimulatedSessions((cluster, _) -> new SimulatedSessions.Own(cluster), true).run(trial);
+            case CHILDREN -> new SimulatedChildren().run(trial);
+            case QUORUM -> new SimulatedQuorum().run(trial);
+            case NAMES -> new SimulatedNames().run(trial);
+            case GLOBAL -> new SimulatedGlobal().run(trial);
+            case GROUPS -> new SimulatedGroups().run(trial);
+            case ROUTER -> new SimulatedRouter().run(trial);
+            case PASSIVATION -> new SimulatedPassivation().run(trial);
+            case DURABLE -> new SimulatedDurable().run(trial);
+            case CROSSING -> new SimulatedCrossing().run(trial);
+            case FIXTURE -> new SimulatedNames().runFixture(trial);
+            case RELAY -> new SimulatedSessions(FixtureRelay::start, false).run(trial);
+        }
     }
 }

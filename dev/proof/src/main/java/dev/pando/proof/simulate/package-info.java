@@ -2,12 +2,12 @@
 /// them.
 ///
 /// - The suites: [SimulatedSessions], [SimulatedGroups], [SimulatedNames], [SimulatedChildren], [SimulatedQuorum],
-///   [SimulatedGlobal], [SimulatedRouter], [SimulatedPassivation].
+///   [SimulatedGlobal], [SimulatedRouter], [SimulatedPassivation], [SimulatedDurable], [SimulatedCrossing]. Each
+///   gets a [Trial].
 /// - The runs: [SimulationRuns] takes seed after seed, and [SimulationReport] says what came of it. [MemoryUse]
 ///   must not grow with them.
 /// - Sessions: [Talker]s keep a [SessionLog], which [SessionChecks] compares; [SessionFaults] are hard on them.
-/// - [SimulatedFixture] has small protocols with known bugs, [FixtureRegistry] and [FixtureRelay], which the
-///   simulator must find.
+/// - [FixtureRegistry] and [FixtureRelay] are small protocols into which bugs can be injected.
 @NullMarked
 package dev.pando.proof.simulate;
 

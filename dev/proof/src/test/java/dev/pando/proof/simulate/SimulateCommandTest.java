@@ -102,16 +102,16 @@ final class SimulateCommandTest {
         "ENDED_TWICE, 1, was told 2 times",
         "EARLIER_SESSION, 1, 'of an earlier session, in a later one'"
     })
-    void aPlantedFaultIsFound(SimulationSuite.Plant plant, int seed, String finding) {
-        Run run = simulate("--seed", Integer.toString(seed), "--plant", plant.name());
+    void anInjectedBugIsFound(SimulationSuite.Bug bug, int seed, String finding) {
+        Run run = simulate("--seed", Integer.toString(seed), "--inject", bug.name());
 
-        String id = plant.name().toLowerCase(Locale.ROOT);
+        String id = bug.name().toLowerCase(Locale.ROOT);
         assertThat(run.exit()).isOne();
         assertThat(run.out())
-                .contains("seed " + seed + " of " + plant.suite().name().toLowerCase(Locale.ROOT) + " fails:")
+                .contains("seed " + seed + " of " + bug.suite().name().toLowerCase(Locale.ROOT) + " fails:")
                 .contains(finding)
                 .contains("run it again: ./pando simulate --suite ")
-                .contains(" --seed " + seed + " --nodes 5 --faults 5 --seconds 10 --plant " + id)
+                .contains(" --seed " + seed + " --nodes 5 --faults 5 --seconds 10 --inject " + id)
                 .contains("the last events:");
     }
 
@@ -123,8 +123,8 @@ final class SimulateCommandTest {
         "ROUTER_GIVES_UP, the router gave up",
         "DEAD_FOR_GOOD, dead for good"
     })
-    void theCrossingSuiteFindsAnInjectedBug(SimulationSuite.Plant bug, String finding) {
-        Run run = simulate("--seeds", "60", "--nodes", "3", "--plant", bug.name());
+    void theCrossingSuiteFindsAnInjectedBug(SimulationSuite.Bug bug, String finding) {
+        Run run = simulate("--seeds", "60", "--nodes", "3", "--inject", bug.name());
 
         assertThat(run.exit()).isOne();
         assertThat(run.out()).contains(finding);
@@ -136,6 +136,7 @@ final class SimulateCommandTest {
                 .readTree(simulate("--seeds", "3", "--plant", "ended_twice", "--json")
                         .out());
 
+        assertThat(report.get("plant").asText()).isEqualTo("ended_twice");
         assertThat(report.get("nodes").asInt()).isEqualTo(5);
         assertThat(report.get("runs").asLong()).isPositive();
         assertThat(report.get("seedsPerSecond").asDouble()).isPositive();
@@ -143,7 +144,7 @@ final class SimulateCommandTest {
         assertThat(report.get("failure").get("seed").asLong()).isEqualTo(1);
         assertThat(report.get("failure").get("replay").asText())
                 .isEqualTo("./pando simulate --suite fixture --seed 1 --nodes 5 --faults 5 --seconds 10"
-                        + " --plant ended_twice");
+                        + " --inject ended_twice");
     }
 
     /// A kilobyte in each run would show.
@@ -169,8 +170,8 @@ final class SimulateCommandTest {
 
     @Test
     void aRunReplays() {
-        String first = simulate("--seed", "1", "--plant", "ended_twice").out();
-        String again = simulate("--seed", "1", "--plant", "ended_twice").out();
+        String first = simulate("--seed", "1", "--inject", "ended_twice").out();
+        String again = simulate("--seed", "1", "--inject", "ended_twice").out();
 
         assertThat(events(again)).isEqualTo(events(first)).contains("n1           starts");
     }
@@ -211,7 +212,7 @@ final class SimulateCommandTest {
     }
 
     @Test
-    void theHelpListsSuitesAndPlants() {
+    void theHelpListsSuitesAndBugs() {
         assertThat(simulate("--help").out())
                 .contains("SESSIONS", "EARLIER_SESSION")
                 .doesNotContain("NONE");
@@ -230,8 +231,8 @@ final class SimulateCommandTest {
                 "--seconds 0",
                 "--seeds 0",
                 "--minutes 0",
-                "--plant ended_twice --suite names",
-                "--plant earlier_session --suite sessions",
+                "--inject ended_twice --suite names",
+                "--inject earlier_session --suite sessions",
                 "--verbose --seeds 3",
                 "--seed 1 --seeds 2",
                 "--first 9223372036854775800",
