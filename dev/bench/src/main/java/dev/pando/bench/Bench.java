@@ -3,8 +3,6 @@ package dev.pando.bench;
 import dev.pando.bench.beam.Beam;
 import dev.pando.bench.child.MeasuredProcess;
 import dev.pando.bench.child.NodePorts;
-import dev.pando.bench.child.PortPair;
-import dev.pando.bench.child.Side;
 import dev.pando.bench.measure.Effort;
 import dev.pando.bench.measure.Findings;
 import dev.pando.bench.measure.Job;
@@ -23,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -43,6 +42,14 @@ public final class Bench {
     private final Map<Column, String> about = new EnumMap<>(Column.class);
     private final RoundSamples samples = new RoundSamples();
     private final List<String> leftOut = new ArrayList<>();
+
+    /// What to measure, and for how long.
+    ///
+    /// @param works all of one suite
+    /// @param rounds how often each work is measured for each contender, in fresh processes
+    /// @param parallelism how many threads run virtual threads, actors and BEAM processes. Default: one per
+    ///     processor
+    public record Settings(List<Work> works, int nodes, int rounds, Effort effort, OptionalInt parallelism) {}
 
     private Bench(Settings settings, Optional<Beam> beam, Consumer<String> progress) {
         this.settings = settings;
@@ -116,15 +123,7 @@ public final class Bench {
         String what = "round %d of %d, %s, %s".formatted(round, settings.rounds(), work.id(), contender.title());
         Findings findings;
         try {
-            findings = switch (work.suite()) {
-                case LOCAL -> MeasuredProcess.run(command(contender, job));
-                case CLUSTER -> onTwoNodes(contender, job);
-                case REGISTRY -> onPlaces(contender, job, settings.nodes());
-                // The node that measures starts the last one, since it kills it.
-                case FAILOVER -> onPlaces(contender, job, settings.nodes() - 1);
-                case GLOBAL ->
-                    contender == Contender.PANDO ? onVoters(job) : onPlaces(contender, job, settings.nodes());
-            };
+            findings = measure(contender, job, settings.nodes(), settings.parallelism(), beam);
         } catch (IllegalArgumentException | IllegalStateException e) {
             String failure = what + ": " + e.getMessage();
             if (contender.column() == Column.PANDO) {
@@ -147,29 +146,20 @@ public final class Bench {
         }
     }
 
-    private List<String> command(Contender contender, Job job) {
-        return contender == Contender.BEAM
-                ? beam.orElseThrow().command(job, settings.parallelism())
-                : LocalJvm.command(contender, job, settings.parallelism());
-    }
-
-    private Findings onTwoNodes(Contender contender, Job job) throws IOException {
-        PortPair ports = PortPair.free();
-        return MeasuredProcess.run(command(contender, Side.FAR, ports, job), command(contender, Side.NEAR, ports, job));
-    }
-
-    private Findings onPlaces(Contender contender, Job job, int nodes) throws IOException {
-        NodePorts ports = NodePorts.free(nodes);
-        List<List<String>> far = IntStream.range(1, ports.nodes())
-                .mapToObj(index -> command(contender, index, ports, job))
-                .toList();
-        return MeasuredProcess.run(far, command(contender, NodePorts.NEAR, ports, job), limit(contender, job));
-    }
-
-    private Findings onVoters(Job job) throws IOException {
-        try (TemporaryFolder logs = TemporaryFolder.create("bench")) {
-            return MeasuredProcess.run(VoterJvm.command(
-                    NodePorts.NEAR, NodePorts.free(settings.nodes()), logs.path(), job, settings.parallelism()));
+    /// Starts the nodes of one measurement, and returns the findings of the one that measures.
+    static Findings measure(Contender contender, Job job, int nodes, OptionalInt parallelism, Optional<Beam> beam)
+            throws IOException {
+        Suite suite = job.work().suite();
+        // The node that measures starts those that it kills: the last node of a failover, and all other voters.
+        NodePorts ports = NodePorts.free(suite == Suite.FAILOVER ? nodes - 1 : nodes);
+        int started = suite == Suite.GLOBAL && contender == Contender.PANDO ? 1 : ports.nodes();
+        try (TemporaryFolder folder = TemporaryFolder.create("bench")) {
+            List<List<String>> commands = IntStream.range(0, started)
+                    .mapToObj(index -> contender == Contender.BEAM && beam.isPresent()
+                            ? beam.get().command(index, ports, job, parallelism)
+                            : new BenchNode(contender, index, ports, folder.path(), job).command(parallelism))
+                    .toList();
+            return MeasuredProcess.run(commands.subList(1, started), commands.getFirst(), limit(contender, job));
         }
     }
 
@@ -177,20 +167,7 @@ public final class Bench {
         if (job.work() == Work.KILLS) {
             return MeasuredProcess.LIMIT.plus(RUN.multipliedBy(job.effort().runs()));
         }
-        return contender == Contender.PANDO || job.work().suite() == Suite.FAILOVER
-                ? MeasuredProcess.LIMIT
-                : NAMES_LIMIT;
-    }
-
-    private List<String> command(Contender contender, int index, NodePorts ports, Job job) {
-        return contender == Contender.BEAM
-                ? beam.orElseThrow().command(index, ports, job, settings.parallelism())
-                : MultiNodeJvm.command(contender, index, ports, job, settings.parallelism());
-    }
-
-    private List<String> command(Contender contender, Side side, PortPair ports, Job job) {
-        return contender == Contender.BEAM
-                ? beam.orElseThrow().command(side, ports, job, settings.parallelism())
-                : ClusterJvm.command(contender, side, ports, job, settings.parallelism());
+        boolean names = job.work().suite() == Suite.REGISTRY || job.work().suite() == Suite.GLOBAL;
+        return names && contender != Contender.PANDO ? NAMES_LIMIT : MeasuredProcess.LIMIT;
     }
 }

@@ -1,16 +1,14 @@
-/// Benchmarks of the runtime, the cluster and its registries, beside Pekko and the BEAM.
+/// Benchmarks of Pando, beside Pekko and the BEAM. Start with `command.BenchCommand`, the table of all of them.
 ///
-/// Start with [Bench]: it runs each [Work] in fresh virtual machines, once for each [Contender], and makes the
-/// [Report].
+/// [Bench] runs each [Work] of a suite in fresh processes, once for each [Contender], and makes the [Report].
+/// [BenchNode] is the main class of these JVMs.
 ///
-/// - [LocalJvm], [ClusterJvm], [MultiNodeJvm] and [VoterJvm] are the main classes of these JVMs.
-/// - `local`, `cluster`, `registry`, `failover` and `global` measure for the command of that name. Each has an
-///   interface `…Subject` with what is measured, a `…Meter` that measures it, and Pando's own implementation.
-/// - `donations` measures the application beside plain JDBC, with JVMs and a report of its own.
+/// - `local`, `cluster`, `registry`, `failover` and `global` are the suites. Each has an interface `…Subject`,
+///   Pando's implementation of it, and a `…Meter` that measures it.
 /// - `pekko` implements the same interfaces, and `beam` has the Erlang side.
-/// - `check` notices a commit that makes Pando slower.
-/// - `codec` compares the first messages of codecs; `command` has the command line and the text of the reports.
-/// - `measure`, `child` and `node` are what they share: the clock, the processes and the nodes.
+/// - `donations`, `durable`, `service`, `console` and `codec` are benchmarks with reports of their own.
+/// - `check` detects a commit that makes Pando slower.
+/// - `measure`, `child` and `node` are shared: timing, processes and nodes.
 @NullMarked
 package dev.pando.bench;
 

@@ -1,16 +1,14 @@
 package dev.pando.bench.beam;
 
 import dev.pando.bench.child.NodePorts;
-import dev.pando.bench.child.PortPair;
-import dev.pando.bench.child.Side;
 import dev.pando.bench.measure.Job;
+import dev.pando.bench.measure.Suite;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -70,46 +68,28 @@ public final class Beam {
         return path;
     }
 
-    /// How to start one.
-    public List<String> command(Job job, OptionalInt parallelism) {
-        return command(List.of(), LOCAL, job.arguments(), parallelism);
-    }
-
-    /// How to start one of two nodes, without Erlang's port mapper, which would stay.
-    public List<String> command(Side side, PortPair ports, Job job, OptionalInt parallelism) {
-        List<String> arguments =
-                new ArrayList<>(List.of(side.name().toLowerCase(Locale.ROOT), name(ports.port(Side.FAR))));
-        arguments.addAll(job.arguments());
-        return command(node(ports.port(side)), REMOTE, arguments, parallelism);
-    }
-
-    /// How to start one of several nodes with names, likewise.
+    /// The command line of one node. Nodes do without Erlang's port mapper, which would outlive the run.
     public List<String> command(int index, NodePorts ports, Job job, OptionalInt parallelism) {
-        String far = IntStream.range(1, ports.nodes())
-                .mapToObj(other -> name(ports.port(other)))
-                .collect(Collectors.joining(","));
-        Side side = index == NodePorts.NEAR ? Side.NEAR : Side.FAR;
-        List<String> arguments = new ArrayList<>(List.of(side.name().toLowerCase(Locale.ROOT), far));
-        arguments.addAll(job.arguments());
-        return command(node(ports.port(index)), NAMES, arguments, parallelism);
-    }
-
-    private static List<String> node(int port) {
-        return List.of(
-                "-name", name(port), "-setcookie", PortPair.COOKIE, "-start_epmd", "false", "-epmd_module", PORTS);
+        List<String> command = new ArrayList<>(List.of("erl", "+P", PROCESSES_MAX));
+        parallelism.ifPresent(schedulers -> command.addAll(List.of("+S", schedulers + ":" + schedulers)));
+        command.addAll(List.of("-noshell", "-noinput", "-pa", folder.toString()));
+        if (job.work().suite() == Suite.LOCAL) {
+            command.addAll(List.of("-run", LOCAL, "main"));
+        } else {
+            String module = job.work().suite() == Suite.CLUSTER ? REMOTE : NAMES;
+            String far = IntStream.range(1, ports.nodes())
+                    .mapToObj(other -> name(ports.port(other)))
+                    .collect(Collectors.joining(","));
+            command.addAll(List.of("-name", name(ports.port(index)), "-setcookie", NodePorts.COOKIE));
+            command.addAll(List.of("-start_epmd", "false", "-epmd_module", PORTS));
+            command.addAll(List.of("-run", module, "main", index == NodePorts.NEAR ? "near" : "far", far));
+        }
+        command.addAll(job.arguments());
+        return command;
     }
 
     /// As `pando_bench_epmd.erl` reads it.
     private static String name(int port) {
         return "bench_%d@127.0.0.1".formatted(port);
-    }
-
-    private List<String> command(List<String> node, String module, List<String> arguments, OptionalInt parallelism) {
-        List<String> command = new ArrayList<>(List.of("erl", "+P", PROCESSES_MAX));
-        parallelism.ifPresent(schedulers -> command.addAll(List.of("+S", schedulers + ":" + schedulers)));
-        command.addAll(node);
-        command.addAll(List.of("-noshell", "-noinput", "-pa", folder.toString(), "-run", module, "main"));
-        command.addAll(arguments);
-        return command;
     }
 }

@@ -25,7 +25,8 @@ final class CheckJvm {
     /// @throws IllegalStateException when it fails
     static Map<Comparison, Double> run() throws IOException {
         return parse(MeasuredProcess.lines(
-                MeasuredJvm.command(CheckJvm.class, "-Xmx1g", List.of(), OptionalInt.of(PARALLELISM))));
+                MeasuredJvm.command(CheckJvm.class, "-Xmx1g", List.of(), OptionalInt.of(PARALLELISM)),
+                MeasuredProcess.LIMIT));
     }
 
     /// Other lines, such as log messages, are passed over.
@@ -43,7 +44,7 @@ final class CheckJvm {
     }
 
     public static void main(String[] args) {
-        MeasuredJvm.end(() -> {
+        MeasuredJvm.run(() -> {
             for (Comparison comparison : Comparison.values()) {
                 System.out.println(line(comparison, comparison.measure(METER)));
             }

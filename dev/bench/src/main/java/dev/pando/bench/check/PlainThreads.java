@@ -20,11 +20,6 @@ final class PlainThreads implements LocalSubject {
 
     private final List<Thread> servers = new ArrayList<>();
 
-    @Override
-    public String about() {
-        return "virtual threads of Java " + Runtime.version();
-    }
-
     private BlockingQueue<Request> counter() {
         BlockingQueue<Request> requests = new LinkedBlockingQueue<>();
         servers.add(Thread.ofVirtual().start(() -> count(requests)));

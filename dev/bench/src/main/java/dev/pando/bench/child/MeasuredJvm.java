@@ -14,6 +14,9 @@ import java.util.concurrent.CountDownLatch;
 /// Starts a JVM for a measurement, and is the frame in which that JVM works.
 public final class MeasuredJvm {
 
+    /// The line that a node prints when the next one may start.
+    static final String READY = "ready";
+
     private static final int FAILED = 1;
 
     private static final String PARALLELISM = "jdk.virtualThreadScheduler.parallelism";
@@ -43,8 +46,9 @@ public final class MeasuredJvm {
         void run() throws Exception;
     }
 
-    /// Does the work of this JVM and ends it. The exit code is 0 when nothing failed.
-    public static void end(Body body) {
+    /// Does the work of this JVM and exits, with 0 when nothing failed. The JVM also ends with its parent process.
+    public static void run(Body body) {
+        Thread.ofPlatform().daemon().start(MeasuredJvm::awaitEndOfInput);
         int status = 0;
         MinRunnable.ensure();
         try {
@@ -56,12 +60,6 @@ public final class MeasuredJvm {
         }
         // Whatever threads are left.
         System.exit(status);
-    }
-
-    /// The same, and ends with whoever has started this JVM.
-    public static void endWithWhoStartedIt(Body body) {
-        Thread.ofPlatform().daemon().start(MeasuredJvm::awaitEndOfInput);
-        end(body);
     }
 
     /// Standard input has nothing to say but that it ends.
@@ -78,7 +76,7 @@ public final class MeasuredJvm {
     /// Says that a node is ready, and leaves it to those who ask.
     public static void serve(AutoCloseable node) throws Exception {
         try (node) {
-            System.out.println(PortPair.READY);
+            System.out.println(READY);
             new CountDownLatch(1).await();
         }
     }

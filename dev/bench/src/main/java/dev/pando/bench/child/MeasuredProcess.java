@@ -32,35 +32,13 @@ public final class MeasuredProcess implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(end);
     }
 
-    /// Runs it to its end.
+    /// Runs one to its end, and returns what it has printed.
     ///
     /// @throws IllegalStateException when it fails, or does not end in time
-    public static Findings run(List<String> command) throws IOException {
-        return run(command, LIMIT);
-    }
-
-    private static Findings run(List<String> command, Duration limit) throws IOException {
-        return Findings.parse(lines(command, limit));
-    }
-
-    /// Runs one that does not print [Findings] to its end, and returns what it has printed.
-    ///
-    /// @throws IllegalStateException when it fails, or does not end in time
-    public static List<String> lines(List<String> command) throws IOException {
-        return lines(command, LIMIT);
-    }
-
-    private static List<String> lines(List<String> command, Duration limit) throws IOException {
+    public static List<String> lines(List<String> command, Duration limit) throws IOException {
         try (MeasuredProcess measured = new MeasuredProcess(command, Map.of())) {
             return measured.output(limit);
         }
-    }
-
-    /// Runs the near one of two to its end, beside the far one.
-    ///
-    /// @throws IllegalStateException when one of them fails, or is not ready or does not end in time
-    public static Findings run(List<String> far, List<String> near) throws IOException {
-        return run(List.of(far), near, LIMIT);
     }
 
     /// Runs the near one of several to its end, beside the far ones, which start one after the other.
@@ -73,7 +51,7 @@ public final class MeasuredProcess implements AutoCloseable {
             for (List<String> command : far) {
                 others.add(ready(command));
             }
-            return run(near, limit);
+            return Findings.parse(lines(near, limit));
         } finally {
             others.forEach(MeasuredProcess::close);
         }
@@ -82,7 +60,7 @@ public final class MeasuredProcess implements AutoCloseable {
     /// Starts one that ends when it is closed; what it says is passed over.
     public static MeasuredProcess beside(List<String> command) throws IOException {
         MeasuredProcess process = new MeasuredProcess(command, Map.of());
-        CompletableFuture<Boolean> _ = process.readiness(PortPair.READY::equals);
+        CompletableFuture<Boolean> _ = process.readiness(MeasuredJvm.READY::equals);
         return process;
     }
 
@@ -95,7 +73,7 @@ public final class MeasuredProcess implements AutoCloseable {
 
     /// As [#ready(List)], with variables that its environment has besides those of this process.
     public static MeasuredProcess ready(List<String> command, Map<String, String> environment) throws IOException {
-        return ready(command, environment, PortPair.READY::equals);
+        return ready(command, environment, MeasuredJvm.READY::equals);
     }
 
     /// As [#ready(List, Map)], for a program that says in its own words that it is ready.

@@ -14,6 +14,12 @@ public record NodePorts(List<Integer> ports) {
     /// The index of the node that measures.
     public static final int NEAR = 0;
 
+    /// The index of the first other node.
+    public static final int FAR = 1;
+
+    /// One cookie serves all measurements, since each has its own ports.
+    public static final String COOKIE = "pando-bench-on-loopback";
+
     public NodePorts {
         ports = List.copyOf(ports);
     }
@@ -44,7 +50,7 @@ public record NodePorts(List<Integer> ports) {
 
     /// Where all others find the first one that is started.
     public int meeting() {
-        return port(NEAR + 1);
+        return port(FAR);
     }
 
     /// Ends another node.

@@ -1,15 +1,11 @@
 package dev.pando.bench.cluster;
 
 import dev.pando.bench.measure.Load;
+import dev.pando.bench.measure.Subject;
 import java.util.function.LongConsumer;
 
 /// A runtime on two nodes, on the one that measures. The work comes to the other.
-///
-/// One that lacks some of it leaves those methods as they are, and is not asked for it.
-public interface ClusterSubject extends AutoCloseable {
-
-    /// Its name and version.
-    String about();
+public interface ClusterSubject extends Subject {
 
     /// Requests, each of them answered.
     ///
@@ -23,16 +19,13 @@ public interface ClusterSubject extends AutoCloseable {
 
     /// So many processes join a group each, until the other node has seen all.
     default Load groups(int joins) {
-        throw new UnsupportedOperationException(about() + " has no groups");
+        throw new UnsupportedOperationException();
     }
 
     /// So many processes join one group, until the other node has seen all.
     default Load group(int joins) {
-        throw new UnsupportedOperationException(about() + " has no groups");
+        throw new UnsupportedOperationException();
     }
-
-    @Override
-    void close();
 
     /// Messages that nobody answers.
     @FunctionalInterface

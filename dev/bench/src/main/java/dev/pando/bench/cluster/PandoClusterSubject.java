@@ -1,10 +1,10 @@
 package dev.pando.bench.cluster;
 
-import dev.pando.bench.child.PortPair;
-import dev.pando.bench.child.Side;
+import dev.pando.bench.child.NodePorts;
 import dev.pando.bench.measure.Load;
 import dev.pando.bench.measure.Waits;
 import dev.pando.bench.node.PandoEcho;
+import dev.pando.bench.node.PandoMember;
 import dev.pando.bench.node.PandoProcess;
 import dev.pando.cluster.Groups;
 import dev.pando.core.Node;
@@ -16,28 +16,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Pando on two nodes over JGroups, by its public API.
 public final class PandoClusterSubject implements ClusterSubject {
 
-    private static final NodeName FAR = PandoPairNode.name(Side.FAR);
+    private static final NodeName FAR = PandoMember.name(NodePorts.FAR);
 
     /// Joined last and left last, and so seen last.
     private static final String LAST = "last";
 
     private final PandoPairNode near;
 
-    public PandoClusterSubject(PortPair ports) {
-        near = PandoPairNode.near(ports);
+    public PandoClusterSubject(NodePorts ports) {
+        near = PandoPairNode.join(NodePorts.NEAR, ports);
     }
 
     private Node node() {
         return near.node();
-    }
-
-    @Override
-    public String about() {
-        return "Pando on Java " + Runtime.version();
     }
 
     @Override

@@ -57,6 +57,22 @@ public final class CodecBench {
                 .toList();
     }
 
+    public static String text(List<Start> starts) {
+        StringBuilder text =
+                new StringBuilder("%-8s %16s %8s %12s%n".formatted("codec", "first message", "bytes", "warnings"));
+        for (Start start : starts) {
+            text.append(String.format(
+                    Locale.ROOT,
+                    "%-8s %13.1f ms %8d %12d%n",
+                    start.codec,
+                    start.millis,
+                    start.bytes,
+                    start.complaints.size()));
+            start.complaints.forEach(line -> text.append(line.indent(9)));
+        }
+        return text.toString();
+    }
+
     private static Start start(MeasuredCodec.Kind kind, List<First> firsts) {
         List<Double> millis = firsts.stream().map(first -> first.nanos() / 1e6).toList();
         return new Start(

@@ -1,72 +1,303 @@
 package dev.pando.bench.command;
 
+import dev.pando.bench.Bench;
+import dev.pando.bench.Report;
 import dev.pando.bench.check.SpeedCheck;
+import dev.pando.bench.codec.CodecBench;
+import dev.pando.bench.console.ConsoleBench;
+import dev.pando.bench.console.WatchedWork;
+import dev.pando.bench.donations.DonationsBench;
+import dev.pando.bench.donations.DonationsReport;
+import dev.pando.bench.durable.DurableBench;
+import dev.pando.bench.durable.DurableReport;
+import dev.pando.bench.measure.Effort;
+import dev.pando.bench.measure.Suite;
+import dev.pando.bench.measure.Work;
+import dev.pando.bench.service.ServiceBench;
+import dev.pando.bench.service.ServiceReport;
+import dev.pando.cli.Json;
+import dev.pando.cli.NodeJvm;
 import dev.pando.cli.Subcommand;
+import dev.pando.cli.UsageException;
 import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.Unmatched;
 
-/// `pando bench`.
+/// `pando bench`: the table of all benchmarks. Each method is a subcommand.
 @Command(
         name = "bench",
         mixinStandardHelpOptions = true,
         description = "Measures Pando on this machine.",
-        subcommands = {
-            BenchLocalCommand.class,
-            BenchClusterCommand.class,
-            BenchRegistryCommand.class,
-            BenchFailoverCommand.class,
-            BenchGlobalCommand.class,
-            BenchDonationsCommand.class,
-            BenchDurableCommand.class,
-            BenchServiceCommand.class,
-            BenchConsoleCommand.class,
-            BenchMicroCommand.class,
-            BenchCodecCommand.class
-        })
+        modelTransformer = SuiteOptions.Help.class,
+        subcommands = BenchCommand.Micro.class)
 public final class BenchCommand implements Subcommand, Callable<Integer> {
 
     @Option(
             names = "--check",
             description =
-                    "Compares how long Pando takes for a few things, beside plain code, with what is stated. Exits"
-                            + " with 1 and names the row when Pando is slower than that. Takes about a minute.")
-    boolean check;
+                    "Compares Pando with plain code, for about a minute. Exits with 1 and names the row when a ratio"
+                            + " is above its limit.")
+    private boolean check;
 
     @Spec
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandSpec spec;
+
+    /// The options of every benchmark.
+    @Command(mixinStandardHelpOptions = true, sortOptions = false)
+    static class Format {
+        @Option(names = "--json", description = "Prints the report as JSON.")
+        boolean json;
+    }
+
+    @Command(description = "Measures one node beside Pekko and the BEAM.")
+    int local(
+            @Mixin SuiteOptions options,
+            @Option(names = "--million", description = "Also starts and stops a million servers.") boolean million)
+            throws Exception {
+        List<Work> works = new ArrayList<>(options.works(Suite.LOCAL));
+        if (million && !works.contains(Work.MILLION)) {
+            works.add(Work.MILLION);
+        }
+        return compare(options, works, Suite.LOCAL.nodes(), options.effort());
+    }
+
+    @Command(description = "Measures calls, messages and groups between two nodes, beside Pekko's Artery and the BEAM.")
+    int cluster(@Mixin SuiteOptions options) throws Exception {
+        return compare(options, options.works(Suite.CLUSTER), Suite.CLUSTER.nodes(), options.effort());
+    }
+
+    @Command(
+            description =
+                    "Measures HordeRegistry beside Pekko's receptionist and Distributed Data, and the BEAM's global.")
+    int registry(
+            @Mixin SuiteOptions options,
+            @Option(
+                            names = "--nodes",
+                            paramLabel = "N",
+                            defaultValue = "3",
+                            description = "How many nodes. Default: 3.")
+                    int nodes)
+            throws Exception {
+        return compare(options, options.works(Suite.REGISTRY), atLeast("--nodes", nodes, 2), options.effort());
+    }
+
+    @Command(
+            description =
+                    "Measures DistributedSupervisor on three nodes, one of which is killed, beside Pekko's Cluster"
+                            + " Sharding.")
+    int failover(
+            @Mixin SuiteOptions options,
+            @Option(
+                            names = "--runs",
+                            paramLabel = "N",
+                            description =
+                                    "How many kills the work kills has in a round. Default: 100, or 5 with --quick.")
+                    @Nullable
+                    Integer runs)
+            throws Exception {
+        Effort effort = runs == null ? options.effort() : options.effort().withRuns(atLeast("--runs", runs, 1));
+        return compare(options, options.works(Suite.FAILOVER), Suite.FAILOVER.nodes(), effort);
+    }
+
+    @Command(description = "Measures GlobalRegistry on three voters with logs on disk, beside the BEAM's global.")
+    int global(@Mixin SuiteOptions options) throws Exception {
+        return compare(options, options.works(Suite.GLOBAL), Suite.GLOBAL.nodes(), options.effort());
+    }
+
+    @Command(
+            description = "Records generated donations through three nodes, and then by plain JDBC. Exits with 1 when a"
+                    + " donation is missing, a total is wrong, or a node's heap is half full.")
+    int donations(
+            @Mixin Format format,
+            @Option(
+                            names = "--rows",
+                            paramLabel = "N",
+                            description = "How many donations. Default: 1000000, or 50000 with --quick.")
+                    @Nullable
+                    Integer rows,
+            @Option(names = "--quick", description = "Fewer donations, for a first look.") boolean quick)
+            throws Exception {
+        int count = rows != null ? atLeast("--rows", rows, 1) : quick ? 50_000 : 1_000_000;
+        DonationsReport report = DonationsBench.run(count, this::progress);
+        return print(format, report, report.text(), report.faults().isEmpty());
+    }
+
+    @Command(
+            description =
+                    "Measures changes and recovery of durable servers, beside Pekko's durable states and plain JDBC,"
+                            + " on H2 and optionally on PostgreSQL.")
+    int durable(
+            @Mixin Format format,
+            @Option(
+                            names = "--postgres",
+                            paramLabel = "URL",
+                            description = "The JDBC URL of an empty PostgreSQL database, with ?user= and password.")
+                    @Nullable
+                    String postgres,
+            @Option(
+                            names = "--servers",
+                            paramLabel = "N",
+                            defaultValue = "10000",
+                            description = "How many servers recover. Default: 10000.")
+                    int servers,
+            @Option(
+                            names = "--seconds",
+                            paramLabel = "S",
+                            defaultValue = "10",
+                            description = "How long each rate is measured. Default: 10.")
+                    int seconds)
+            throws Exception {
+        Duration time = Duration.ofSeconds(atLeast("--seconds", seconds, 1));
+        DurableReport report = DurableBench.run(postgres, time, atLeast("--servers", servers, 1), this::progress);
+        return print(format, report, report.text(), true);
+    }
+
+    @Command(
+            description =
+                    "Sends donations with wrk to three nodes of pando serve. Exits with 1 when the ledger differs from"
+                            + " what was confirmed, or a donation was refused.")
+    int service(
+            @Mixin Format format,
+            @Mixin LedgerPlace ledger,
+            @Option(
+                            names = "--seconds",
+                            paramLabel = "N",
+                            defaultValue = "60",
+                            description = "How long to measure, after a warm-up of the same length. Default: 60.")
+                    int seconds,
+            @Option(
+                            names = "--connections",
+                            paramLabel = "N",
+                            defaultValue = "96",
+                            description = "How many requests are in flight. Default: 96.")
+                    int connections)
+            throws Exception {
+        Duration time = Duration.ofSeconds(atLeast("--seconds", seconds, 1));
+        ServiceBench.Load load = new ServiceBench.Load(atLeast("--connections", connections, 3), time, time);
+        ServiceReport report = ledger.use(place -> ServiceBench.run(place, load, this::progress));
+        return print(format, report, report.text(), report.faults().isEmpty());
+    }
+
+    @Command(description = "Measures a node with and without an open console and a reader of its metrics.")
+    int console(
+            @Mixin Format format,
+            @Option(
+                            names = "--turns",
+                            paramLabel = "N",
+                            defaultValue = "5",
+                            description = "How often each work is measured in both ways. Default: 5.")
+                    int turns,
+            @Option(
+                            names = "--seconds",
+                            paramLabel = "N",
+                            defaultValue = "3",
+                            description = "How long each time, after a warm-up of half of it. Default: 3.")
+                    int seconds)
+            throws Exception {
+        List<WatchedWork> report =
+                ConsoleBench.run(atLeast("--turns", turns, 1), Duration.ofSeconds(atLeast("--seconds", seconds, 1)));
+        return print(format, report, WatchedWork.text(report), true);
+    }
+
+    @Command(
+            description =
+                    "Measures the first message of three codecs in fresh JVMs; micro CodecBenchmark measures later"
+                            + " ones. Exits with 1 when Pando's codec causes a JVM warning.")
+    int codec(
+            @Mixin Format format,
+            @Option(
+                            names = "--rounds",
+                            paramLabel = "N",
+                            defaultValue = "7",
+                            description = "How many JVMs for each codec. Default: 7.")
+                    int rounds)
+            throws Exception {
+        List<CodecBench.Start> starts = CodecBench.starts(atLeast("--rounds", rounds, 1), this::progress);
+        boolean quiet = starts.stream()
+                .noneMatch(start ->
+                        start.codec().equals("pando") && !start.complaints().isEmpty());
+        return print(format, starts, CodecBench.text(starts), quiet);
+    }
+
+    /// All its arguments are JMH's, help included.
+    @Command(name = "micro", description = "Runs JMH on single operations, with JMH's arguments. Default: -prof gc.")
+    static final class Micro implements Callable<Integer> {
+
+        @Unmatched
+        List<String> arguments = new ArrayList<>();
+
+        /// JMH gets a process of its own: its forks report by Java serialization, which the `pando` command refuses.
+        @Override
+        public Integer call() throws Exception {
+            List<String> given = arguments.isEmpty() ? List.of("-prof", "gc") : arguments;
+            return new ProcessBuilder(NodeJvm.java(List.of(), "org.openjdk.jmh.Main", given))
+                    .inheritIO()
+                    .start()
+                    .waitFor();
+        }
+    }
 
     @Override
     public Integer call() throws Exception {
         if (!check) {
             throw new ParameterException(spec.commandLine(), "say what to measure, for instance: pando bench local");
         }
-        PrintWriter out = spec.commandLine().getOut();
-        PrintWriter err = spec.commandLine().getErr();
-        try {
-            return report(
-                    SpeedCheck.run(line -> {
-                        err.println(line);
-                        err.flush();
-                    }),
-                    out);
-        } catch (IllegalStateException e) {
-            // What was measured has said more.
-            err.println("pando: " + e.getMessage());
-            return 1;
-        }
+        return orFailure(
+                () -> report(SpeedCheck.run(this::progress), spec.commandLine().getOut()));
     }
 
-    /// Prints what the check has found, and returns the exit code.
+    /// Prints the result of `--check`, and returns the exit code.
     static int report(List<SpeedCheck.Outcome> outcomes, PrintWriter out) {
         outcomes.forEach(outcome -> out.println((outcome.isMet() ? "ok      " : "SLOWER  ") + outcome));
         out.flush();
         return outcomes.stream().allMatch(SpeedCheck.Outcome::isMet) ? 0 : 1;
+    }
+
+    private int compare(SuiteOptions options, List<Work> works, int nodes, Effort effort) throws Exception {
+        Bench.Settings settings = new Bench.Settings(works, nodes, options.rounds(), effort, options.parallelism());
+        return orFailure(() -> {
+            Report report = Bench.run(settings, this::progress);
+            return print(options, BenchRow.of(report), BenchText.of(report), true);
+        });
+    }
+
+    /// A measured JVM that fails has already printed its stack trace, so one line is enough here.
+    private int orFailure(Callable<Integer> measurement) throws Exception {
+        try {
+            return measurement.call();
+        } catch (IllegalStateException e) {
+            progress("pando: " + e.getMessage());
+            return 1;
+        }
+    }
+
+    private int print(Format format, Object figures, String text, boolean passed) {
+        PrintWriter out = spec.commandLine().getOut();
+        out.println(format.json ? Json.mapper().valueToTree(figures).toPrettyString() : text.stripTrailing());
+        out.flush();
+        return passed ? 0 : 1;
+    }
+
+    private void progress(String line) {
+        spec.commandLine().getErr().println(line);
+        spec.commandLine().getErr().flush();
+    }
+
+    static int atLeast(String option, int value, int min) {
+        if (value < min) {
+            throw new UsageException(option + ": " + value + " is less than " + min);
+        }
+        return value;
     }
 }

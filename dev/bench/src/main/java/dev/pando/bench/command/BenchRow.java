@@ -1,9 +1,5 @@
 package dev.pando.bench.command;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.pando.bench.Column;
 import dev.pando.bench.Report;
 import dev.pando.bench.measure.Statistics;
@@ -35,13 +31,8 @@ record BenchRow(
 
     record Best(Optional<Double> pando, Optional<Double> pekko, Optional<Double> beam, Optional<Double> jdk) {}
 
-    /// An array with an object for each row.
-    static String json(Report report) throws JsonProcessingException {
-        List<BenchRow> rows = report.lines().stream().map(BenchRow::of).toList();
-        return new ObjectMapper()
-                .registerModule(new Jdk8Module())
-                .enable(SerializationFeature.INDENT_OUTPUT)
-                .writeValueAsString(rows);
+    static List<BenchRow> of(Report report) {
+        return report.lines().stream().map(BenchRow::of).toList();
     }
 
     private static BenchRow of(Report.Line line) {

@@ -4,6 +4,7 @@ import dev.pando.bench.Column;
 import dev.pando.bench.Report;
 import dev.pando.bench.measure.Statistics;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +15,9 @@ final class BenchText {
 
     private static final int CELL = 12;
 
-    static void print(Report report, PrintWriter out) {
+    static String of(Report report) {
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text);
         report.about().forEach((column, about) -> out.println(name(column) + ": " + about));
         out.println("%s, %s, %s; each figure is the median, with the best beside it"
                 .formatted(
@@ -33,6 +36,7 @@ final class BenchText {
             out.println("Left out, because it failed:");
             report.leftOut().forEach(out::println);
         }
+        return text.toString();
     }
 
     private static String count(int count, String what) {

@@ -1,5 +1,5 @@
-/// `pando bench`: [BenchCommand] lists its subcommands. Those that measure Pando beside its peers are
-/// [SuiteCommand]s, with [BenchOptions]; [BenchText] and [BenchRow] print their reports.
+/// `pando bench`. [BenchCommand] has a method for each subcommand. The suites share [SuiteOptions], and [BenchText]
+/// and [BenchRow] render their reports.
 @NullMarked
 package dev.pando.bench.command;
 

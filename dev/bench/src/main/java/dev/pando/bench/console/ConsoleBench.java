@@ -1,27 +1,86 @@
 package dev.pando.bench.console;
 
+import dev.pando.bench.child.MeasuredJvm;
 import dev.pando.bench.child.MeasuredProcess;
 import dev.pando.bench.child.NodePorts;
+import dev.pando.bench.local.LocalSubject;
+import dev.pando.bench.local.PandoLocalSubject;
+import dev.pando.bench.measure.Load;
+import dev.pando.bench.measure.Work;
+import dev.pando.bench.node.PandoEcho;
+import dev.pando.bench.node.PandoMember;
+import dev.pando.bench.node.PandoProcess;
+import dev.pando.core.Node;
+import dev.pando.core.Pid;
+import dev.pando.core.Protocols;
+import dev.pando.core.Strategy;
+import dev.pando.core.Supervisor;
+import dev.pando.observer.console.Console;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 
-/// Measures a node with and without a watcher, by turns in one JVM, so that other work on the machine and the luck of
-/// the JVM's compiler meet both alike. Another node is called, and shown on the page.
+/// Measures a node with and without a watcher, alternating in one JVM, so that machine load and JIT compilation affect
+/// both alike. A second node answers calls and appears on the page. This is also the main class of both JVMs.
 public final class ConsoleBench {
 
     static final int NODES = 2;
 
-    /// Measures calls and casts on the node, and calls to the other one.
+    /// Measures local calls and casts, and calls to the other node.
     ///
     /// @param turns how often each work is measured in both ways
-    /// @param turn how long each time
     /// @throws IllegalStateException when a JVM fails
     public static List<WatchedWork> run(int turns, Duration turn) throws IOException {
         NodePorts ports = NodePorts.free(NODES - 1);
-        try (MeasuredProcess _ = MeasuredProcess.ready(WatchedNode.far(ports))) {
-            return WatchedWork.parse(MeasuredProcess.lines(WatchedNode.near(ports, turns, turn)));
+        try (MeasuredProcess _ = MeasuredProcess.ready(command(NodePorts.FAR, ports, turns, turn))) {
+            return WatchedWork.parse(
+                    MeasuredProcess.lines(command(NodePorts.NEAR, ports, turns, turn), MeasuredProcess.LIMIT));
         }
+    }
+
+    private static List<String> command(int index, NodePorts ports, int turns, Duration turn) {
+        List<String> arguments =
+                List.of(String.valueOf(index), ports.argument(), String.valueOf(turns), String.valueOf(turn));
+        return MeasuredJvm.command(ConsoleBench.class, "-Xmx1g", arguments, OptionalInt.empty());
+    }
+
+    public static void main(String[] args) {
+        int index = Integer.parseInt(args[0]);
+        NodePorts ports = NodePorts.parse(args[1]);
+        MeasuredJvm.run(() -> {
+            PandoMember member = PandoMember.of(PandoMember.name(index), index, ports, Protocols.of(PandoEcho.class));
+            if (index == NodePorts.FAR) {
+                // Answers the page of the other node, and has none of its own.
+                member.node().start(Supervisor.of(Strategy.ONE_FOR_ONE, Console.of(member.cluster())));
+                member.join();
+                MeasuredJvm.serve(member);
+            } else {
+                member.join();
+                member.await(NODES);
+                measure(member, new WatchMeter(Integer.parseInt(args[2]), Duration.parse(args[3])));
+            }
+        });
+    }
+
+    private static void measure(PandoMember member, WatchMeter meter) throws Exception {
+        try (LocalSubject here = new PandoLocalSubject(member.node())) {
+            for (Work work : List.of(Work.CALL1, Work.CAST, Work.RPC64)) {
+                Load load = switch (work) {
+                    case CALL1 -> here.call(1);
+                    case CAST -> here.cast();
+                    default -> callFar(member.node());
+                };
+                System.out.println(meter.measure(work, load, () -> new Watcher(member.cluster()))
+                        .line());
+            }
+        }
+    }
+
+    private static Load callFar(Node node) {
+        Pid echo = node.spawn(PandoMember.name(NodePorts.FAR), new PandoEcho());
+        return operations ->
+                PandoProcess.divide(node, Work.MANY, operations, share -> PandoEcho.ask(echo, share, _ -> {}));
     }
 
     private ConsoleBench() {}

@@ -2,7 +2,9 @@ package dev.pando.bench.console;
 
 import dev.pando.bench.measure.Statistics;
 import dev.pando.bench.measure.Work;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /// How fast a node does something with and without a watcher. Travels as a line of text.
@@ -36,5 +38,19 @@ public record WatchedWork(Work work, double perSecond, List<Double> shares) {
                         Double.parseDouble(parts.get(1)),
                         parts.stream().skip(2).map(Double::valueOf).toList()))
                 .toList();
+    }
+
+    public static String text(List<WatchedWork> rows) {
+        return rows.stream()
+                .map(row -> String.format(
+                        Locale.ROOT,
+                        "%-8s %,14.0f %12.2f (%.2f to %.2f)%n",
+                        row.work.id(),
+                        row.perSecond,
+                        row.share(),
+                        Collections.min(row.shares),
+                        Collections.max(row.shares)))
+                .collect(Collectors.joining(
+                        "", "%-8s %14s %30s%n".formatted("", "without, /s", "of that with the page open"), ""));
     }
 }

@@ -43,7 +43,7 @@ final class DonationsNode {
     public static void main(String[] args) {
         int index = Integer.parseInt(args[0]);
         NodePorts ports = NodePorts.parse(args[1]);
-        MeasuredJvm.endWithWhoStartedIt(() -> {
+        MeasuredJvm.run(() -> {
             LedgerConfig config = LedgerConfig.of(System.getenv(URL), System.getenv(USER), System.getenv(PASSWORD));
             try (Ledger ledger = Ledger.open(config)) {
                 MeasuredJvm.serve(join(index, ports, ledger));

@@ -1,6 +1,7 @@
 package dev.pando.bench.donations;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedMap;
 
 /// What a run has found.
@@ -25,6 +26,8 @@ public record DonationsReport(
         SortedMap<String, String> totals,
         List<String> faults) {
 
+    private static final double MIB = 1 << 20;
+
     /// How fast one way was.
     ///
     /// @param perSecond donations
@@ -35,5 +38,31 @@ public record DonationsReport(
             return new Speed(
                     cost.seconds(), rows / cost.seconds(), cost.processor().toNanos() / 1e3 / rows);
         }
+    }
+
+    public String text() {
+        StringBuilder text = new StringBuilder(String.format(
+                Locale.ROOT,
+                """
+                through the cluster  %,.0f donations a second, %,.0f µs of processor time each; %,d in %.1f s
+                by plain JDBC        %,.0f donations a second, %,.0f µs of processor time each
+                ratio                %.2f
+                ledger               %.1f MiB, by plain JDBC %.1f MiB, as a CSV file %.1f MiB
+                totals               %s
+                """,
+                cluster.perSecond(),
+                cluster.processorMicros(),
+                rows(),
+                cluster.seconds(),
+                plain.perSecond(),
+                plain.processorMicros(),
+                ratio(),
+                ledgerBytes() / MIB,
+                plainBytes() / MIB,
+                csvBytes() / MIB,
+                totals()));
+        heapMiB().forEach((node, used) -> text.append("heap of %s        %s MiB%n".formatted(node, used)));
+        faults().forEach(fault -> text.append("WRONG: ").append(fault).append('\n'));
+        return text.toString();
     }
 }

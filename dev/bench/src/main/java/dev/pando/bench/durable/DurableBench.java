@@ -7,8 +7,10 @@ import dev.pando.bench.durable.DurableReport.Speed;
 import dev.pando.bench.measure.Memory;
 import dev.pando.bench.pekko.PekkoStates;
 import dev.pando.sql.SqlStateStore;
+import dev.pando.testkit.TemporaryFolder;
 import java.io.IOException;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -26,27 +28,48 @@ public final class DurableBench {
     private static final List<Integer> CALLERS = List.of(1, 64);
     private static final double NANOS = 1e9;
 
+    private static final int CONNECTIONS = 66;
+    /// Pekko's plugin gives names in both cases.
+    private static final String PEKKO = ";DATABASE_TO_UPPER=FALSE;CASE_INSENSITIVE_IDENTIFIERS=TRUE";
+    private static final String H2 = ";WRITE_DELAY=0;DB_CLOSE_DELAY=-1;DB_CLOSE_ON_EXIT=FALSE";
+
     private final String name;
-    private final HikariDataSource source;
-    private final String pekkoUrl;
     private final Duration time;
     private final int servers;
     private final Consumer<String> log;
 
-    /// Measures one database.
-    ///
-    /// @param source of as many connections as there are callers
-    /// @param pekkoUrl where Pekko creates its tables, some of which have the names of Pando's
-    /// @param time how long each is measured, after as long for a warm-up
-    /// @param servers how many are started again with their states
-    public DurableBench(
-            String name, HikariDataSource source, String pekkoUrl, Duration time, int servers, Consumer<String> log) {
+    private DurableBench(String name, Duration time, int servers, Consumer<String> log) {
         this.name = name;
-        this.source = source;
-        this.pekkoUrl = pekkoUrl;
         this.time = time;
         this.servers = servers;
         this.log = log;
+    }
+
+    /// Measures H2 in a file, and PostgreSQL if there is a URL.
+    ///
+    /// @param time how long each rate is measured, after a warm-up of the same length
+    /// @param servers how many recover their states
+    public static DurableReport run(@Nullable String postgres, Duration time, int servers, Consumer<String> log)
+            throws SQLException, IOException, InterruptedException {
+        List<Database> databases = new ArrayList<>();
+        try (TemporaryFolder folder = TemporaryFolder.create("bench")) {
+            String url = "jdbc:h2:" + folder.path();
+            databases.add(
+                    new DurableBench("H2", time, servers, log).run(url + "/pando" + H2, url + "/pekko" + H2 + PEKKO));
+        }
+        if (postgres != null) {
+            execute(postgres, "create schema pekko");
+            databases.add(new DurableBench("PostgreSQL", time, servers, log)
+                    .run(postgres, postgres + "&currentSchema=pekko"));
+        }
+        return new DurableReport(databases);
+    }
+
+    private static void execute(String url, String sql) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
     }
 
     /// Opens the accounts of one contender.
@@ -55,25 +78,26 @@ public final class DurableBench {
         Accounts open() throws SQLException;
     }
 
-    /// Measures all.
-    public Database run() throws SQLException, IOException, InterruptedException {
-        SqlStateStore.migrate(source);
-        PekkoStates.migrate(pekkoUrl);
-        try (Connection connection = source.getConnection();
-                Statement statement = connection.createStatement()) {
-            statement.execute(PlainAccounts.CREATE);
+    /// @param pekkoUrl where Pekko creates its tables, some of which have the names of Pando's
+    private Database run(String url, String pekkoUrl) throws SQLException, IOException, InterruptedException {
+        try (HikariDataSource source = new HikariDataSource()) {
+            source.setJdbcUrl(url);
+            source.setMaximumPoolSize(CONNECTIONS);
+            SqlStateStore.migrate(source);
+            execute(pekkoUrl, PekkoStates.schema(pekkoUrl));
+            execute(url, PlainAccounts.CREATE);
+            Contender pando = () -> new PandoAccounts(source);
+            Contender pekko = () -> new PekkoAccounts(new PekkoStates(pekkoUrl));
+            List<Speed> speeds = new ArrayList<>();
+            for (int callers : CALLERS) {
+                speeds.add(new Speed(
+                        callers,
+                        perSecond("Pando", callers, pando),
+                        perSecond("Pekko", callers, pekko),
+                        perSecond("plain JDBC", callers, () -> new PlainAccounts(source))));
+            }
+            return new Database(name, speeds, recovery("Pando", pando), recovery("Pekko", pekko));
         }
-        Contender pando = () -> new PandoAccounts(source);
-        Contender pekko = () -> new PekkoAccounts(new PekkoStates(pekkoUrl));
-        List<Speed> speeds = new ArrayList<>();
-        for (int callers : CALLERS) {
-            speeds.add(new Speed(
-                    callers,
-                    perSecond("Pando", callers, pando),
-                    perSecond("Pekko", callers, pekko),
-                    perSecond("plain JDBC", callers, () -> new PlainAccounts(source))));
-        }
-        return new Database(name, speeds, recovery("Pando", pando), recovery("Pekko", pekko));
     }
 
     // ---- changes

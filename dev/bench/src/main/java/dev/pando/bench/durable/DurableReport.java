@@ -1,6 +1,7 @@
 package dev.pando.bench.durable;
 
 import java.util.List;
+import java.util.Locale;
 
 /// What durable servers reach, and others beside them.
 public record DurableReport(List<Database> databases) {
@@ -26,5 +27,30 @@ public record DurableReport(List<Database> databases) {
         public Database {
             speeds = List.copyOf(speeds);
         }
+    }
+
+    public String text() {
+        StringBuilder text = new StringBuilder(line("", "%10s", "Pando", "Pekko", "plain JDBC"));
+        for (Database database : databases) {
+            for (Speed speed : database.speeds) {
+                String callers = speed.callers == 1 ? "1 caller" : speed.callers + " callers";
+                text.append(line(
+                        database.name + ", " + callers + ", changes/s",
+                        "%,10.0f",
+                        speed.pando,
+                        speed.pekko,
+                        speed.plain));
+            }
+            String recovery = database.name + ", recovery of " + database.pando.servers + " servers, s";
+            text.append(line(recovery, "%10.1f", database.pando.seconds, database.pekko.seconds));
+            text.append(line(
+                    database.name + ", heap of a server, bytes", "%,10d", database.pando.bytes, database.pekko.bytes));
+        }
+        return text.toString();
+    }
+
+    private static String line(String title, String format, Object... values) {
+        return "%-40s".formatted(title)
+                + String.format(Locale.ROOT, (" " + format).repeat(values.length) + "%n", values);
     }
 }

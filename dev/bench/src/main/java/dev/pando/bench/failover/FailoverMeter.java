@@ -1,10 +1,10 @@
 package dev.pando.bench.failover;
 
 import dev.pando.bench.measure.Effort;
+import dev.pando.bench.measure.Meter;
 import dev.pando.bench.measure.Row;
 import dev.pando.bench.measure.Sample;
 import dev.pando.bench.measure.SizedRow;
-import dev.pando.bench.measure.Timing;
 import dev.pando.bench.measure.Work;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /// Measures a distributed supervisor from one of its nodes.
-public final class FailoverMeter {
+public record FailoverMeter(FailoverSubject subject, Effort effort) implements Meter {
 
     private static final int WARM_UP = 1_000;
     private static final int CALLED = 10_000;
@@ -29,48 +29,34 @@ public final class FailoverMeter {
             new SizedRow(Row.START64_10K, 10_000),
             new SizedRow(Row.START64_50K, 50_000));
 
-    private final FailoverSubject subject;
-    private final Effort effort;
-    private final int workersMax;
-
-    public FailoverMeter(FailoverSubject subject, Effort effort) {
-        this.subject = subject;
-        this.effort = effort;
-        this.workersMax = Math.min(subject.workersMax(), effort.names());
-    }
-
+    @Override
     public List<Sample> measure(Work work) throws Exception {
         return switch (work) {
             case START1 -> start(1, START1);
             case START64 -> start(Work.MANY, START64);
-            case CALL64 ->
-                List.of(Timing.of(subject.call(Work.MANY, Math.min(CALLED, workersMax)), work.operationsMax(), effort)
-                        .sample(Row.CALL64));
+            case CALL64 -> time(Row.CALL64, subject.call(Work.MANY, Math.min(CALLED, workersMax())));
             case KILL -> kill();
             case KILLS -> killAgainAndAgain();
-            case CALL1, CALL8, CAST, SEND, PINGPONG, RING, SPAWN, START, PROCESSES, SERVERS, SKYNET, MILLION ->
-                throw new IllegalArgumentException(work + " takes one node");
-            case RPC1, RPC64, STREAM1, STREAM64, STREAM1K, GROUPS, GROUP ->
-                throw new IllegalArgumentException(work + " takes two nodes");
-            case REGISTER, VISIBLE, LOOKUP, COPIES, JOIN, CONTEND ->
-                throw new IllegalArgumentException(work + " takes nodes with a registry");
-            case REGISTER1, REGISTER64, WHEREIS, READ64, LEADER ->
-                throw new IllegalArgumentException(work + " takes nodes that vote");
+            default -> throw foreign(work);
         };
     }
 
+    private int workersMax() {
+        return Math.min(subject.workersMax(), effort.names());
+    }
+
     private List<Sample> start(int callers, List<SizedRow> rows) throws Exception {
-        List<Integer> few = List.of(Math.min(WARM_UP, workersMax));
+        List<Integer> few = List.of(Math.min(WARM_UP, workersMax()));
         long end = System.nanoTime() + effort.warmUp().toNanos();
         do {
             subject.start(callers, few);
         } while (System.nanoTime() - end < 0);
-        List<SizedRow> marks = SizedRow.within(rows, workersMax);
+        List<SizedRow> marks = SizedRow.within(rows, workersMax());
         return SizedRow.rates(marks, effort.repeat(() -> subject.start(callers, SizedRow.counts(marks))));
     }
 
     private List<Sample> kill() throws Exception {
-        int workers = Math.min(KILLED, workersMax);
+        int workers = Math.min(KILLED, workersMax());
         long end = System.nanoTime() + effort.warmUp().toNanos();
         while (System.nanoTime() - end < 0) {
             subject.kill(workers);
@@ -95,7 +81,7 @@ public final class FailoverMeter {
     }
 
     private List<Sample> killAgainAndAgain() throws Exception {
-        int workers = Math.min(KILLED_AGAIN, workersMax);
+        int workers = Math.min(KILLED_AGAIN, workersMax());
         List<FailoverSubject.Loss> losses = new ArrayList<>();
         for (int run = 0; run < effort.runs(); run++) {
             losses.add(subject.kill(workers));

@@ -2,14 +2,12 @@ package dev.pando.bench.failover;
 
 import dev.pando.bench.measure.FillTimes;
 import dev.pando.bench.measure.Load;
+import dev.pando.bench.measure.Subject;
 import java.util.List;
 import java.util.Optional;
 
 /// A distributed supervisor on three nodes, on the one that measures; another one may be killed.
-public interface FailoverSubject extends AutoCloseable {
-
-    /// Its name and version.
-    String about();
+public interface FailoverSubject extends Subject {
 
     /// How many workers it can be asked to start without waiting for minutes.
     int workersMax();
@@ -33,7 +31,4 @@ public interface FailoverSubject extends AutoCloseable {
     /// @param back nanoseconds from then until all workers were found on the nodes that are left, by each of them
     /// @param audit empty when it is not counted
     record Loss(long noticed, long back, Optional<WorkerAudit> audit) {}
-
-    @Override
-    void close();
 }

@@ -1,6 +1,7 @@
 package dev.pando.bench.failover;
 
 import dev.pando.bench.child.NodePorts;
+import dev.pando.bench.child.NodeStarter;
 import dev.pando.bench.measure.FillTimes;
 import dev.pando.bench.measure.Load;
 import dev.pando.bench.measure.Waits;
@@ -30,21 +31,21 @@ import java.util.stream.IntStream;
 public final class PandoFailoverSubject implements FailoverSubject {
 
     private final PandoSupervisorNode near;
-    private final VictimStarter victims;
+    private final NodeStarter victims;
     private final List<NodeName> names;
     private final NodeName victimName;
     private AutoCloseable victim;
     private int generation;
 
     /// @param ports the last of which is that of the node that is killed
-    public PandoFailoverSubject(NodePorts ports, VictimStarter victims) throws Exception {
+    public PandoFailoverSubject(NodePorts ports, NodeStarter victims) throws Exception {
         this.near = PandoSupervisorNode.join(NodePorts.NEAR, ports, ports.nodes());
         this.victims = victims;
         this.names = IntStream.rangeClosed(0, ports.newcomer())
                 .mapToObj(PandoMember::name)
                 .toList();
         this.victimName = names.getLast();
-        this.victim = victims.start();
+        this.victim = victims.start(ports.newcomer());
         meet();
     }
 
@@ -64,11 +65,6 @@ public final class PandoFailoverSubject implements FailoverSubject {
                     "the supervisors know each other",
                     () -> supervisor().statusOf(name, Waits.LIMIT).nodes() == names.size());
         }
-    }
-
-    @Override
-    public String about() {
-        return "Pando on Java " + Runtime.version();
     }
 
     @Override
@@ -137,7 +133,7 @@ public final class PandoFailoverSubject implements FailoverSubject {
         each(workers, this::start);
         await(workers);
         Loss loss = PandoProcess.call(node(), () -> lose(workers));
-        victim = victims.start();
+        victim = victims.start(names.size() - 1);
         meet();
         await(workers);
         WorkerAudit later = PandoProcess.call(node(), () -> audit(workers, names));

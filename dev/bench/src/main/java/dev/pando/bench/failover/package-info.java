@@ -3,7 +3,7 @@
 ///
 /// - [PandoSupervisorNode] is a node with a supervisor, and [PandoWorker] one of its children.
 /// - [PandoSupervisorAgent] and [PandoNodeMonitor] report from the other nodes.
-/// - [VictimStarter] starts the node that is killed. [WorkerAudit] counts the workers that were lost or run twice.
+/// -  [WorkerAudit] counts the workers that were lost or run twice.
 @NullMarked
 package dev.pando.bench.failover;
 

@@ -4,9 +4,9 @@ import dev.pando.bench.measure.Effort;
 import dev.pando.bench.measure.Latencies;
 import dev.pando.bench.measure.LatencyTiming;
 import dev.pando.bench.measure.Load;
+import dev.pando.bench.measure.Meter;
 import dev.pando.bench.measure.Row;
 import dev.pando.bench.measure.Sample;
-import dev.pando.bench.measure.Timing;
 import dev.pando.bench.measure.Work;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,33 +14,19 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /// Measures names that a majority grants, from one of the nodes.
-public final class GlobalMeter {
+public record GlobalMeter(GlobalSubject subject, Effort effort) implements Meter {
 
     private static final int HELD = 10_000;
 
-    private final GlobalSubject subject;
-    private final Effort effort;
-
-    public GlobalMeter(GlobalSubject subject, Effort effort) {
-        this.subject = subject;
-        this.effort = effort;
-    }
-
+    @Override
     public List<Sample> measure(Work work) throws Exception {
         return switch (work) {
             case REGISTER1 -> register();
-            case REGISTER64 -> rate(work, subject.register(Work.MANY, _ -> {}), Row.REGISTER64);
-            case WHEREIS -> rate(work, subject.lookUp(names()), Row.WHEREIS);
-            case READ64 -> rate(work, subject.read(Work.MANY, names()), Row.READ64);
+            case REGISTER64 -> time(Row.REGISTER64, subject.register(Work.MANY, _ -> {}));
+            case WHEREIS -> time(Row.WHEREIS, subject.lookUp(names()));
+            case READ64 -> time(Row.READ64, subject.read(Work.MANY, names()));
             case LEADER -> lose();
-            case CALL1, CALL8, CAST, SEND, PINGPONG, RING, SPAWN, START, PROCESSES, SERVERS, SKYNET, MILLION ->
-                throw new IllegalArgumentException(work + " takes one node");
-            case RPC1, RPC64, STREAM1, STREAM64, STREAM1K, GROUPS, GROUP ->
-                throw new IllegalArgumentException(work + " takes two nodes");
-            case REGISTER, VISIBLE, LOOKUP, COPIES, JOIN, CONTEND ->
-                throw new IllegalArgumentException(work + " takes nodes with a registry that is replicated");
-            case START1, START64, CALL64, KILL, KILLS ->
-                throw new IllegalArgumentException(work + " takes nodes with a supervisor");
+            default -> throw foreign(work);
         };
     }
 
@@ -86,10 +72,6 @@ public final class GlobalMeter {
                 spread.slowest(Row.REGISTER1_P99),
                 Sample.medianTime(Row.REGISTER1_BARE, measured),
                 Sample.median(Row.REGISTER1_TIMES, times));
-    }
-
-    private List<Sample> rate(Work work, Load load, Row row) throws Exception {
-        return List.of(Timing.of(load, work.operationsMax(), effort).sample(row));
     }
 
     private List<Sample> lose() throws Exception {

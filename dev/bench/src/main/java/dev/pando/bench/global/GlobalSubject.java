@@ -1,13 +1,11 @@
 package dev.pando.bench.global;
 
 import dev.pando.bench.measure.Load;
+import dev.pando.bench.measure.Subject;
 import java.util.function.LongConsumer;
 
 /// A registry whose names a majority of nodes grants, on the one of them that measures; the others may be killed.
-public interface GlobalSubject extends AutoCloseable {
-
-    /// Its name and version.
-    String about();
+public interface GlobalSubject extends Subject {
 
     /// Callers of this node register names, each when it holds the one before. After a run all nodes are asked
     /// whether they know the names, and these are given up.
@@ -32,7 +30,4 @@ public interface GlobalSubject extends AutoCloseable {
     /// @return how many nanoseconds passed from the kill until a caller of this node held its next name
     /// @throws IllegalStateException when a name was lost that was held before
     long lose() throws Exception;
-
-    @Override
-    void close();
 }

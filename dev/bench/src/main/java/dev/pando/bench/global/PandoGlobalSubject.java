@@ -1,6 +1,7 @@
 package dev.pando.bench.global;
 
 import dev.pando.bench.child.NodePorts;
+import dev.pando.bench.child.NodeStarter;
 import dev.pando.bench.measure.Load;
 import dev.pando.bench.measure.Waits;
 import dev.pando.bench.measure.Work;
@@ -33,19 +34,9 @@ public final class PandoGlobalSubject implements GlobalSubject {
     /// Names that have to outlive the leader.
     private static final int KEPT = 100;
 
-    /// Starts a node that votes.
-    @FunctionalInterface
-    public interface Voters {
-
-        /// Returns when it has joined.
-        ///
-        /// @return kills it
-        AutoCloseable start(int index) throws Exception;
-    }
-
     private final NodePorts ports;
     private final Path logs;
-    private final Voters voters;
+    private final NodeStarter voters;
     private final List<NodeName> names;
     /// In the order of their ports; this node, the first, is not among them.
     private final List<AutoCloseable> others = new ArrayList<>();
@@ -55,7 +46,7 @@ public final class PandoGlobalSubject implements GlobalSubject {
 
     /// @param logs below which the voter of this node keeps its log
     /// @param voters starts the other nodes
-    public PandoGlobalSubject(NodePorts ports, Path logs, Voters voters) throws Exception {
+    public PandoGlobalSubject(NodePorts ports, Path logs, NodeStarter voters) throws Exception {
         this.ports = ports;
         this.logs = logs;
         this.voters = voters;
@@ -81,11 +72,6 @@ public final class PandoGlobalSubject implements GlobalSubject {
         List<RemoteName> agents =
                 names.stream().map(PandoRegistryAgent.NAME::on).toList();
         PandoProcess.run(node(), () -> PandoProcess.askAll(agents, new PandoRegistryAgent.Await(count)));
-    }
-
-    @Override
-    public String about() {
-        return "Pando on Java " + Runtime.version();
     }
 
     private void register(String key, Pid holder) {

@@ -55,11 +55,6 @@ public final class JdkSubject implements LocalSubject {
 
     private final List<Place> places = new ArrayList<>();
 
-    @Override
-    public String about() {
-        return "virtual threads of Java " + Runtime.version();
-    }
-
     /// Two places; a round trip is two hops.
     @Override
     public Load pingPong() {

@@ -3,6 +3,7 @@ package dev.pando.bench.local;
 import dev.pando.bench.measure.Effort;
 import dev.pando.bench.measure.Load;
 import dev.pando.bench.measure.Memory;
+import dev.pando.bench.measure.Meter;
 import dev.pando.bench.measure.Population;
 import dev.pando.bench.measure.Row;
 import dev.pando.bench.measure.Sample;
@@ -12,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Measures one subject, in the virtual machine that it has to itself.
-public final class LocalMeter {
+public record LocalMeter(LocalSubject subject, Effort effort) implements Meter {
 
     private static final int RING = 1_000;
     private static final int LEAVES = 100_000;
@@ -21,63 +22,30 @@ public final class LocalMeter {
     /// Idle processes are weighed after a tenth of them has been started and stopped.
     private static final int TRIAL = 10;
 
-    private final LocalSubject subject;
-    private final Effort effort;
-
-    public LocalMeter(LocalSubject subject, Effort effort) {
-        this.subject = subject;
-        this.effort = effort;
-    }
-
+    @Override
     public List<Sample> measure(Work work) throws Exception {
         return switch (work) {
             case CALL1 -> {
                 Timing timing = time(work, subject.call(1));
                 yield List.of(timing.sample(Row.CALL1), timing.allocated(Row.CALL1_ALLOCATED));
             }
-            case CALL8 -> List.of(time(work, subject.call(8)).sample(Row.CALL8));
-            case CAST -> List.of(time(work, subject.cast()).sample(Row.CAST));
+            case CALL8 -> time(Row.CALL8, subject.call(8));
+            case CAST -> time(Row.CAST, subject.cast());
             case SEND -> {
                 Timing timing = time(work, subject.send());
                 yield List.of(timing.sample(Row.SEND), timing.allocated(Row.SEND_ALLOCATED));
             }
-            case PINGPONG -> List.of(time(work, subject.pingPong()).sample(Row.PINGPONG));
+            case PINGPONG -> time(Row.PINGPONG, subject.pingPong());
             case RING -> List.of(ring().sample(Row.RING));
-            case SPAWN -> List.of(time(work, subject.spawn()).sample(Row.SPAWN));
+            case SPAWN -> time(Row.SPAWN, subject.spawn());
             case START ->
                 List.of(time(work, Load.starting(subject.servers())).together().sample(Row.START));
             case PROCESSES -> weigh(subject.processes(), Row.PROCESS_HEAP, Row.PROCESS_RESIDENT);
             case SERVERS -> weigh(subject.servers(), Row.SERVER_HEAP, Row.SERVER_RESIDENT);
-            case SKYNET -> List.of(time(work, subject.skynet(LEAVES)).sample(Row.SKYNET));
+            case SKYNET -> time(Row.SKYNET, subject.skynet(LEAVES));
             case MILLION -> startAndStop(subject.servers());
-            case RPC1,
-                    RPC64,
-                    STREAM1,
-                    STREAM64,
-                    STREAM1K,
-                    GROUPS,
-                    GROUP,
-                    REGISTER,
-                    VISIBLE,
-                    LOOKUP,
-                    COPIES,
-                    JOIN,
-                    CONTEND,
-                    START1,
-                    START64,
-                    CALL64,
-                    KILL,
-                    KILLS,
-                    REGISTER1,
-                    REGISTER64,
-                    WHEREIS,
-                    READ64,
-                    LEADER -> throw new IllegalArgumentException(work + " takes several nodes");
+            default -> throw foreign(work);
         };
-    }
-
-    private Timing time(Work work, Load load) throws Exception {
-        return Timing.of(load, work.operationsMax(), effort);
     }
 
     /// Times the second ring. Each thread of the first one began its loop before the JVM had compiled it, and

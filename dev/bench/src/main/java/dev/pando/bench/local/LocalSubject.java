@@ -2,51 +2,44 @@ package dev.pando.bench.local;
 
 import dev.pando.bench.measure.Load;
 import dev.pando.bench.measure.Population;
+import dev.pando.bench.measure.Subject;
 
 /// A runtime that is measured, in the virtual machine that measures it.
-///
-/// One that lacks some of the work leaves those methods as they are, and is not asked for it.
-public interface LocalSubject extends AutoCloseable {
-
-    /// Its name and version.
-    String about();
+public interface LocalSubject extends Subject {
 
     default Load call(int callers) {
-        throw new UnsupportedOperationException(about() + " has no call");
+        throw new UnsupportedOperationException();
     }
 
     default Load cast() {
-        throw new UnsupportedOperationException(about() + " has no cast");
+        throw new UnsupportedOperationException();
     }
 
     default Load send() {
-        throw new UnsupportedOperationException(about() + " has no send");
+        throw new UnsupportedOperationException();
     }
 
     default Load pingPong() {
-        throw new UnsupportedOperationException(about() + " has no pingPong");
+        throw new UnsupportedOperationException();
     }
 
     default Load ring(int size) {
-        throw new UnsupportedOperationException(about() + " has no ring");
+        throw new UnsupportedOperationException();
     }
 
     default Load spawn() {
-        throw new UnsupportedOperationException(about() + " has no spawn");
+        throw new UnsupportedOperationException();
     }
 
     default Load skynet(int leaves) {
-        throw new UnsupportedOperationException(about() + " has no skynet");
+        throw new UnsupportedOperationException();
     }
 
     default Population processes() {
-        throw new UnsupportedOperationException(about() + " has no processes");
+        throw new UnsupportedOperationException();
     }
 
     default Population servers() {
-        throw new UnsupportedOperationException(about() + " has no servers");
+        throw new UnsupportedOperationException();
     }
-
-    @Override
-    void close();
 }

@@ -43,11 +43,6 @@ public final class PandoLocalSubject implements LocalSubject {
     }
 
     @Override
-    public String about() {
-        return "Pando on Java " + Runtime.version();
-    }
-
-    @Override
     public Load call(int callers) {
         Pid server = node.start(new PandoCounter());
         return operations -> inProcess(() -> {

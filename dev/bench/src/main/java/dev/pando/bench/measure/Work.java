@@ -124,23 +124,8 @@ public enum Work {
         return switch (this) {
             case CAST, SEND, STREAM1, STREAM64, STREAM1K -> MESSAGES_MAX;
             case START, REGISTER1, REGISTER64 -> SERVERS_MAX;
-            case SKYNET,
-                    PROCESSES,
-                    SERVERS,
-                    MILLION,
-                    GROUPS,
-                    GROUP,
-                    REGISTER,
-                    VISIBLE,
-                    COPIES,
-                    JOIN,
-                    CONTEND,
-                    START1,
-                    START64,
-                    KILL,
-                    KILLS,
-                    LEADER -> 1;
             case CALL1, CALL8, PINGPONG, RING, SPAWN, RPC1, RPC64, LOOKUP, CALL64, WHEREIS, READ64 -> Long.MAX_VALUE;
+            default -> 1;
         };
     }
 

@@ -1,7 +1,6 @@
 package dev.pando.bench.node;
 
 import dev.pando.bench.child.NodePorts;
-import dev.pando.bench.child.PortPair;
 import dev.pando.bench.measure.Waits;
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.ClusterConfig;
@@ -27,7 +26,7 @@ public record PandoMember(Node node, Cluster cluster) implements AutoCloseable {
         Cluster cluster = Cluster.of(
                 node,
                 ClusterConfig.of("bench")
-                        .cookie(new Cookie(PortPair.COOKIE))
+                        .cookie(new Cookie(NodePorts.COOKIE))
                         .listen(NodePorts.HOST, ports.port(index))
                         .hosts(ports.hosts()));
         return new PandoMember(node, cluster);

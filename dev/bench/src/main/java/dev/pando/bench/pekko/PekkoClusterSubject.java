@@ -1,6 +1,6 @@
 package dev.pando.bench.pekko;
 
-import dev.pando.bench.child.PortPair;
+import dev.pando.bench.child.NodePorts;
 import dev.pando.bench.cluster.ClusterSubject;
 import dev.pando.bench.measure.Load;
 import dev.pando.bench.measure.Waits;
@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
-import org.apache.pekko.Version;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /// Pekko's typed actors in two systems, over Artery.
@@ -17,14 +17,9 @@ public final class PekkoClusterSubject implements ClusterSubject {
     private final PekkoPairNode near;
     private final FlowControl pace;
 
-    public PekkoClusterSubject(PortPair ports, String dispatcher, FlowControl pace) {
+    public PekkoClusterSubject(NodePorts ports, String dispatcher, FlowControl pace) {
         near = PekkoPairNode.near(ports, dispatcher);
         this.pace = pace;
-    }
-
-    @Override
-    public String about() {
-        return "Pekko " + Version.current() + " on Java " + Runtime.version();
     }
 
     @Override

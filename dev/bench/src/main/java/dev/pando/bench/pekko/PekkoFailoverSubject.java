@@ -1,9 +1,9 @@
 package dev.pando.bench.pekko;
 
 import dev.pando.bench.child.NodePorts;
+import dev.pando.bench.child.NodeStarter;
 import dev.pando.bench.failover.FailoverSubject;
 import dev.pando.bench.failover.PandoWorker;
-import dev.pando.bench.failover.VictimStarter;
 import dev.pando.bench.measure.FillTimes;
 import dev.pando.bench.measure.Load;
 import dev.pando.bench.measure.Waits;
@@ -18,7 +18,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.apache.pekko.Version;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.cluster.sharding.ShardRegion.ClusterShardingStats;
@@ -40,22 +39,17 @@ public final class PekkoFailoverSubject implements FailoverSubject {
 
     private final NodePorts ports;
     private final PekkoShardingNode near;
-    private final VictimStarter victims;
+    private final NodeStarter victims;
     private AutoCloseable victim;
     private int generation;
     private List<EntityRef<PekkoMessage>> workers = List.of();
 
-    public PekkoFailoverSubject(NodePorts ports, VictimStarter victims) throws Exception {
+    public PekkoFailoverSubject(NodePorts ports, NodeStarter victims) throws Exception {
         this.ports = ports;
         this.near = PekkoShardingNode.join(NodePorts.NEAR, ports, ports.nodes());
         this.victims = victims;
-        this.victim = victims.start();
+        this.victim = victims.start(ports.newcomer());
         PekkoClusterNode.await(near.actors(), ports.nodes() + 1);
-    }
-
-    @Override
-    public String about() {
-        return "Pekko " + Version.current() + " on Java " + Runtime.version();
     }
 
     @Override
@@ -124,7 +118,7 @@ public final class PekkoFailoverSubject implements FailoverSubject {
         long noticed = System.nanoTime();
         askAll(0, BACK);
         long back = System.nanoTime();
-        victim = victims.start();
+        victim = victims.start(ports.newcomer());
         PekkoClusterNode.await(near.actors(), ports.nodes() + 1);
         awaitBalance(count);
         return new Loss(noticed - killed, back - noticed, Optional.empty());

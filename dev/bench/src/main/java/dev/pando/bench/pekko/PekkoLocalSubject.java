@@ -7,7 +7,6 @@ import dev.pando.bench.measure.Waits;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
-import org.apache.pekko.Version;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -26,11 +25,6 @@ public final class PekkoLocalSubject implements LocalSubject {
     public PekkoLocalSubject(String config, PekkoCaller caller) {
         this.actors = new PekkoActors(config);
         this.caller = caller;
-    }
-
-    @Override
-    public String about() {
-        return "Pekko " + Version.current() + " on Java " + Runtime.version();
     }
 
     @Override

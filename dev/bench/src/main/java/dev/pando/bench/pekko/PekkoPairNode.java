@@ -1,7 +1,6 @@
 package dev.pando.bench.pekko;
 
-import dev.pando.bench.child.PortPair;
-import dev.pando.bench.child.Side;
+import dev.pando.bench.child.NodePorts;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.Behavior;
@@ -14,11 +13,11 @@ public final class PekkoPairNode implements AutoCloseable {
     private static final String COUNTER = "counter";
 
     private final PekkoActors actors;
-    private final PortPair ports;
+    private final NodePorts ports;
 
-    private PekkoPairNode(Side side, PortPair ports, String dispatcher) {
+    private PekkoPairNode(int index, NodePorts ports, String dispatcher) {
         this.ports = ports;
-        actors = new PekkoActors(dispatcher + "\n" + remote(ports.port(side)));
+        actors = new PekkoActors(dispatcher + "\n" + remote(ports.port(index)));
     }
 
     private static String remote(int port) {
@@ -37,15 +36,15 @@ public final class PekkoPairNode implements AutoCloseable {
             """.formatted(PekkoSerializer.class.getName(), PekkoMessage.class.getName(), port);
     }
 
-    public static PekkoPairNode far(PortPair ports, String dispatcher) {
-        PekkoPairNode far = new PekkoPairNode(Side.FAR, ports, dispatcher);
+    public static PekkoPairNode far(NodePorts ports, String dispatcher) {
+        PekkoPairNode far = new PekkoPairNode(NodePorts.FAR, ports, dispatcher);
         far.actors.start(echo(), ECHO);
         far.actors.start(counter(), COUNTER);
         return far;
     }
 
-    public static PekkoPairNode near(PortPair ports, String dispatcher) {
-        return new PekkoPairNode(Side.NEAR, ports, dispatcher);
+    public static PekkoPairNode near(NodePorts ports, String dispatcher) {
+        return new PekkoPairNode(NodePorts.NEAR, ports, dispatcher);
     }
 
     private static Behavior<PekkoMessage.Ask> echo() {
@@ -90,7 +89,7 @@ public final class PekkoPairNode implements AutoCloseable {
 
     private <M> ActorRef<M> resolve(String name) {
         return ActorRefResolver.get(actors.system())
-                .resolveActorRef("pekko://bench@127.0.0.1:%d/system/%s".formatted(ports.far(), name));
+                .resolveActorRef("pekko://bench@127.0.0.1:%d/system/%s".formatted(ports.port(NodePorts.FAR), name));
     }
 
     @Override

@@ -6,7 +6,6 @@ import dev.pando.bench.measure.Waits;
 import dev.pando.bench.registry.RegistrySubject;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.apache.pekko.Version;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 
@@ -28,11 +27,6 @@ public final class PekkoRegistrySubject implements RegistrySubject {
         this.watches = ports.ports().subList(0, ports.nodes()).stream()
                 .map(near::watch)
                 .toList();
-    }
-
-    @Override
-    public String about() {
-        return "Pekko " + Version.current() + " on Java " + Runtime.version();
     }
 
     @Override

@@ -4,10 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Objects;
 import java.util.function.LongUnaryOperator;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -19,14 +15,6 @@ import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 public final class PekkoStates implements AutoCloseable {
 
     private final PekkoActors actors;
-
-    /// Creates Pekko's own tables, once.
-    public static void migrate(String url) throws SQLException {
-        try (Connection connection = DriverManager.getConnection(url);
-                Statement statement = connection.createStatement()) {
-            statement.execute(schema(isPostgres(url) ? "postgres" : "h2"));
-        }
-    }
 
     private static boolean isPostgres(String url) {
         return url.startsWith("jdbc:postgresql:");
@@ -46,8 +34,10 @@ public final class PekkoStates implements AutoCloseable {
                 postgres ? "PostgresProfile" : "H2Profile", url, postgres ? "org.postgresql.Driver" : "org.h2.Driver"));
     }
 
-    /// In the schema of the connection, and by one call, which cannot build an index beside other work.
-    private static String schema(String database) {
+    /// The script that creates Pekko's tables in the connection's schema. It runs as one statement, which cannot build
+    /// an index concurrently.
+    public static String schema(String url) {
+        String database = isPostgres(url) ? "postgres" : "h2";
         String file = "/schema/" + database + "/" + database + "-create-schema.sql";
         try (InputStream script = Objects.requireNonNull(PekkoStates.class.getResourceAsStream(file), file)) {
             return new String(script.readAllBytes(), StandardCharsets.UTF_8)

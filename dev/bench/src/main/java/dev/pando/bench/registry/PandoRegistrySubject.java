@@ -69,11 +69,6 @@ public final class PandoRegistrySubject implements RegistrySubject {
     }
 
     @Override
-    public String about() {
-        return "Pando on Java " + Runtime.version();
-    }
-
-    @Override
     public int namesMax() {
         return Integer.MAX_VALUE;
     }

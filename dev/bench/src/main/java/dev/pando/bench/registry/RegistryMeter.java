@@ -2,17 +2,17 @@ package dev.pando.bench.registry;
 
 import dev.pando.bench.measure.Effort;
 import dev.pando.bench.measure.FillTimes;
+import dev.pando.bench.measure.Meter;
 import dev.pando.bench.measure.Row;
 import dev.pando.bench.measure.Sample;
 import dev.pando.bench.measure.SizedRow;
-import dev.pando.bench.measure.Timing;
 import dev.pando.bench.measure.Waits;
 import dev.pando.bench.measure.Work;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Measures one registry from one of its nodes.
-public final class RegistryMeter {
+public final class RegistryMeter implements Meter {
 
     private static final int WARM_UP = 1_000;
     private static final int LOOK_UP = 10_000;
@@ -45,6 +45,12 @@ public final class RegistryMeter {
         this.namesMax = Math.min(subject.namesMax(), effort.names());
     }
 
+    @Override
+    public Effort effort() {
+        return effort;
+    }
+
+    @Override
     public List<Sample> measure(Work work) throws Exception {
         return switch (work) {
             case REGISTER -> register();
@@ -53,14 +59,7 @@ public final class RegistryMeter {
             case COPIES -> weigh();
             case JOIN -> join();
             case CONTEND -> contend();
-            case CALL1, CALL8, CAST, SEND, PINGPONG, RING, SPAWN, START, PROCESSES, SERVERS, SKYNET, MILLION ->
-                throw new IllegalArgumentException(work + " takes one node");
-            case RPC1, RPC64, STREAM1, STREAM64, STREAM1K, GROUPS, GROUP ->
-                throw new IllegalArgumentException(work + " takes two nodes");
-            case START1, START64, CALL64, KILL, KILLS ->
-                throw new IllegalArgumentException(work + " takes nodes with a supervisor");
-            case REGISTER1, REGISTER64, WHEREIS, READ64, LEADER ->
-                throw new IllegalArgumentException(work + " takes nodes that vote");
+            default -> throw foreign(work);
         };
     }
 
@@ -84,10 +83,8 @@ public final class RegistryMeter {
     private List<Sample> lookUp() throws Exception {
         int names = Math.min(LOOK_UP, namesMax);
         return List.of(
-                Timing.of(subject.lookUpFar(names), Work.LOOKUP.operationsMax(), effort)
-                        .sample(Row.LOOKUP_FAR),
-                Timing.of(subject.lookUpNear(names), Work.LOOKUP.operationsMax(), effort)
-                        .sample(Row.LOOKUP_NEAR));
+                time(Work.LOOKUP, subject.lookUpFar(names)).sample(Row.LOOKUP_FAR),
+                time(Work.LOOKUP, subject.lookUpNear(names)).sample(Row.LOOKUP_NEAR));
     }
 
     private List<Sample> weigh() throws Exception {

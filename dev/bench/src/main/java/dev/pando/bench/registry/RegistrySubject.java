@@ -2,15 +2,11 @@ package dev.pando.bench.registry;
 
 import dev.pando.bench.measure.FillTimes;
 import dev.pando.bench.measure.Load;
+import dev.pando.bench.measure.Subject;
 import java.util.List;
 
 /// A registry on several nodes, on the one that measures.
-///
-/// One that lacks some of the work leaves those methods as they are, and is not asked for it.
-public interface RegistrySubject extends AutoCloseable {
-
-    /// Its name and version.
-    String about();
+public interface RegistrySubject extends Subject {
 
     /// How many names it can be asked to register without waiting for minutes.
     int namesMax();
@@ -27,31 +23,31 @@ public interface RegistrySubject extends AutoCloseable {
 
     /// One thread of this node looks up the names of a process of another node.
     default Load lookUpFar(int names) throws Exception {
-        throw new UnsupportedOperationException(about() + " has no lookup");
+        throw new UnsupportedOperationException();
     }
 
     /// One thread of this node looks up the names of a process of this node.
     default Load lookUpNear(int names) throws Exception {
-        throw new UnsupportedOperationException(about() + " has no lookup");
+        throw new UnsupportedOperationException();
     }
 
     /// The used heap, after a collection, of a node that holds no name of its own.
     default long heapFar() throws Exception {
-        throw new UnsupportedOperationException(about() + " cannot be weighed");
+        throw new UnsupportedOperationException();
     }
 
     /// A node comes and goes so many times; the first time it is a virtual machine that has done nothing before.
     ///
     /// @return how many nanoseconds passed each time from its session with this node until it knew all names
     default List<Long> join(int names, int times) throws Exception {
-        throw new UnsupportedOperationException(about() + " has no join");
+        throw new UnsupportedOperationException();
     }
 
     /// Processes of this node claim one key at once, again and again.
     ///
     /// @return in how many rounds one process was granted the key, and all others were told so
     default int contend(int processes, int rounds) throws Exception {
-        throw new UnsupportedOperationException(about() + " has no contend");
+        throw new UnsupportedOperationException();
     }
 
     /// A process of each node claims one key at once with those of the others, again and again.
@@ -59,9 +55,6 @@ public interface RegistrySubject extends AutoCloseable {
     /// @return in how many rounds more than one of them was granted the key at first
     /// @throws IllegalStateException when it has not become one living holder in each round, the same on all nodes
     default int contendOnNodes(int rounds) throws Exception {
-        throw new UnsupportedOperationException(about() + " has no contend");
+        throw new UnsupportedOperationException();
     }
-
-    @Override
-    void close();
 }

@@ -1,6 +1,7 @@
 package dev.pando.bench.service;
 
 import java.util.List;
+import java.util.Locale;
 
 /// What a run has found.
 ///
@@ -19,5 +20,22 @@ public record ServiceReport(
 
     public ServiceReport {
         faults = List.copyOf(faults);
+    }
+
+    public String text() {
+        StringBuilder text = new StringBuilder(String.format(
+                Locale.ROOT,
+                """
+                ledger           %s
+                donations        %,.0f a second, %,.0f µs of the nodes' processor time each
+                answered within  %.1f ms (median), %.1f ms (99 of 100)
+                """,
+                database(),
+                perSecond(),
+                processorMicros(),
+                answers().medianMillis(),
+                answers().p99Millis()));
+        faults().forEach(fault -> text.append("WRONG: ").append(fault).append('\n'));
+        return text.toString();
     }
 }

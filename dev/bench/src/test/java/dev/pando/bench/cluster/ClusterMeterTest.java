@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// What is made of the times and counts of a subject.
@@ -23,11 +24,6 @@ final class ClusterMeterTest {
     /// Every second message is lost, and a call takes as many microseconds as were made before it.
     private static final class Lossy implements ClusterSubject {
         private final AtomicLong calls = new AtomicLong();
-
-        @Override
-        public String about() {
-            return "lossy";
-        }
 
         @Override
         public Load call(int callers, LongConsumer took) {
@@ -83,7 +79,7 @@ final class ClusterMeterTest {
     }
 
     @Test
-    void workOfOneNodeIsRefused() {
-        assertThatThrownBy(() -> meter.measure(Work.CALL1)).hasMessageContaining("one node");
+    void workOfAnotherSuiteIsRefused() {
+        assertThatThrownBy(() -> meter.measure(Work.CALL1)).hasMessage("call1 belongs to the suite LOCAL");
     }
 }

@@ -3,7 +3,7 @@ package dev.pando.bench.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import dev.pando.bench.child.PortPair;
+import dev.pando.bench.child.NodePorts;
 import dev.pando.bench.measure.Load;
 import dev.pando.bench.measure.Work;
 import dev.pando.bench.pekko.FlowControl;
@@ -24,7 +24,7 @@ final class ClusterSubjectTest {
 
     private static final int JOINS = 50;
 
-    private final PortPair ports = PortPair.free();
+    private final NodePorts ports = NodePorts.free(2);
 
     @TestFactory
     Stream<DynamicTest> pandoDoesEachWork() {
@@ -33,8 +33,8 @@ final class ClusterSubjectTest {
         trials.put("one group", subject -> twice(subject.group(JOINS)));
         return trials.entrySet().stream()
                 .map(trial -> dynamicTest(trial.getKey(), () -> {
-                    PortPair own = PortPair.free();
-                    try (PandoPairNode _ = PandoPairNode.far(own);
+                    NodePorts own = NodePorts.free(2);
+                    try (PandoPairNode _ = PandoPairNode.join(NodePorts.FAR, own);
                             ClusterSubject subject = new PandoClusterSubject(own)) {
                         trial.getValue().run(subject);
                     }
@@ -45,7 +45,7 @@ final class ClusterSubjectTest {
     Stream<DynamicTest> pekkoDoesEachWork() {
         return messages().entrySet().stream()
                 .map(trial -> dynamicTest(trial.getKey(), () -> {
-                    PortPair own = PortPair.free();
+                    NodePorts own = NodePorts.free(2);
                     try (PekkoPairNode _ = PekkoPairNode.far(own, "");
                             ClusterSubject subject = new PekkoClusterSubject(own, "", FlowControl.ACKED)) {
                         trial.getValue().run(subject);
@@ -65,7 +65,7 @@ final class ClusterSubjectTest {
     @Test
     void callsOfOneCallerAreTimed() throws Exception {
         AtomicLong calls = new AtomicLong();
-        try (PandoPairNode _ = PandoPairNode.far(ports);
+        try (PandoPairNode _ = PandoPairNode.join(NodePorts.FAR, ports);
                 ClusterSubject subject = new PandoClusterSubject(ports)) {
             subject.call(1, took -> {
                         assertThat(took).isPositive();

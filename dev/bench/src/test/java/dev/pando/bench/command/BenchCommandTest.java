@@ -3,12 +3,16 @@ package dev.pando.bench.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.bench.check.SpeedCheck;
+import dev.pando.bench.measure.Suite;
+import dev.pando.bench.measure.Work;
 import dev.pando.cli.Main;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -44,6 +48,8 @@ final class BenchCommandTest {
                 "bench global --nodes 3",
                 "bench donations --rows 0",
                 "bench donations --rows many",
+                "bench durable --servers 0",
+                "bench console --turns 0",
                 "bench service --seconds 0",
                 "bench service --connections 2"
             })
@@ -53,42 +59,13 @@ final class BenchCommandTest {
         assertThat(out.toString()).isEmpty();
     }
 
-    @Test
-    void theHelpNamesEachWorkAsItIsGiven() {
-        assertThat(execute("bench local --help")).isZero();
-        assertThat(out.toString())
-                .contains("call1", "pingpong", "skynet", "million")
-                .doesNotContain("rpc1");
-    }
+    @ParameterizedTest
+    @EnumSource
+    void theHelpOfASuiteListsItsOwnWorks(Suite suite) {
+        assertThat(execute("bench " + suite.name().toLowerCase(Locale.ROOT) + " --help"))
+                .isZero();
 
-    @Test
-    void theHelpOfTwoNodesNamesTheirs() {
-        assertThat(execute("bench cluster --help")).isZero();
-        assertThat(out.toString()).contains("rpc64", "stream1k", "groups").doesNotContain("skynet", "contend");
-    }
-
-    @Test
-    void theHelpOfTheRegistryNamesItsOwn() {
-        assertThat(execute("bench registry --help")).isZero();
-        assertThat(out.toString())
-                .contains("register", "visible", "lookup", "copies", "join", "contend", "--nodes")
-                .doesNotContain("rpc64");
-    }
-
-    @Test
-    void theHelpOfTheFailoverNamesItsOwn() {
-        assertThat(execute("bench failover --help")).isZero();
-        assertThat(out.toString())
-                .contains("start1", "start64", "call64", "kill", "kills", "--runs")
-                .doesNotContain("contend");
-    }
-
-    @Test
-    void theHelpOfGlobalNamesItsOwn() {
-        assertThat(execute("bench global --help")).isZero();
-        assertThat(out.toString())
-                .contains("register1", "register64", "whereis", "read64", "leader")
-                .doesNotContain("contend");
+        assertThat(out.toString()).containsIgnoringWhitespaces("Works: " + Work.all(suite));
     }
 
     @Test

@@ -3,13 +3,11 @@ package dev.pando.bench.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.pando.bench.Column;
 import dev.pando.bench.Report;
 import dev.pando.bench.measure.Row;
 import dev.pando.bench.measure.Statistics;
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import dev.pando.cli.Json;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -35,7 +33,7 @@ final class BenchReportTest {
 
     @Test
     void theTableHasAColumnForEachRuntimeThatTookPart() {
-        assertThat(text(REPORT).lines())
+        assertThat(BenchText.of(REPORT).lines())
                 .startsWith(
                         "pando: Pando",
                         "pekko: Pekko 1",
@@ -53,7 +51,7 @@ final class BenchReportTest {
 
     @Test
     void theTableShowsPekkosSetUps() {
-        assertThat(text(REPORT))
+        assertThat(BenchText.of(REPORT))
                 .containsPattern("(?m)^Pekko's set-ups +(default +ask|ask +default)$")
                 .containsPattern("(?m)^request/reply, 1 caller +/s +(960k +9,999|9,999 +960k)$");
     }
@@ -68,7 +66,7 @@ final class BenchReportTest {
                 List.of(new Report.Line(Row.RING, Map.of(Column.PANDO, new Statistics(266.4, 266.4)), Map.of())),
                 List.of("round 1 of 1, ring, pekko default: failed with exit code 255; see above"));
 
-        assertThat(text(alone))
+        assertThat(BenchText.of(alone))
                 .contains("1 processor, 3 nodes, 1 round;")
                 .containsPattern("(?m)^ring of 1,000, per hop +ns +266 +266$")
                 .endsWith("Left out, because it failed:\nround 1 of 1, ring, pekko default: failed with exit code 255;"
@@ -77,8 +75,8 @@ final class BenchReportTest {
     }
 
     @Test
-    void jsonHasAnObjectForEachRow() throws Exception {
-        JsonNode rows = new ObjectMapper().readTree(BenchRow.json(REPORT));
+    void jsonHasAnObjectForEachRow() {
+        JsonNode rows = Json.mapper().valueToTree(BenchRow.of(REPORT));
 
         assertThat(rows).hasSize(2);
         JsonNode call = rows.get(0);
@@ -96,11 +94,5 @@ final class BenchReportTest {
         assertThat(allocated.get("beam").isNull()).isTrue();
         assertThat(allocated.get("ratioBeam").isNull()).isTrue();
         assertThat(allocated.get("ratioJdk").isNull()).isTrue();
-    }
-
-    private static String text(Report report) {
-        StringWriter text = new StringWriter();
-        BenchText.print(report, new PrintWriter(text, true));
-        return text.toString();
     }
 }

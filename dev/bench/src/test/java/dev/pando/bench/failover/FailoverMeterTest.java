@@ -31,11 +31,6 @@ final class FailoverMeterTest {
         private WorkerAudit audit = new WorkerAudit(0, 0);
 
         @Override
-        public String about() {
-            return "steady";
-        }
-
-        @Override
         public int workersMax() {
             return 10_000;
         }
@@ -123,9 +118,7 @@ final class FailoverMeterTest {
     }
 
     @Test
-    void workWithoutASupervisorIsRefused() {
-        assertThatThrownBy(() -> meter.measure(Work.CALL1)).hasMessageContaining("one node");
-        assertThatThrownBy(() -> meter.measure(Work.RPC1)).hasMessageContaining("two nodes");
-        assertThatThrownBy(() -> meter.measure(Work.JOIN)).hasMessageContaining("a registry");
+    void workOfAnotherSuiteIsRefused() {
+        assertThatThrownBy(() -> meter.measure(Work.CALL1)).hasMessage("call1 belongs to the suite LOCAL");
     }
 }

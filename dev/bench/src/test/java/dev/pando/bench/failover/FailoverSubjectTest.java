@@ -20,7 +20,7 @@ final class FailoverSubjectTest {
     void pandoDoesEachWork() throws Exception {
         try (PandoSupervisorNode _ = PandoSupervisorNode.join(1, ports, 1);
                 FailoverSubject subject =
-                        new PandoFailoverSubject(ports, () -> PandoSupervisorNode.join(ports.newcomer(), ports, 3))) {
+                        new PandoFailoverSubject(ports, index -> PandoSupervisorNode.join(index, ports, 3))) {
             for (int i = 0; i < 2; i++) {
                 assertThat(subject.kill(30).audit()).contains(new WorkerAudit(0, 0));
             }
@@ -37,7 +37,7 @@ final class FailoverSubjectTest {
     void pekkoDoesEachWork() throws Exception {
         try (PekkoShardingNode _ = PekkoShardingNode.join(1, ports, 1);
                 FailoverSubject subject =
-                        new PekkoFailoverSubject(ports, () -> PekkoShardingNode.join(ports.newcomer(), ports, 3))) {
+                        new PekkoFailoverSubject(ports, index -> PekkoShardingNode.join(index, ports, 3))) {
             for (int i = 0; i < 2; i++) {
                 assertThat(subject.start(4, List.of(10, 50)).marks()).hasSize(2).isSorted();
             }

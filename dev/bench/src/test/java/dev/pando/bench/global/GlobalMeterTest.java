@@ -27,11 +27,6 @@ final class GlobalMeterTest {
         private long left;
 
         @Override
-        public String about() {
-            return "steady";
-        }
-
-        @Override
         public Load register(int callers, LongConsumer took) {
             return new Load() {
                 @Override
@@ -85,9 +80,7 @@ final class GlobalMeterTest {
     private final GlobalMeter meter = new GlobalMeter(new Steady(), FOUR);
 
     @ParameterizedTest
-    @EnumSource(
-            value = Work.class,
-            names = {"REGISTER1", "REGISTER64", "WHEREIS", "READ64", "LEADER"})
+    @EnumSource(names = {"REGISTER1", "REGISTER64", "WHEREIS", "READ64", "LEADER"})
     void eachWorkGivesItsRows(Work work) throws Exception {
         assertThat(meter.measure(work)).extracting(Sample::row).containsExactlyElementsOf(LocalMeterTest.rows(work));
     }
@@ -112,10 +105,8 @@ final class GlobalMeterTest {
     }
 
     @ParameterizedTest
-    @EnumSource(
-            value = Work.class,
-            names = {"CALL1", "RPC1", "JOIN", "KILL"})
+    @EnumSource(names = {"CALL1", "RPC1", "JOIN", "KILL"})
     void workWithoutVotersIsRefused(Work work) {
-        assertThatThrownBy(() -> meter.measure(work)).hasMessageStartingWith(work + " takes ");
+        assertThatThrownBy(() -> meter.measure(work)).hasMessageStartingWith(work + " belongs to ");
     }
 }

@@ -30,11 +30,6 @@ final class RegistryMeterTest {
         private int wrong;
 
         @Override
-        public String about() {
-            return "steady";
-        }
-
-        @Override
         public int namesMax() {
             return 10_000;
         }
@@ -136,8 +131,7 @@ final class RegistryMeterTest {
     }
 
     @Test
-    void workWithoutNamesIsRefused() {
-        assertThatThrownBy(() -> meter.measure(Work.CALL1)).hasMessageContaining("one node");
-        assertThatThrownBy(() -> meter.measure(Work.RPC1)).hasMessageContaining("two nodes");
+    void workOfAnotherSuiteIsRefused() {
+        assertThatThrownBy(() -> meter.measure(Work.CALL1)).hasMessage("call1 belongs to the suite LOCAL");
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /// Two nodes in operating-system processes of their own, one of them with a page that comes and goes.
 @Tag("thorough")
-class WatchedNodeIT {
+class ConsoleIT {
 
     @Test
     void eachWorkIsMeasuredWithAndWithoutAPage() throws Exception {

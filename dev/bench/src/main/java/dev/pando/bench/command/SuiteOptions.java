@@ -1,0 +1,84 @@
+package dev.pando.bench.command;
+
+import dev.pando.bench.measure.Effort;
+import dev.pando.bench.measure.Suite;
+import dev.pando.bench.measure.Work;
+import dev.pando.cli.UsageException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/// The options of the benchmarks that measure a [Suite] beside Pando's peers.
+final class SuiteOptions extends BenchCommand.Format {
+
+    @Option(
+            names = "--only",
+            paramLabel = "WORK",
+            split = ",",
+            description = "Measures only these works, listed below.")
+    private List<String> only = new ArrayList<>();
+
+    @Option(names = "--quick", description = "One short round, for a first look.")
+    private boolean quick;
+
+    @Option(names = "--rounds", paramLabel = "N", description = "How many rounds. Default: 3, or 1 with --quick.")
+    private @Nullable Integer rounds;
+
+    @Option(
+            names = "--parallelism",
+            paramLabel = "N",
+            description = "How many threads each runtime uses for its processes. Default: one per processor.")
+    private @Nullable Integer parallelism;
+
+    /// Ends the help of each suite with its works.
+    static final class Help implements IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec bench) {
+            for (Suite suite : Suite.values()) {
+                Objects.requireNonNull(bench.subcommands().get(suite.name().toLowerCase(Locale.ROOT)))
+                        .getCommandSpec()
+                        .usageMessage()
+                        .footer(
+                                "%nWorks: " + Work.all(suite),
+                                "Each figure is the median of the rounds, each in fresh processes. The BEAM takes part"
+                                    + " when erl and erlc are on the PATH. Exits with 1 when Pando fails or its result"
+                                    + " is wrong. A peer's failed measurement is left out and named.");
+            }
+            return bench;
+        }
+    }
+
+    /// The works that `--only` names, or all but the million servers, which take minutes.
+    List<Work> works(Suite suite) {
+        List<Work> all = Work.all(suite);
+        if (only.isEmpty()) {
+            return all.stream().filter(work -> work != Work.MILLION).toList();
+        }
+        return only.stream()
+                .map(id -> all.stream()
+                        .filter(work -> work.id().equalsIgnoreCase(id))
+                        .findFirst()
+                        .orElseThrow(() -> new UsageException("--only: '" + id + "' is none of " + all)))
+                .toList();
+    }
+
+    int rounds() {
+        return rounds != null ? BenchCommand.atLeast("--rounds", rounds, 1) : quick ? 1 : 3;
+    }
+
+    Effort effort() {
+        return quick ? Effort.QUICK : Effort.FULL;
+    }
+
+    OptionalInt parallelism() {
+        return parallelism == null
+                ? OptionalInt.empty()
+                : OptionalInt.of(BenchCommand.atLeast("--parallelism", parallelism, 1));
+    }
+}

@@ -1,0 +1,114 @@
+package dev.pando.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import dev.pando.bench.beam.Beam;
+import dev.pando.bench.local.LocalMeterTest;
+import dev.pando.bench.measure.Efforts;
+import dev.pando.bench.measure.Findings;
+import dev.pando.bench.measure.Job;
+import dev.pando.bench.measure.Row;
+import dev.pando.bench.measure.Sample;
+import dev.pando.bench.measure.Suite;
+import dev.pando.bench.measure.Work;
+import dev.pando.tools.SomeCases;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Each suite in operating-system processes of its own.
+@ExtendWith(SomeCases.class)
+final class SuitesIT {
+
+    private static Findings measure(Contender contender, Work work, Optional<Beam> beam) throws IOException {
+        return Bench.measure(
+                contender, new Job(work, Efforts.TINY), work.suite().nodes(), OptionalInt.empty(), beam);
+    }
+
+    /// The suites with rows for several sizes report only those that the effort reaches.
+    private static void assertRows(Findings findings, Work work) {
+        List<Row> rows = LocalMeterTest.rows(work);
+        assertThat(findings.samples()).extracting(Sample::row).isSubsetOf(rows).contains(rows.getFirst());
+        if (work.suite() == Suite.CLUSTER
+                || (work.suite() == Suite.GLOBAL && findings.about().startsWith("Pando"))) {
+            assertThat(findings.samples()).extracting(Sample::row).isEqualTo(rows);
+        }
+    }
+
+    @Test
+    void aJvmReportsWhatItHasMeasured() throws Exception {
+        Findings findings = measure(Contender.PANDO, Work.CALL1, Optional.empty());
+
+        assertThat(findings.about()).startsWith("Pando on Java");
+        assertThat(findings.samples()).extracting(Sample::row).containsExactly(Row.CALL1, Row.CALL1_ALLOCATED);
+    }
+
+    @Tag("thorough")
+    @ParameterizedTest
+    @EnumSource(
+            names = {
+                "RPC1",
+                "REGISTER",
+                "LOOKUP",
+                "JOIN",
+                "CONTEND",
+                "START64",
+                "CALL64",
+                "KILLS",
+                "REGISTER1",
+                "REGISTER64",
+                "WHEREIS",
+                "READ64",
+                "LEADER"
+            })
+    void pandoReportsWhatItHasMeasuredOnSeveralNodes(Work work) throws Exception {
+        Findings findings = measure(Contender.PANDO, work, Optional.empty());
+
+        assertRows(findings, work);
+        boolean mayBeZero = work == Work.KILLS || work == Work.CONTEND;
+        assertThat(findings.samples())
+                .noneMatch(Sample::isWrong)
+                .allMatch(sample -> sample.value() > 0 || (mayBeZero && sample.value() == 0));
+    }
+
+    @Tag("thorough")
+    @ParameterizedTest
+    @CsvSource({"PEKKO_RECEPTIONIST, VISIBLE_1K", "PEKKO_DDATA, VISIBLE_1K", "PEKKO_SHARDING, START64_1K"})
+    void pekkoReportsWhatItHasMeasured(Contender contender, Row row) throws Exception {
+        assertThat(measure(contender, row.work(), Optional.empty()).samples())
+                .extracting(Sample::row)
+                .containsExactly(row);
+    }
+
+    @Tag("thorough")
+    @ParameterizedTest
+    @EnumSource(names = {"LOCAL", "CLUSTER", "REGISTRY", "GLOBAL"})
+    void theBeamDoesEachOfItsWorks(Suite suite) throws Exception {
+        Optional<Beam> beam = Beam.compile();
+        assumeThat(beam).isPresent();
+
+        for (Work work : Work.all(suite)) {
+            if (work != Work.MILLION && Contender.at(work).contains(Contender.BEAM)) {
+                assertRows(measure(Contender.BEAM, work, beam), work);
+            }
+        }
+    }
+
+    /// No JVM can be the BEAM.
+    @ParameterizedTest
+    @CsvSource({"CALL1, exit code 1", "RPC1, did not start", "VISIBLE, did not start"})
+    void aNodeThatFailsGivesAnErrorInsteadOfAFigure(Work work, String message) {
+        assertThatThrownBy(() -> measure(Contender.BEAM, work, Optional.empty()))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining(message);
+    }
+}
