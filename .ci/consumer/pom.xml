@@ -10,17 +10,7 @@
   <packaging>pom</packaging>
 
   <modules>
-    <module>core</module>
-    <module>sql</module>
-    <module>cluster</module>
-    <module>kubernetes</module>
-    <module>testkit</module>
-    <module>horde</module>
-    <module>global</module>
-    <module>observer</module>
-    <module>opentelemetry</module>
-    <module>donations</module>
-    <module>all</module>
+    <!-- check generates the modules -->
   </modules>
 
   <properties>
@@ -126,7 +116,7 @@
                   <arguments>
                     <argument>-Xmx256m</argument>
                     <argument>-XX:TieredStopAtLevel=1</argument>
-                    <!-- A program that logs nowhere is no news here. -->
+                    <!-- These programs have no logging back end, on purpose. -->
                     <argument>-Dslf4j.internal.verbosity=ERROR</argument>
                     <argument>-classpath</argument>
                     <classpath/>
