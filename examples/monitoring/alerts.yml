@@ -146,7 +146,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.node }} has lost another node, which did not leave in order"
+          summary: "{{ $labels.node }} has lost another node, which did not shut down gracefully"
 
       - alert: PandoTooFewNodes
         expr: pando_cluster_members < pando_cluster_expected
@@ -192,4 +192,4 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.node }} refuses connections ({{ $labels.kind }}): a wrong cookie or certificate, or a stranger"
+          summary: "{{ $labels.node }} refuses connections ({{ $labels.kind }}): a wrong cookie or certificate, or a non-member"

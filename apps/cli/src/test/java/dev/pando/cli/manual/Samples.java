@@ -21,10 +21,11 @@ final class Samples {
 
     private Samples() {}
 
-    /// The blocks of the root pages and of all pages in `docs`.
+    /// The blocks of the root pages and of all pages in `docs` and `examples`.
     static List<Block> blocksOfManual() throws IOException {
         List<Path> pages = new ArrayList<>(files(ROOT, 1, ".md"));
         pages.addAll(files(ROOT.resolve("docs"), Integer.MAX_VALUE, ".md"));
+        pages.addAll(files(ROOT.resolve("examples"), Integer.MAX_VALUE, ".md"));
         List<Block> blocks = new ArrayList<>();
         for (Path page : pages) {
             blocks.addAll(blocks(page, Files.readString(page)));
