@@ -246,6 +246,12 @@
         <artifactId>fastcsv</artifactId>
         <version>4.4.0</version>
       </dependency>
+      <!-- Donations: ranks the charsets that a CSV file may have; no dependencies of its own, where ICU4J has 14 MB. -->
+      <dependency>
+        <groupId>com.github.albfernandez</groupId>
+        <artifactId>juniversalchardet</artifactId>
+        <version>2.5.0</version>
+      </dependency>
       <!-- Donations: SQL stays SQL; no object mapping. -->
       <dependency>
         <groupId>org.jdbi</groupId>

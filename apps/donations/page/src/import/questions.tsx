@@ -4,7 +4,7 @@ import type { Answer, Options, Question } from "../types";
 
 const RADIO_BUTTONS_MAX = 6;
 /** An answer adds to these options, and replaces all others. */
-const RULES = ["where", "skip", "refund-where", "ignore"];
+const RULES = ["where", "skip", "accept", "refund-where", "reversed-where", "debit-where", "ignore"];
 
 interface Props {
     questions: Question[];

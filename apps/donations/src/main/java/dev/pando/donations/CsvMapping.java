@@ -14,6 +14,8 @@ import java.util.Optional;
 /// @param donor a column name, as are the names below
 /// @param time a date (midnight UTC) or a time
 /// @param charset unless the file begins with a byte-order mark
+/// @deprecated Use [dev.pando.donations.files.ReadOptions].
+@Deprecated(since = "0.3")
 public record CsvMapping(
         String source,
         Id id,

@@ -1,6 +1,9 @@
 package dev.pando.donations;
 
 /// One row of a CSV file.
+///
+/// @deprecated Use [dev.pando.donations.files.FileItem].
+@Deprecated(since = "0.3")
 public sealed interface CsvRow {
 
     /// The number of the physical line on which the row starts; the first line of a file is 1.

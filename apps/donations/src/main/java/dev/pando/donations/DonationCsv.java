@@ -13,6 +13,10 @@ import java.util.stream.Stream;
 ///
 /// Not thread-safe, and read once. [DonationFile] says more about a file, such as its refunds, and [GiftIds] gives
 /// ids that do not depend on the program which saved it.
+///
+/// @deprecated It reports refunds and totals as rejected rows, and takes failed payments for donations. Use
+///     [dev.pando.donations.files.Reading] and [FileImport].
+@Deprecated(since = "0.3")
 public final class DonationCsv implements Iterable<CsvRow>, AutoCloseable {
 
     private final DonationFile table;

@@ -1,8 +1,5 @@
 package dev.pando.donations;
 
-import dev.pando.donations.CsvMapping.Fixed;
-import dev.pando.donations.CsvRow.Parsed;
-import dev.pando.donations.CsvRow.Rejected;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,9 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Reading of CSV files as tests want it: all rows at once.
+@SuppressWarnings("deprecation") // The CSV reader of 0.1 is still promised.
 final class CsvFiles {
 
-    static final CsvMapping MAPPING = CsvMapping.of("test", "Name", "Amount", new Fixed("USD"), new Fixed("eu-west"));
+    static final CsvMapping MAPPING =
+            CsvMapping.of("test", "Name", "Amount", new CsvMapping.Fixed("USD"), new CsvMapping.Fixed("eu-west"));
 
     private CsvFiles() {}
 
@@ -35,8 +34,8 @@ final class CsvFiles {
 
     static List<Donation> donations(List<CsvRow> rows) {
         return rows.stream()
-                .filter(Parsed.class::isInstance)
-                .map(row -> ((Parsed) row).donation())
+                .filter(CsvRow.Parsed.class::isInstance)
+                .map(row -> ((CsvRow.Parsed) row).donation())
                 .toList();
     }
 
@@ -48,10 +47,10 @@ final class CsvFiles {
         return donations(rows).stream().map(Donation::id).toList();
     }
 
-    static List<Rejected> rejected(List<CsvRow> rows) {
+    static List<CsvRow.Rejected> rejected(List<CsvRow> rows) {
         return rows.stream()
-                .filter(Rejected.class::isInstance)
-                .map(Rejected.class::cast)
+                .filter(CsvRow.Rejected.class::isInstance)
+                .map(CsvRow.Rejected.class::cast)
                 .toList();
     }
 }

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.pando.donations.CsvMapping.Column;
-import dev.pando.donations.CsvMapping.Fixed;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A file that cannot be read is one clear line, which says what to pass.
+@SuppressWarnings("deprecation") // The CSV reader of 0.1 is still promised.
 class DonationCsvFileTest {
 
     @TempDir
@@ -69,7 +68,8 @@ class DonationCsvFileTest {
 
     @Test
     void missingColumnOfAnOption() throws IOException {
-        CsvMapping mapping = CsvMapping.of("test", "Name", "Amount", new Column("Cur"), new Fixed("r"));
+        CsvMapping mapping =
+                CsvMapping.of("test", "Name", "Amount", new CsvMapping.Column("Cur"), new CsvMapping.Fixed("r"));
 
         assertRefused(
                 file("Name,Amount\n"),
@@ -77,7 +77,7 @@ class DonationCsvFileTest {
                 " no column 'Cur'; it has: Name, Amount. Pass --currency CODE, or --currency-column COLUMN");
         assertRefused(
                 file("Name,Amount\n"),
-                MAPPING.id(new Column("Nr")),
+                MAPPING.id(new CsvMapping.Column("Nr")),
                 " no column 'Nr'; it has: Name, Amount. Pass --id COLUMN");
     }
 
@@ -121,7 +121,7 @@ class DonationCsvFileTest {
     void unknownFixedCurrency(String currency) throws IOException {
         assertRefused(
                 file("Name,Amount\n"),
-                CsvMapping.of("test", "Name", "Amount", new Fixed(currency), new Fixed("r")),
+                CsvMapping.of("test", "Name", "Amount", new CsvMapping.Fixed(currency), new CsvMapping.Fixed("r")),
                 " currency " + currency + " is not known. Pass another --currency");
     }
 
@@ -129,7 +129,7 @@ class DonationCsvFileTest {
     void fixedTimeThatIsNone() throws IOException {
         assertRefused(
                 file("Name,Amount\n"),
-                MAPPING.time(new Fixed("yesterday")),
+                MAPPING.time(new CsvMapping.Fixed("yesterday")),
                 " time is not a date such as 2025-01-31 or 31 Jan 2025. Pass another --time");
     }
 
@@ -190,7 +190,8 @@ class DonationCsvFileTest {
     @Test
     void mappingIsChecked() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> CsvMapping.of(" ", "Name", "Amount", new Fixed("USD"), new Fixed("r")))
+                .isThrownBy(() ->
+                        CsvMapping.of(" ", "Name", "Amount", new CsvMapping.Fixed("USD"), new CsvMapping.Fixed("r")))
                 .withMessage("source is blank");
         assertThatIllegalArgumentException().isThrownBy(() -> MAPPING.delimiter('"'));
         assertThatIllegalArgumentException().isThrownBy(() -> MAPPING.delimiter('\n'));

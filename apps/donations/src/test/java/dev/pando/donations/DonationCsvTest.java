@@ -10,9 +10,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.pando.donations.CsvMapping.Column;
-import dev.pando.donations.CsvMapping.Fixed;
-import dev.pando.donations.CsvRow.Rejected;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@SuppressWarnings("deprecation") // The CSV reader of 0.1 is still promised.
 class DonationCsvTest {
 
     @TempDir
@@ -42,9 +40,10 @@ class DonationCsvTest {
 
     @Test
     void everyPartOfADonationCanComeFromAColumn() {
-        CsvMapping mapping = CsvMapping.of("test", "Who", "Sum", new Column("Cur"), new Column("Where"))
-                .id(new Column("Nr"))
-                .time(new Column("When"));
+        CsvMapping mapping = CsvMapping.of(
+                        "test", "Who", "Sum", new CsvMapping.Column("Cur"), new CsvMapping.Column("Where"))
+                .id(new CsvMapping.Column("Nr"))
+                .time(new CsvMapping.Column("When"));
 
         List<CsvRow> rows = CsvFiles.read(
                 directory,
@@ -64,7 +63,7 @@ class DonationCsvTest {
 
     @Test
     void valuesCanBeTheSameForAllRows() {
-        CsvMapping mapping = MAPPING.time(new Fixed("2018-06-30"));
+        CsvMapping mapping = MAPPING.time(new CsvMapping.Fixed("2018-06-30"));
 
         List<CsvRow> rows = CsvFiles.read(directory, "Name,Amount\nAda,5\n", mapping);
 
@@ -120,9 +119,10 @@ class DonationCsvTest {
         "' ,USD,r,2025-01-01', donation id is blank"
     })
     void badCellOfAnyColumnIsReported(String cells, String reason) {
-        CsvMapping mapping = CsvMapping.of("test", "Name", "Amount", new Column("Cur"), new Column("Reg"))
-                .id(new Column("Nr"))
-                .time(new Column("Time"));
+        CsvMapping mapping = CsvMapping.of(
+                        "test", "Name", "Amount", new CsvMapping.Column("Cur"), new CsvMapping.Column("Reg"))
+                .id(new CsvMapping.Column("Nr"))
+                .time(new CsvMapping.Column("Time"));
 
         List<CsvRow> rows = CsvFiles.read(directory, "Nr,Cur,Reg,Time,Name,Amount\n" + cells + ",Ada,5\n", mapping);
 
@@ -133,7 +133,7 @@ class DonationCsvTest {
 
     @Test
     void repeatedIdIsLeftToTheLedger() {
-        CsvMapping mapping = MAPPING.id(new Column("Nr"));
+        CsvMapping mapping = MAPPING.id(new CsvMapping.Column("Nr"));
 
         assertThat(ids(CsvFiles.read(directory, "Nr,Name,Amount\n7,Ada,5\n7,Ada,6\n", mapping)))
                 .containsExactly("7", "7");
@@ -194,7 +194,7 @@ class DonationCsvTest {
         List<CsvRow> rows = read("Name,Amount\n\"a,1\nfirst,1\n\"b\"b,2\n\"c\"c,3\nlast,4\n");
 
         assertThat(names(rows)).containsExactly("first", "last");
-        assertThat(rejected(rows)).extracting(Rejected::line).containsExactly(2L, 4L, 5L);
+        assertThat(rejected(rows)).extracting(CsvRow.Rejected::line).containsExactly(2L, 4L, 5L);
     }
 
     @ParameterizedTest
@@ -207,7 +207,7 @@ class DonationCsvTest {
 
         List<CsvRow> rows = read("Name,Amount\n" + String.join("\n", lines) + "\n");
 
-        assertThat(rejected(rows)).extracting(Rejected::line).containsExactly(5_001L);
+        assertThat(rejected(rows)).extracting(CsvRow.Rejected::line).containsExactly(5_001L);
         assertThat(donations(rows)).hasSize(9_999);
         assertThat(names(rows).getLast()).isEqualTo("donor 10000");
     }
@@ -219,7 +219,7 @@ class DonationCsvTest {
 
         assertThat(names(rows)).containsExactly("first", "last");
         assertThat(rejected(rows))
-                .containsExactly(new Rejected(
+                .containsExactly(new CsvRow.Rejected(
                         directory.resolve("donations.csv").toString(),
                         3,
                         "broken quoting: a quoted cell holds whole rows (the row ends on line 6)"));
@@ -251,7 +251,7 @@ class DonationCsvTest {
 
         List<CsvRow> rows = read("Name,Amount\n\"" + line + "\n" + line + "\n" + line + "\",5\nlast,6\n");
 
-        assertThat(rejected(rows)).extracting(Rejected::line).containsExactly(2L, 3L, 4L);
+        assertThat(rejected(rows)).extracting(CsvRow.Rejected::line).containsExactly(2L, 3L, 4L);
         assertThat(names(rows)).containsExactly("last");
     }
 
@@ -271,7 +271,7 @@ class DonationCsvTest {
         List<CsvRow> rows = read("Name,Amount,Note\n\"Ada\nthe first\",5," + "x".repeat(2_000_000) + "\nlast,2,\n");
 
         assertThat(names(rows)).containsExactly("last");
-        assertThat(rejected(rows)).extracting(Rejected::line).containsExactly(2L, 3L);
+        assertThat(rejected(rows)).extracting(CsvRow.Rejected::line).containsExactly(2L, 3L);
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.pando.donations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.pando.donations.CsvMapping.Fixed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Real input, which lies beside a developer's clone and is not part of it.
+@SuppressWarnings("deprecation") // The CSV reader of 0.1 is still promised.
 class RealReceiptsTest {
 
     private static final String FILE = "../shared/data/australian-party-receipts-2017-18.csv";
@@ -30,7 +30,7 @@ class RealReceiptsTest {
     }
 
     private static CsvMapping mapping(String amount) {
-        return CsvMapping.of("aec-2017-18", "Name", amount, new Fixed("AUD"), new Fixed("au"));
+        return CsvMapping.of("aec-2017-18", "Name", amount, new CsvMapping.Fixed("AUD"), new CsvMapping.Fixed("au"));
     }
 
     @ParameterizedTest

@@ -4,7 +4,6 @@ import static dev.pando.donations.CsvFiles.MAPPING;
 import static dev.pando.donations.CsvFiles.ids;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pando.donations.CsvMapping.Fixed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@SuppressWarnings("deprecation") // The CSV reader of 0.1 is still promised.
 class RowIdsTest {
 
     @TempDir
@@ -76,12 +76,14 @@ class RowIdsTest {
         List<String> expected = idsOf(rows, MAPPING);
         Path renamed = Files.writeString(
                 directory.resolve("renamed.csv"), "\ufeffName;\"Amount\"\r\n\"Ada\";\"5\"\r\nAda;5\r\n\r\nBo;6");
-        CsvMapping otherOptions = CsvMapping.of("test", "Name", "Amount", new Fixed("EUR"), new Fixed("us-east"))
+        CsvMapping otherOptions = CsvMapping.of(
+                        "test", "Name", "Amount", new CsvMapping.Fixed("EUR"), new CsvMapping.Fixed("us-east"))
                 .delimiter(';')
-                .time(new Fixed("2025-01-01"));
+                .time(new CsvMapping.Fixed("2025-01-01"));
 
         assertThat(ids(CsvFiles.read(renamed, otherOptions))).isEqualTo(expected);
-        CsvMapping otherSource = CsvMapping.of("other", "Name", "Amount", new Fixed("USD"), new Fixed("eu-west"));
+        CsvMapping otherSource =
+                CsvMapping.of("other", "Name", "Amount", new CsvMapping.Fixed("USD"), new CsvMapping.Fixed("eu-west"));
         assertThat(idsOf(rows, otherSource)).doesNotContainAnyElementsOf(expected);
     }
 

@@ -109,8 +109,9 @@ public final class DemoCommand implements Subcommand, Callable<Integer> {
         requireLedger();
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
-        try (Donations donations =
-                        imports.inputs.isEmpty() ? Donations.sample(count) : Donations.ofFiles(imports, err::println);
+        try (Donations donations = imports.inputs.isEmpty()
+                        ? Donations.sample(count)
+                        : Donations.ofFiles(imports, spec, err::println);
                 Demo demo = new Demo(
                         profile,
                         size,

@@ -1,13 +1,14 @@
 package dev.pando.cli.demo;
 
 import dev.pando.cli.UsageException;
+import dev.pando.cli.imports.Questions;
 import dev.pando.donations.Donation;
 import dev.pando.donations.FileImport;
 import dev.pando.donations.Ledger;
 import dev.pando.donations.SampleDonations;
 import dev.pando.donations.files.DonationFile;
-import dev.pando.donations.files.FileOptions;
 import dev.pando.donations.files.FileRow;
+import dev.pando.donations.files.Reading;
 import dev.pando.donations.files.TableRow;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -18,6 +19,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 
 /// The donations of all inputs, one after the other, and what was seen on the way. Not thread-safe; what was seen
 /// is read when all donations have been taken.
@@ -26,6 +28,7 @@ final class Donations implements Iterator<Donation>, AutoCloseable {
     private final long expected;
     private final long rejected;
     private final Function<Predicate<String>, Stream<Donation>> reader;
+    private final Runnable release;
     private final Set<String> ids = new LinkedHashSet<>();
     private Predicate<String> isRecorded = _ -> false;
     private long in;
@@ -33,32 +36,38 @@ final class Donations implements Iterator<Donation>, AutoCloseable {
     private @Nullable Iterator<Donation> donations;
 
     /// @param reader gives the donations, when it is told which ids are recorded
-    private Donations(long expected, long rejected, Function<Predicate<String>, Stream<Donation>> reader) {
+    private Donations(
+            long expected, long rejected, Function<Predicate<String>, Stream<Donation>> reader, Runnable release) {
+        this.release = release;
         this.expected = expected;
         this.rejected = rejected;
         this.reader = reader;
     }
 
     static Donations sample(int count) {
-        return new Donations(count, 0, _ -> SampleDonations.stream(count));
+        return new Donations(count, 0, _ -> SampleDonations.stream(count), () -> {});
     }
 
     /// Reads all files once, so that one that cannot be used is known before anything is started.
     ///
     /// @param rejects told of each row that is no donation
-    static Donations ofFiles(ImportOptions options, Consumer<String> rejects) {
-        FileOptions reading = options.reading.fileOptions();
+    static Donations ofFiles(ImportOptions options, CommandSpec command, Consumer<String> rejects) {
+        Reading reading = Questions.readOrAsk(
+                options.inputs.stream()
+                        .map(input -> new Reading.Input(input, input.toString()))
+                        .toList(),
+                options.reading,
+                command);
         try {
-            List<DonationFile> files = options.inputs.stream()
-                    .map(input -> DonationFile.open(input, reading))
-                    .toList();
+            List<DonationFile> files = reading.files();
             FileImport gifts = FileImport.read(files, options.sourceName(), options.reading.overlap(), (file, row) -> {
                 if (row instanceof TableRow.Rejected(FileRow place, String reason, boolean _)) {
                     rejects.accept(file.name() + ":" + place.line() + ": " + reason);
                 }
             });
-            return new Donations(gifts.summary().gifts(), gifts.summary().rejected(), gifts::all);
+            return new Donations(gifts.summary().gifts(), gifts.summary().rejected(), gifts::all, reading::close);
         } catch (IllegalArgumentException e) {
+            reading.close();
             throw new UsageException(e);
         }
     }
@@ -114,5 +123,6 @@ final class Donations implements Iterator<Donation>, AutoCloseable {
         if (stream != null) {
             stream.close();
         }
+        release.run();
     }
 }

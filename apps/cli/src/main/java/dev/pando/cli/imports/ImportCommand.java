@@ -3,8 +3,7 @@ package dev.pando.cli.imports;
 import dev.pando.cli.Subcommand;
 import dev.pando.cli.UsageException;
 import dev.pando.donations.FileImport;
-import dev.pando.donations.files.DonationFile;
-import dev.pando.donations.files.FileOptions;
+import dev.pando.donations.files.Reading;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -36,7 +35,10 @@ import picocli.CommandLine.Spec;
         })
 public final class ImportCommand implements Subcommand, Callable<Integer> {
 
-    @Parameters(paramLabel = "FILE", arity = "0..*", description = "CSV files of donations; - is standard input.")
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "0..*",
+            description = "CSV files, .xlsx workbooks or ZIP archives of them; - is standard input.")
     List<String> files = List.of();
 
     @Option(names = "--input", paramLabel = "FILE", description = "The same as FILE.")
@@ -64,9 +66,13 @@ public final class ImportCommand implements Subcommand, Callable<Integer> {
     @Option(
             names = "--rejects",
             paramLabel = "FILE",
-            description = "Writes rejected rows to this file, to be mended and imported.")
+            description = "Writes rejected rows to this file, to be fixed and imported.")
     @Nullable
     Path rejects;
+
+    @Option(names = "--save-layout", paramLabel = "FILE", description = "Saves the reading options, for --layout FILE.")
+    @Nullable
+    Path savedLayout;
 
     @Option(names = "--json", description = "Prints the result as JSON.")
     boolean json;
@@ -86,8 +92,9 @@ public final class ImportCommand implements Subcommand, Callable<Integer> {
             throw new UsageException("pass either --ledger or --to, not both");
         }
         try (var spool = new Spool();
+                Reading tables = read(spool);
                 var rejected = new Rejections(rejects)) {
-            FileImport gifts = read(spool, rejected);
+            FileImport gifts = read(tables, rejected);
             rejected.print(spec.commandLine().getErr());
             if (gifts.summary().gifts() == 0) {
                 throw new UsageException(
@@ -104,6 +111,10 @@ public final class ImportCommand implements Subcommand, Callable<Integer> {
             }
             PrintWriter out = spec.commandLine().getOut();
             out.println(json ? report.json() : report.text());
+            if (dryRun) {
+                PreviewText.printRows(
+                        tables.previews(), json ? spec.commandLine().getErr() : out);
+            }
             out.flush();
             return 0;
         }
@@ -146,13 +157,27 @@ public final class ImportCommand implements Subcommand, Callable<Integer> {
                 .toList();
     }
 
-    private FileImport read(Spool spool, Rejections rejected) {
-        FileOptions options = reading.fileOptions();
+    /// Stops at a question, before any file is written.
+    private Reading read(Spool spool) {
+        var outputs = new OutputFiles(given(), reading.layoutFile(), Optional.ofNullable(service.tokenFile));
+        outputs.claim("--rejects", rejects);
+        outputs.claim("--save-layout", savedLayout);
+        Reading tables = Questions.readOrAsk(
+                given().stream()
+                        .map(file -> new Reading.Input(spool.path(file), spool.name(file)))
+                        .toList(),
+                reading,
+                spec);
+        PreviewText.printNotes(tables.previews(), spec.commandLine().getErr());
+        return tables;
+    }
+
+    private FileImport read(Reading tables, Rejections rejected) {
+        if (savedLayout != null) {
+            OutputFiles.write("--save-layout", savedLayout, reading.options().text());
+        }
         try {
-            List<DonationFile> opened = given().stream()
-                    .map(file -> DonationFile.open(spool.path(file), spool.name(file), options))
-                    .toList();
-            return FileImport.read(opened, reading.source(), reading.overlap(), rejected::see);
+            return FileImport.read(tables.files(), reading.source(), reading.overlap(), rejected::see);
         } catch (IllegalArgumentException e) {
             throw new UsageException(e);
         }

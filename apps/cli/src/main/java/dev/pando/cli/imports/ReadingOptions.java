@@ -2,24 +2,27 @@ package dev.pando.cli.imports;
 
 import dev.pando.cli.UsageException;
 import dev.pando.donations.FileImport.Overlap;
-import dev.pando.donations.files.DateOrder;
-import dev.pando.donations.files.DecimalMark;
-import dev.pando.donations.files.FileOptions;
 import dev.pando.donations.files.ReadOptions;
-import java.nio.charset.Charset;
-import java.nio.charset.IllegalCharsetNameException;
-import java.nio.charset.UnsupportedCharsetException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
-/// How the donations of files are to be read.
+/// How the donations of files are to be read: a flag for each of [ReadOptions#known], and their source.
 public final class ReadingOptions {
+
+    private static final String LAYOUT = "layout";
 
     @Option(
             names = "--source",
@@ -29,89 +32,6 @@ public final class ReadingOptions {
                 "so that importing them again records nothing new. Default: ${DEFAULT-VALUE}."
             })
     String source = "import";
-
-    @Option(names = "--id", paramLabel = "COLUMN", description = "Column of the id. Default: none, see --source.")
-    @Nullable
-    String id;
-
-    @Option(
-            names = "--donor",
-            paramLabel = "COLUMN",
-            description = {
-                "Column of the donor's name: its name in the header, or its number from 1, as for all columns.",
-                "Given twice, for the first and the last name, they are put together. Default: donor."
-            })
-    List<String> donor = List.of("donor");
-
-    @Option(names = "--amount", paramLabel = "COLUMN", description = "Column of the amount. Default: amount.")
-    String amount = "amount";
-
-    @Option(names = "--currency", paramLabel = "CODE", description = "Currency of all amounts, such as AUD.")
-    @Nullable
-    String currency;
-
-    @Option(
-            names = "--currency-column",
-            paramLabel = "COLUMN",
-            description = "Column of the currency. Default: currency, unless --currency is given.")
-    @Nullable
-    String currencyColumn;
-
-    @Option(names = "--region", paramLabel = "NAME", description = "Region of all donations.")
-    @Nullable
-    String region;
-
-    @Option(
-            names = "--region-column",
-            paramLabel = "COLUMN",
-            description = "Column of the region. Default: region, unless --region is given.")
-    @Nullable
-    String regionColumn;
-
-    @Option(names = "--time", paramLabel = "TIME", description = "Time of all donations, such as 2025-01-31.")
-    @Nullable
-    String time;
-
-    @Option(
-            names = "--time-column",
-            paramLabel = "COLUMN",
-            description = "Column of the time or date. Default: times are unknown.")
-    @Nullable
-    String timeColumn;
-
-    @Option(
-            names = "--delimiter",
-            paramLabel = "CHAR",
-            description = "What divides the columns, such as ; or tab. Default: found out.",
-            converter = DelimiterConverter.class)
-    @Nullable
-    Character delimiter;
-
-    @Option(
-            names = "--charset",
-            paramLabel = "NAME",
-            description = "Encoding of a file without a byte-order mark, such as windows-1252. Default: UTF-8.")
-    @Nullable
-    String charset;
-
-    @Option(
-            names = "--decimal",
-            paramLabel = "MARK",
-            description = "What stands before the decimals of an amount: point or comma. Default: found out.",
-            converter = DecimalConverter.class)
-    @Nullable
-    DecimalMark decimal;
-
-    @Option(
-            names = "--dates",
-            paramLabel = "ORDER",
-            description = {
-                "What 03/02/13 means: day-first, month-first or year-first; excel if dates are numbers of days.",
-                "Default: found out."
-            },
-            converter = DatesConverter.class)
-    @Nullable
-    DateOrder dates;
 
     @Option(
             names = "--overlap",
@@ -125,32 +45,24 @@ public final class ReadingOptions {
             converter = OverlapConverter.class)
     Overlap overlap = Overlap.ASK;
 
-    static final class DelimiterConverter implements ITypeConverter<Character> {
-        @Override
-        public Character convert(String value) {
-            return switch (value.toLowerCase(Locale.ROOT)) {
-                case "tab", "\\t" -> '\t';
-                case String one when one.length() == 1 -> value.charAt(0);
-                default -> throw new TypeConversionException("'" + value + "' is not one character, nor tab");
-            };
-        }
-    }
+    private final Map<String, OptionSpec> flags = new LinkedHashMap<>();
 
-    static final class DecimalConverter implements ITypeConverter<DecimalMark> {
-        @Override
-        public DecimalMark convert(String value) {
-            return switch (value) {
-                case "." -> DecimalMark.POINT;
-                case "," -> DecimalMark.COMMA;
-                default -> constant(value, DecimalMark.values());
-            };
-        }
-    }
-
-    static final class DatesConverter implements ITypeConverter<DateOrder> {
-        @Override
-        public DateOrder convert(String value) {
-            return constant(value, DateOrder.values());
+    /// picocli calls this while it builds the command.
+    @Spec
+    void addFlags(CommandSpec spec) {
+        for (ReadOptions.Option option : ReadOptions.known()) {
+            boolean isLayout = option.name().equals(LAYOUT);
+            OptionSpec flag = OptionSpec.builder("--" + option.name())
+                    .paramLabel(isLayout ? "NAME|FILE" : option.label())
+                    .type(option.repeatable() ? String[].class : String.class)
+                    .description(
+                            isLayout
+                                    ? "A saved layout, or one of " + String.join(", ", option.choices())
+                                            + ". Default: recognised by the header."
+                                    : option.description())
+                    .build();
+            flags.put(option.name(), flag);
+            spec.addOption(flag);
         }
     }
 
@@ -184,57 +96,57 @@ public final class ReadingOptions {
         return overlap;
     }
 
-    /// The options that were given.
+    /// The options of a saved layout, overridden by the flags.
+    ///
+    /// @throws UsageException if one is invalid
     public ReadOptions options() {
-        var given = new java.util.LinkedHashMap<String, List<String>>();
-        given.put("donor", donor);
-        given.put("amount", List.of(amount));
-        List<String> names = List.of(
-                "id", "currency", "currency-column", "region", "region-column", "time", "time-column", "delimiter",
-                "charset", "decimal", "dates");
-        @Nullable
-        Object[] values = {
-            id, currency, currencyColumn, region, regionColumn, time, timeColumn, delimiter, charset, decimal, dates
-        };
-        for (int i = 0; i < values.length; i++) {
-            if (values[i] != null) {
-                given.put(names.get(i), List.of(values[i] instanceof Enum<?> e ? word(e) : values[i].toString()));
-            }
-        }
+        Map<String, List<String>> given = given();
+        Optional<Path> file = layoutFile();
+        file.ifPresent(_ -> given.remove(LAYOUT));
         try {
-            return ReadOptions.of(given);
+            return file.map(ReadingOptions::saved).orElse(ReadOptions.none()).plus(ReadOptions.of(given));
         } catch (IllegalArgumentException e) {
             throw new UsageException("--" + e.getMessage(), e);
         }
     }
 
-    /// The same in the terms of the reader.
-    ///
-    /// @throws UsageException if two options contradict each other
-    public FileOptions fileOptions() {
-        try {
-            return new FileOptions(
-                    donor,
-                    amount,
-                    value("currency", currency, currencyColumn),
-                    value("region", region, regionColumn),
-                    time == null && timeColumn == null ? new FileOptions.Unknown() : value("time", time, timeColumn),
-                    Optional.ofNullable(id),
-                    Optional.ofNullable(delimiter),
-                    Optional.ofNullable(charset).map(Charset::forName),
-                    Optional.ofNullable(decimal),
-                    Optional.ofNullable(dates));
-        } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {
-            throw new UsageException("--charset: " + charset + " is unknown here; try UTF-8 or windows-1252", e);
-        } catch (IllegalArgumentException e) {
-            throw new UsageException(e);
-        }
+    /// The values of the flags, as they were typed.
+    Map<String, List<String>> given() {
+        Map<String, List<String>> given = new LinkedHashMap<>();
+        flags.forEach((name, flag) -> {
+            Object value = flag.getValue();
+            if (value != null) {
+                given.put(name, value instanceof String[] values ? List.of(values) : List.of(value.toString()));
+            }
+        });
+        return given;
     }
 
-    private static FileOptions.Value value(String name, @Nullable String fixed, @Nullable String column) {
-        if (fixed != null && column != null) {
-            throw new UsageException("pass either --" + name + " or --" + name + "-column, not both");
+    /// The file of `--layout`, unless that names a built-in layout.
+    Optional<Path> layoutFile() {
+        return given().getOrDefault(LAYOUT, List.of()).stream()
+                .filter(name -> !option(LAYOUT).choices().contains(name))
+                .map(Path::of)
+                .findFirst();
+    }
+
+    static ReadOptions.Option option(String name) {
+        return ReadOptions.known().stream()
+                .filter(option -> option.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static ReadOptions saved(Path file) {
+        try {
+            return ReadOptions.parse(Files.readString(file));
+        } catch (IOException e) {
+            throw new UsageException(
+                    "--layout: " + file + " is no readable UTF-8 file, nor one of "
+                            + String.join(", ", option(LAYOUT).choices()),
+                    e);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException("--layout: " + file + ": " + e.getMessage(), e);
         }
-        return fixed != null ? new FileOptions.Fixed(fixed) : new FileOptions.Column(column == null ? name : column);
     }
 }

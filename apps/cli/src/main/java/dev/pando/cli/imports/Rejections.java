@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The rows that are no donations, grouped by reason, and written to a file if the user wants one.
@@ -54,7 +56,7 @@ final class Rejections implements AutoCloseable {
         switch (row) {
             case Rejected(FileRow place, String reason, boolean _) -> {
                 add(file, place.line(), reason);
-                write(file, place.text(), reason);
+                write(file, place, reason);
             }
             case Total(FileRow place, String amount, boolean sum) ->
                 add(
@@ -76,27 +78,34 @@ final class Rejections implements AutoCloseable {
         }
     }
 
-    /// The reason comes first, as a column that the next import does not look at. Where columns have numbers and no
-    /// names, there is none.
-    private void write(DonationFile file, String text, String reason) {
+    /// The reason is a further column at the end, so that the numbers of the others hold.
+    private void write(DonationFile file, FileRow row, String reason) {
         if (path == null) {
             return;
         }
-        char delimiter = file.delimiter();
-        String names =
-                file.header().map(header -> "rejected" + delimiter + header).orElse("");
+        String delimiter = String.valueOf(file.delimiter());
+        String names = file.header()
+                        .orElseGet(() -> IntStream.rangeClosed(1, file.width())
+                                .mapToObj(number -> "column_" + number)
+                                .collect(Collectors.joining(delimiter)))
+                + delimiter + "rejected";
+        int missing = row.cells().isEmpty()
+                ? 0
+                : Math.max(0, file.width() - row.cells().size());
+        // Without quotes, which could close one that is open in the row.
+        String cell = reason.replace('"', '\'').replace(delimiter, delimiter.equals(" ") ? "_" : " ");
         try {
             if (writer == null) {
                 writer = Files.newBufferedWriter(path);
                 // Else Excel takes it for the encoding of Windows.
-                writer.write(BYTE_ORDER_MARK + names + (names.isEmpty() ? "" : "\n"));
+                writer.write(BYTE_ORDER_MARK + names + "\n");
                 header = names;
             }
             if (!names.equals(header)) {
                 throw new UsageException("--rejects: " + file.name()
                         + " has other columns than the files before it. Import it by itself");
             }
-            writer.write((names.isEmpty() ? "" : '"' + reason.replace('"', '\'') + '"' + delimiter) + text + "\n");
+            writer.write(row.text() + delimiter.repeat(missing + 1) + cell + "\n");
         } catch (IOException e) {
             throw new UsageException("--rejects: " + path + " cannot be written: " + e.getMessage(), e);
         }

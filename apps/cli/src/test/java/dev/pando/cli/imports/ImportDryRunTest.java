@@ -99,10 +99,9 @@ class ImportDryRunTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "donor,amount~Ada,10|no column 'currency'; it has: donor, amount. Pass --currency CODE",
-                "donor,amount,currency~Ada,10,EUR|Pass --region NAME, or --region-column COLUMN",
-                "donor,amount,currency,region~Ada,'12,500',TND,x|a.csv:2: amount '12,500' can be 12500 or 12.500. Pass"
-                        + " --decimal",
+                "donor,amount~Ada,10|Pass --currency CODE",
+                "donor,amount,currency~Ada,10,EUR|no column 'region'; it has: donor, amount, currency",
+                "donor,amount,currency,region~Ada,'12,500',TND,x|line 2: amount '12,500' can be 12500 or 12.500",
                 "donor,amount,currency,region~Ada,x,TND,x|none of the rows is a donation",
                 "donor,amount,currency,region|no donations in what was given"
             })
@@ -117,16 +116,16 @@ class ImportDryRunTest {
     }
 
     @Test
-    void rejectedRowsCanBeMendedAndImported() throws IOException {
+    void rejectedRowsCanBeFixedAndImported() throws IOException {
         Path file = file("a.csv", "donor;amount\nAda;10\n\"Ben; Co\";five\nCy;six\n\"Dee;7\n");
         Path rejects = folder.resolve("rejects.csv");
 
         Outcome.of("import", file, "--dry-run", "--currency", "EUR", "--region", "x", "--rejects", rejects);
-        String mended = Files.readString(rejects)
+        String fixed = Files.readString(rejects)
                 .replace("five", "5")
                 .replace("six", "6")
                 .replace("\"Dee", "Dee");
-        Files.writeString(rejects, mended);
+        Files.writeString(rejects, fixed);
         Outcome outcome = Outcome.of("import", rejects, "--dry-run", "--json", "--currency", "EUR", "--region", "x");
 
         assertThat(outcome.json().get("records")).isEqualTo(3);

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What a ledger holds after one import and another.
+@SuppressWarnings("deprecation") // The CSV reader of 0.1 is still promised.
 class ImportLedgerTest {
 
     private static final String JANUARY = "donor,amount\nAda,10.00\nBen,20.00\n";

@@ -1,9 +1,11 @@
 package dev.pando.donations.files;
 
+import dev.pando.donations.files.Question.Answer;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
 
@@ -20,7 +22,13 @@ final class AmountColumn {
     /// … and are wrong by no more than this part of its smallest unit.
     private static final int NOISE_PART = 3;
 
+    /// Their unit is worth so little that three digits after a mark are thousands.
+    private static final Set<String> WITHOUT_COINS =
+            Set.of("IDR", "COP", "HUF", "IRR", "LBP", "UZS", "VND", "CLP", "PYG");
+
     private final Optional<DecimalMark> given;
+    private final boolean minorUnits;
+    private final Optional<RoundingMode> rounding;
     private final boolean commaDivides;
 
     /// The fewest decimals of a number that only one mark allows; nothing until there is one.
@@ -31,7 +39,15 @@ final class AmountColumn {
     /// @param given what the user says
     /// @param delimiter of the file: where that is a semicolon, the comma is often taken by decimals
     AmountColumn(Optional<DecimalMark> given, char delimiter) {
+        this(given, delimiter, false, Optional.empty());
+    }
+
+    /// @param minorUnits whether amounts count cents
+    /// @param rounding for amounts with too many decimals
+    AmountColumn(Optional<DecimalMark> given, char delimiter, boolean minorUnits, Optional<RoundingMode> rounding) {
         this.given = given;
+        this.minorUnits = minorUnits;
+        this.rounding = rounding;
         commaDivides = delimiter != ';';
     }
 
@@ -66,6 +82,27 @@ final class AmountColumn {
                 .isPresent();
     }
 
+    /// Whether a cell has a number, and nothing beside it but a currency. `Option 1` has none.
+    static boolean isAmount(String cell) {
+        String mark = mark(cell);
+        return isNumber(cell)
+                && (mark.isEmpty()
+                        || CurrencyMarks.find(mark).isPresent()
+                        || !CurrencyMarks.meanings(mark).isEmpty());
+    }
+
+    /// What stands beside the number of a cell, such as `€`; empty if nothing does.
+    static String mark(String cell) {
+        return written(cell)
+                .map(number -> number.after().isEmpty() ? number.before() : number.after())
+                .orElse("");
+    }
+
+    /// An amount in the units of the file.
+    BigDecimal asWritten(Money amount) {
+        return minorUnits ? amount.getAmount().movePointRight(amount.getScale()) : amount.getAmount();
+    }
+
     /// Whether a cell can mean this amount.
     static boolean canBe(String cell, BigDecimal amount) {
         return written(cell).stream()
@@ -91,7 +128,8 @@ final class AmountColumn {
             throw new IllegalArgumentException("amount" + shown(cell) + " was rounded by a spreadsheet. Save the file"
                     + " again with the column formatted as a number");
         }
-        return money(value(number, cell, currency), cell, currency);
+        BigDecimal value = value(number, cell, currency);
+        return money(minorUnits ? value.movePointLeft(currency.getDecimalPlaces()) : value, cell, currency);
     }
 
     private BigDecimal value(WrittenNumber number, String cell, CurrencyUnit currency) {
@@ -107,10 +145,20 @@ final class AmountColumn {
             return point.get();
         }
         DecimalMark mark = given.or(() -> inferred(number, currency))
-                .orElseThrow(() -> new Doubt("amount" + shown(cell) + " can be "
-                        + point.get().toPlainString() + " or " + comma.get().toPlainString()
-                        + ". Pass --decimal point or --decimal comma"));
+                .orElseThrow(() -> twoValues(cell, point.get(), comma.get(), currency));
         return mark == DecimalMark.POINT ? point.get() : comma.get();
+    }
+
+    private static Doubt twoValues(String cell, BigDecimal point, BigDecimal comma, CurrencyUnit currency) {
+        var asPoint = Answer.of("it is " + point.toPlainString(), "decimal", "point");
+        var asComma = Answer.of("it is " + comma.toPlainString(), "decimal", "comma");
+        boolean pointIsLikely = (point.scale() > 0) == (currency.getDecimalPlaces() >= GROUP);
+        return new Doubt(
+                "decimal",
+                "amount" + shown(cell) + " can be " + point.toPlainString() + " or " + comma.toPlainString(),
+                "Pass --decimal point or --decimal comma",
+                pointIsLikely ? List.of(asPoint, asComma) : List.of(asComma, asPoint),
+                true);
     }
 
     /// For a number with one mark and three digits after it: what the mark is, if the column or the currency tells.
@@ -119,6 +167,9 @@ final class AmountColumn {
         boolean thousandths = currency.getDecimalPlaces() >= GROUP;
         if (withPoint.isPresent() == withComma.isPresent()) {
             boolean none = withPoint.isEmpty();
+            if (none && WITHOUT_COINS.contains(currency.getCode())) {
+                return Optional.of(hasComma ? DecimalMark.POINT : DecimalMark.COMMA);
+            }
             return none && (hasComma ? commaDivides && !thousandths : thousandths)
                     ? Optional.of(DecimalMark.POINT)
                     : Optional.empty();
@@ -132,17 +183,30 @@ final class AmountColumn {
                 : Optional.empty();
     }
 
-    private static Money money(BigDecimal value, String cell, CurrencyUnit currency) {
+    private Money money(BigDecimal value, String cell, CurrencyUnit currency) {
         int decimals = currency.getDecimalPlaces();
         BigDecimal rounded = value.setScale(decimals, RoundingMode.HALF_EVEN);
         BigDecimal error = value.subtract(rounded).abs();
         boolean noise = value.scale() >= decimals + NOISE_DECIMALS
                 && error.compareTo(BigDecimal.ONE.movePointLeft(decimals + NOISE_PART)) < 0;
-        if (error.signum() != 0 && !noise) {
-            throw new IllegalArgumentException("amount" + shown(cell) + " has more decimals than " + currency.getCode()
-                    + ", which has " + decimals);
+        if (error.signum() == 0 || noise) {
+            return Money.of(currency, rounded);
         }
-        return Money.of(currency, rounded);
+        return Money.of(
+                currency,
+                value,
+                rounding.orElseThrow(() -> new TooPrecise("amount" + shown(cell) + " has more decimals than "
+                        + currency.getCode() + ", which has " + decimals)));
+    }
+
+    /// An amount that can be recorded only if it is rounded.
+    static final class TooPrecise extends IllegalArgumentException {
+
+        private static final long serialVersionUID = 1;
+
+        TooPrecise(String message) {
+            super(message);
+        }
     }
 
     /// The number of a cell, which may have more below it, such as the date. Two numbers are none.
@@ -158,7 +222,7 @@ final class AmountColumn {
     }
 
     /// Repeats a text only if it fits on a line and is no name: the wrong column may have been taken for the amount.
-    private static String shown(String text) {
+    static String shown(String text) {
         String cell = PlainText.of(text);
         boolean harmless = !cell.isEmpty()
                 && cell.length() <= SHOWN_MAX

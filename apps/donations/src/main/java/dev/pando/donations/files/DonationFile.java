@@ -1,39 +1,39 @@
 package dev.pando.donations.files;
 
-import dev.pando.donations.files.CsvRecords.Broken;
-import dev.pando.donations.files.CsvRecords.Cells;
-import dev.pando.donations.files.CsvRecords.Item;
+import dev.pando.donations.files.Columns.Missing;
+import dev.pando.donations.files.FileItem.LeftOut;
+import dev.pando.donations.files.FileOptions.Column;
 import dev.pando.donations.files.FileOptions.Fixed;
+import dev.pando.donations.files.FileOptions.Unknown;
 import dev.pando.donations.files.FileOptions.Value;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// A file of donations, as people and programs save them.
+/// A table of donations, as people and programs save it.
 ///
 /// ```java
 /// var table = DonationFile.open(Path.of("gifts.csv"), FileOptions.standard());
-/// try (Stream<TableRow> rows = table.rows()) {
-///     rows.filter(TableRow.Gift.class::isInstance).forEach(System.out::println);
+/// try (Stream<FileItem> items = table.items()) {
+///     items.filter(FileItem.Donated.class::isInstance).forEach(System.out::println);
 /// }
 /// ```
 ///
-/// [#open] reads the file once to find out how its amounts and dates are written. [#rows] then reads it row by row,
-/// in constant memory, and as often as it is called. The file has to stay as it is.
+/// [#items] reads it row by row, in constant memory, and as often as it is called. The file has to stay as it is.
+///
+/// Prefer [Reading] to [#open] for files from other people. `open` reads plain CSV files only, applies no layout, and
+/// does not look at the columns that it does not read, so it takes a failed payment for a donation.
 public final class DonationFile {
 
-    private final TextFile file;
-    private final Layout layout;
-    private final RowReader reader;
+    private final Plan plan;
 
-    private DonationFile(TextFile file, Layout layout, RowReader reader) {
-        this.file = file;
-        this.layout = layout;
-        this.reader = reader;
+    /// @param plan one that has studied its file
+    DonationFile(Plan plan) {
+        this.plan = plan;
     }
 
-    /// Opens a file.
+    /// Opens a CSV file, and reads it once to find out how its amounts and dates are written.
     ///
     /// @throws IllegalArgumentException if it cannot be read or lacks a column. The message is one line and names
     ///     what to pass, in the words of the command line.
@@ -45,88 +45,115 @@ public final class DonationFile {
     ///
     /// @param name what messages call the file
     public static DonationFile open(Path path, String name, FileOptions options) {
-        TextFile file = TextFile.of(path, name, options.charset());
-        Layout layout = Layout.find(file, options);
-        Columns columns = Columns.of(name, layout.header(), options);
-        var amounts = new AmountColumn(options.decimal(), layout.delimiter());
-        var times = new TimeColumn(options.dates());
-        try (CsvRecords records = new CsvRecords(file.lines(), layout.delimiter())) {
-            cells(records, layout).forEach(row -> {
-                amounts.see(row.cell(columns.amount()));
-                columns.time().ifPresent(place -> times.see(row.cell(place)));
-                columns.doubled().forEach(doubled -> doubled.check(name, row));
-            });
+        Plan plan = Plan.of(TextFile.of(path, name, options.charset()), translated(name, options), false);
+        if (!plan.columns().missing().isEmpty()) {
+            throw missing(plan, plan.columns().missing().getFirst());
         }
-        var reader = new RowReader(
-                layout,
-                columns,
-                amounts,
-                times,
-                fixed(name, options.currency(), "--currency", CurrencyMarks::currency),
-                fixed(name, options.region(), "--region", Function.identity()),
-                fixed(name, options.time(), "--time", times::time).flatMap(Function.identity()));
-        return new DonationFile(file, layout, reader);
+        plan.study().forEach((doubled, line) -> {
+            throw new IllegalArgumentException("%s:%d: %s. Pass the number of one, such as --%s %d"
+                    .formatted(
+                            name,
+                            line,
+                            doubled.problem(),
+                            doubled.option(),
+                            doubled.places().getFirst() + 1));
+        });
+        // Fails now if a fixed time is invalid.
+        plan.items(new Findings()).close();
+        return new DonationFile(plan);
     }
 
-    private static Stream<FileRow> cells(CsvRecords records, Layout layout) {
-        return items(records, layout)
-                .flatMap(item -> item instanceof Cells(FileRow row) ? Stream.of(row) : Stream.of());
+    private static ReadOptions translated(String file, FileOptions options) {
+        ReadOptions result = ReadOptions.none()
+                .with("layout", "none")
+                .with("anonymous", "reject")
+                .with("totals", "skip")
+                .replacing("donor", options.donor())
+                .with("amount", options.amount());
+        result = with(result, file, "currency", options.currency());
+        result = with(result, file, "region", options.region());
+        result = with(result, file, "time", options.time());
+        result = with(result, "id", options.id());
+        result = with(result, "delimiter", options.delimiter().map(String::valueOf));
+        result = with(result, "decimal", options.decimal().map(DonationFile::word));
+        return with(result, "dates", options.dates().map(DonationFile::word));
     }
 
-    private static Stream<Item> items(CsvRecords records, Layout layout) {
-        return Stream.generate(records::next)
-                .takeWhile(Optional::isPresent)
-                .map(Optional::orElseThrow)
-                .filter(item -> item.row().line() > layout.header().line());
+    private static ReadOptions with(ReadOptions options, String name, Optional<String> value) {
+        return value.map(text -> options.with(name, text)).orElse(options);
     }
 
-    private static <T> Optional<T> fixed(String file, Value value, String option, Function<String, T> parse) {
+    private static ReadOptions with(ReadOptions options, String file, String name, Value value) {
         try {
-            return value instanceof Fixed(String text) ? Optional.of(parse.apply(text)) : Optional.empty();
+            return switch (value) {
+                case Column(String column) -> options.with(name + "-column", column);
+                case Fixed(String text) -> options.with(name, text);
+                case Unknown() -> options;
+            };
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(file + ": " + e.getMessage() + ". Pass another " + option, e);
+            String problem = String.valueOf(e.getMessage()).replace(name + ": " + name, name);
+            throw new IllegalArgumentException(file + ": " + problem + ". Pass another --" + name, e);
         }
+    }
+
+    private static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private static IllegalArgumentException missing(Plan plan, Missing missing) {
+        String problem = plan.file().name() + ": no column '" + missing.name() + "'";
+        String delimiter = plan.shape().width() == 1 ? ", or --delimiter if another character divides its columns" : "";
+        String fixed = switch (missing.option()) {
+            case "currency-column" -> "--currency CODE, or ";
+            case "region-column" -> "--region NAME, or ";
+            case "time-column" -> "--time DATE, or ";
+            default -> "";
+        };
+        return new IllegalArgumentException(
+                plan.header().names().isEmpty()
+                        ? "%s. If the file has no header, pass columns by number, such as %s--%s 1%s"
+                                .formatted(problem, fixed, missing.option(), delimiter)
+                        : "%s; it has: %s. Pass %s--%s COLUMN%s"
+                                .formatted(problem, plan.header().shown(), fixed, missing.option(), delimiter));
     }
 
     /// What messages call the file.
     public String name() {
-        return file.name();
+        return plan.file().name();
     }
 
     /// The header as it stands in the file, to begin a file of rejected rows with; nothing if there is none.
     public Optional<String> header() {
-        return layout.header().text();
+        return plan.header().text();
     }
 
     public char delimiter() {
-        return layout.delimiter();
+        return plan.shape().delimiter();
+    }
+
+    /// The number of columns.
+    public int width() {
+        return plan.shape().width();
     }
 
     /// Whether this is a file of rejected rows that an import has written.
     public boolean isRejects() {
-        return layout.header().names("rejected");
+        return plan.header().has("rejected");
     }
 
     /// What the rows mean, in the order of the file. Close the stream.
     public Stream<FileItem> items() {
-        return rows().map(row -> switch (row) {
-            case TableRow.Gift gift -> new FileItem.Donated(gift, Optional.empty());
-            case TableRow.Refund refund -> reader.refund(refund);
-            case TableRow.Nothing _ -> new FileItem.LeftOut(row.row(), FileItem.LeftOut.ZERO, Optional.empty());
-            case TableRow.Total _ -> new FileItem.LeftOut(row.row(), FileItem.LeftOut.TOTAL, Optional.empty());
-            case TableRow.Rejected bad -> new FileItem.Rejected(row.row(), bad.reason(), Optional.empty(), bad.inDoubt());
-        });
+        return plan.items(new Findings());
     }
 
-    /// The rows, in the order of the file. Close the stream.
+    /// The same as [#items], with less detail. Close the stream.
     public Stream<TableRow> rows() {
-        var records = new CsvRecords(file.lines(), layout.delimiter());
-        var totals = new TotalRows();
-        return items(records, layout)
-                .flatMap(item -> switch (item) {
-                    case Broken(FileRow row, String reason) -> Stream.of(new TableRow.Rejected(row, reason, false));
-                    case Cells(FileRow row) -> reader.read(row, totals, records::parse).stream();
-                })
-                .onClose(records::close);
+        int amount = plan.columns().amounts().getFirst();
+        return items().map(item -> item instanceof LeftOut out && out.isTotal()
+                ? new TableRow.Total(
+                        out.row(),
+                        PlainText.of(out.row().cell(amount)),
+                        out.reason().equals(LeftOut.TOTAL))
+                : item.asTableRow());
     }
 }

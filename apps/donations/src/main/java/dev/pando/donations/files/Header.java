@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The names of the columns of a file, or nothing if the file has none.
 ///
@@ -28,14 +29,41 @@ record Header(long line, List<String> names, Optional<String> text) {
             return exact;
         }
         String wanted = PlainText.folded(column);
-        List<Integer> alike = places(name -> PlainText.folded(name).equals(wanted));
-        return alike.isEmpty() ? number(column).filter(this::isColumn).stream().toList() : alike;
+        List<Integer> alike =
+                places(name -> !wanted.isEmpty() && PlainText.folded(name).equals(wanted));
+        if (!alike.isEmpty()) {
+            return alike;
+        }
+        return column.contains("|")
+                ? Stream.of(column.split("\\|", -1))
+                        .filter(name -> !name.isBlank())
+                        .map(this::places)
+                        .filter(places -> !places.isEmpty())
+                        .findFirst()
+                        .orElse(List.of())
+                : number(column).filter(this::isColumn).stream().toList();
     }
 
-    /// Whether a column is given by its name, and the header has it.
-    boolean names(String column) {
-        return places(column).stream()
-                .anyMatch(place -> PlainText.folded(names.get(place)).equals(PlainText.folded(column)));
+    boolean has(String column) {
+        return !places(column).isEmpty();
+    }
+
+    /// The name of a column on one line, or its number if it has none.
+    String name(int place) {
+        String name = place < names.size() ? PlainText.of(names.get(place)) : "";
+        return name.isEmpty() ? String.valueOf(place + 1) : name;
+    }
+
+    /// How an option refers to a column: by its name, unless that is ambiguous.
+    String reference(int place) {
+        String name = name(place);
+        boolean plain = !name.contains("=") && !name.endsWith("!") && !name.startsWith("-") && !name.startsWith("@");
+        return plain && places(name).equals(List.of(place)) ? name : String.valueOf(place + 1);
+    }
+
+    /// The places of the columns whose names are among some words.
+    List<Integer> among(Vocabulary words) {
+        return places(words::has);
     }
 
     private List<Integer> places(Predicate<String> matches) {

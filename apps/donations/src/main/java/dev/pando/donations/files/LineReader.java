@@ -23,6 +23,24 @@ final class LineReader implements AutoCloseable {
     /// @param end the line's end as it stands in the file; empty if the file ends here
     record Line(long number, String text, String end, boolean cut) {}
 
+    /// A byte that the charset cannot decode.
+    static final class WrongCharset extends IllegalArgumentException {
+
+        private static final long serialVersionUID = 1;
+
+        private final String problem;
+
+        WrongCharset(String file, long line, long offset, Charset charset) {
+            super("%s:%d: the byte at offset %d is not %s. Pass --charset NAME, such as windows-1252"
+                    .formatted(file, line, offset, charset));
+            problem = "line " + line + " is not " + charset;
+        }
+
+        String problem() {
+            return problem;
+        }
+    }
+
     private final String file;
     private final Charset charset;
     private final StrictDecoder characters;
@@ -95,9 +113,7 @@ final class LineReader implements AutoCloseable {
         try {
             return characters.read();
         } catch (CharacterCodingException _) {
-            throw new IllegalArgumentException(
-                    "%s:%d: the byte at offset %d is not %s. Pass --charset NAME, such as windows-1252"
-                            .formatted(file, number, characters.offset(), charset));
+            throw new WrongCharset(file, number, characters.offset(), charset);
         } catch (IOException e) {
             throw new UncheckedIOException(file + ":" + number + ": cannot be read: " + e.getMessage(), e);
         }

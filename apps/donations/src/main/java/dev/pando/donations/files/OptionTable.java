@@ -8,9 +8,23 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// The reading options, and the values that each accepts.
 final class OptionTable {
+
+    /// The names of the built-in layouts, in the order in which they are tried.
+    static final List<String> LAYOUTS = List.of(
+            "pando",
+            "paypal",
+            "paypal-de",
+            "paypal-es",
+            "paypal-fr",
+            "paypal-nl",
+            "paypal-giving-fund",
+            "paypal-settlement",
+            "stripe-payments",
+            "stripe-balance");
 
     private static final Map<String, Option> OPTIONS = new LinkedHashMap<>();
 
@@ -20,19 +34,19 @@ final class OptionTable {
             "charset", OptionTable::charset,
             "currency", code -> CurrencyMarks.currency(code).getCode(),
             "decimal", mark -> mark.equals(".") ? "point" : mark.equals(",") ? "comma" : mark,
-            "zone", zone -> Zones.named(zone).getId(),
-            "where", Rule::checked,
-            "skip", Rule::checked,
-            "refund-where", Rule::checked);
+            "zone", zone -> Zones.named(zone).getId());
 
     static {
-        one("layout", "NAME", "A built-in layout, or none. Default: recognised by the header.");
+        choice(
+                "layout",
+                "A built-in layout, or none. Default: recognised by the header.",
+                Stream.concat(LAYOUTS.stream(), Stream.of("none")).toArray(String[]::new));
         many("donor", "COLUMN", "Column of the donor's name. Repeat it for first and last name. Default: donor.");
         many("donor-fallback", "COLUMN", "Column that names the donor where the donor's columns are empty.");
-        choice("anonymous", "What to do with rows that name no donor. Default: record.", "record", "reject");
+        choice("anonymous", "What to do with rows without a donor or a region. Default: record.", "record", "reject");
         many("amount", "COLUMN", "Column of the amount. If repeated, each amount is a donation. Default: amount.");
         choice("units", "Whether amounts count whole (major) units or cents (minor).", "major", "minor");
-        choice("round", "How to round amounts with too many decimals. Default: reject.", "half-up", "half-even");
+        choice("round", "How to round amounts with too many decimals. Default: ask.", "half-up", "half-even", "reject");
         one("currency", "CODE", "Currency of the amounts that name none, such as AUD.");
         one("currency-column", "COLUMN", "Column of the currency. Default: currency.");
         one("region", "NAME", "Region of all donations or, with a region column, of those without one.");
@@ -46,11 +60,15 @@ final class OptionTable {
         one("source-column", "COLUMN", "Column of the source, as in an export of a ledger.");
         many("where", "COLUMN=VALUE", "Reads only such rows. A|B is either value, * is any text, != negates.");
         many("skip", "COLUMN=VALUE", "Leaves such rows out.");
+        many("accept", "COLUMN=VALUE", "Such rows are donations; other values of the column stop the import.");
         many("refund-where", "COLUMN=VALUE", "Such rows are refunds.");
+        many("reversed-where", "COLUMN=VALUE", "Such rows are donations that were later refunded in full.");
+        many("debit-where", "COLUMN=VALUE", "The amounts of such rows are negative.");
         choice("negative", "What a negative amount is. Default: refund.", "refund", "expense");
         one("refunded-column", "COLUMN", "Column of the amount that was refunded of the row's donation.");
         one("refund-time-column", "COLUMN", "Column of the time of that refund.");
         one("refund-of", "COLUMN", "Column with the id of the donation that a refund row belongs to.");
+        one("refund-id", "COLUMN", "Column of the id of a refund row, if it is not the id column.");
         one("fee-column", "COLUMN", "Column of the fee, whose sum is reported. Donations are recorded gross.");
         choice("totals", "What to do with rows that may be totals or donations. Default: ask.", "skip", "record");
         many("ignore", "COLUMN", "A column that is not to be asked about.");
@@ -78,7 +96,8 @@ final class OptionTable {
     }
 
     private static void choice(String name, String description, String... choices) {
-        OPTIONS.put(name, new Option(name, String.join("|", choices), false, List.of(choices), description));
+        String label = name.equals("layout") ? "NAME" : String.join("|", choices);
+        OPTIONS.put(name, new Option(name, label, false, List.of(choices), description));
     }
 
     static List<Option> options() {
@@ -93,12 +112,19 @@ final class OptionTable {
         return option;
     }
 
+    static boolean isRule(String name) {
+        return option(name).label().equals("COLUMN=VALUE");
+    }
+
     /// The value in its standard spelling.
     static String checked(String name, String value) {
         List<String> choices = option(name).choices();
         try {
             String text = CHECKS.getOrDefault(name, UnaryOperator.identity()).apply(value);
-            if (text.isBlank() && !name.equals("delimiter")) {
+            if (isRule(name)) {
+                var _ = Rule.of(text);
+            }
+            if (text.isBlank()) {
                 throw new IllegalArgumentException("is empty");
             }
             if (choices.isEmpty()) {

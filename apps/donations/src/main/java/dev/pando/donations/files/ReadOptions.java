@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,7 +18,8 @@ import java.util.stream.Stream;
 /// ReadOptions same = ReadOptions.parse(options.text());
 /// ```
 ///
-/// A column is given by its name in the header, in any case, or by its number from 1.
+/// A column is given by its name in the header, in any case, or by its number from 1. `Gross|Brutto` is the first of
+/// these that the header has.
 public final class ReadOptions {
 
     /// The description of an option.
@@ -35,9 +35,6 @@ public final class ReadOptions {
     }
 
     private static final ReadOptions NONE = new ReadOptions(Map.of());
-
-    /// Their values are rules, each of which holds by itself.
-    private static final Set<String> ACCUMULATING = Set.of("where", "skip", "refund-where", "ignore");
 
     private final Map<String, List<String>> values;
 
@@ -107,20 +104,24 @@ public final class ReadOptions {
         return replacing(name, list);
     }
 
-    /// These options, overridden by others. The rules of `where`, `skip`, `refund-where` and `ignore` add up.
+    /// These options, overridden by others. Rules, such as those of `where`, and the columns of `ignore` add up.
     public ReadOptions plus(ReadOptions other) {
         ReadOptions sum = this;
         for (var entry : other.values.entrySet()) {
             String name = entry.getKey();
             sum = sum.replacing(
                     name,
-                    ACCUMULATING.contains(name)
+                    accumulates(name)
                             ? Stream.concat(all(name).stream(), entry.getValue().stream())
                                     .distinct()
                                     .toList()
                             : entry.getValue());
         }
         return sum;
+    }
+
+    static boolean accumulates(String name) {
+        return OptionTable.isRule(name) || name.equals("ignore");
     }
 
     ReadOptions replacing(String name, List<String> list) {

@@ -1,87 +1,157 @@
 package dev.pando.donations.files;
 
+import dev.pando.donations.files.Question.Answer;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /// Reads files of donations, or asks what it has to know first.
+///
+/// ```java
+/// var input = new Reading.Input(Path.of("paypal.csv"), "paypal.csv");
+/// try (Reading reading = Reading.of(List.of(input), ReadOptions.none())) {
+///     reading.questions().forEach(question -> System.out.println(question.text()));
+///     reading.previews().forEach(preview -> System.out.println(preview.accounts().donations()));
+/// }
+/// ```
+///
+/// Every row is accounted for as a [FileItem], and whatever is missing or ambiguous is a [Question]. Memory does not
+/// grow with the number of rows; workbooks and archives are unpacked into temporary files until [#close]. The inputs
+/// must not change meanwhile. Nothing is recorded here, and nothing is compared with a ledger.
 public final class Reading implements AutoCloseable {
+
+    // One question can hide the next: the dates of a file cannot be checked before its charset is known. To ask all
+    // at once, the files are read again with the suggested answers, until no new question appears.
+    private static final int ROUNDS_MAX = 8;
+
+    private static final Pattern DETAILS = Pattern.compile("^lines? [^:]*: |(;|donations:) .*");
 
     /// A CSV file, an `.xlsx` workbook, or a ZIP archive of those.
     ///
     /// @param name what messages call the file
     public record Input(Path path, String name) {}
 
-    private final ReadOptions options;
-    private final List<DonationFile> files;
+    private final Unpacked unpacked;
+    private final List<Question> questions = new ArrayList<>();
+    private final Set<String> asked = new HashSet<>();
+    private final Round last;
 
-    private Reading(ReadOptions options, List<DonationFile> files) {
-        this.options = options;
-        this.files = files;
+    /// The suggested answers …
+    private ReadOptions answers = ReadOptions.none();
+
+    /// … and stand-ins where there is none, which only serve to find further questions.
+    private ReadOptions standIns = ReadOptions.none();
+
+    private final ReadOptions given;
+
+    private Reading(Unpacked unpacked, ReadOptions given) {
+        this.unpacked = unpacked;
+        this.given = given;
+        Round round = new Round(unpacked.sources(), given);
+        for (int i = 1; ask(round.questions()) && i < ROUNDS_MAX; i++) {
+            round = new Round(unpacked.sources(), suggested().plus(standIns));
+        }
+        last = round;
     }
 
-    /// @throws IllegalArgumentException if a file cannot be read with any options
+    /// Reads all rows of the inputs: twice if there are no questions, else a few times more.
+    ///
+    /// @throws IllegalArgumentException if no option can make an input readable: it has another format, is empty or
+    ///     damaged, or unpacks to more than 200 times its size or 4 GB. The message says what to do.
     public static Reading of(List<Input> inputs, ReadOptions options) {
-        var former = new FileOptions(
-                options.has("donor") ? options.all("donor") : List.of("donor"),
-                options.get("amount").orElse("amount"),
-                value(options, "currency").orElse(new FileOptions.Column("currency")),
-                value(options, "region").orElse(new FileOptions.Column("region")),
-                value(options, "time").orElse(new FileOptions.Unknown()),
-                options.get("id"),
-                options.get("delimiter").map(text -> text.equals("tab") ? '\t' : text.charAt(0)),
-                options.get("charset").map(java.nio.charset.Charset::forName),
-                options.get("decimal").map(text -> DecimalMark.valueOf(constant(text))),
-                options.get("dates").map(text -> DateOrder.valueOf(constant(text))));
-        return new Reading(
-                options,
-                inputs.stream()
-                        .map(input -> DonationFile.open(input.path(), input.name(), former))
-                        .toList());
-    }
-
-    private static String constant(String text) {
-        return text.toUpperCase(java.util.Locale.ROOT).replace('-', '_');
-    }
-
-    private static Optional<FileOptions.Value> value(ReadOptions options, String name) {
-        return options.get(name + "-column")
-                .<FileOptions.Value>map(FileOptions.Column::new)
-                .or(() -> options.get(name).map(FileOptions.Fixed::new));
-    }
-
-    public List<Question> questions() {
-        return List.of();
-    }
-
-    public ReadOptions suggested() {
-        return options;
-    }
-
-    public List<Preview> previews() {
-        return files.stream().map(Reading::preview).toList();
-    }
-
-    private static Preview preview(DonationFile file) {
-        var accounts = new Accounts();
-        try (var all = file.items();
-                var first = file.items()) {
-            all.forEach(accounts::add);
-            return new Preview(
-                    file.name(),
-                    Optional.empty(),
-                    List.of(),
-                    List.of(),
-                    List.of(),
-                    first.filter(FileItem.Donated.class::isInstance).limit(10).toList(),
-                    accounts);
+        if (options.has("time") && options.has("time-column")) {
+            throw new IllegalArgumentException("pass either --time or --time-column, not both");
+        }
+        var unpacked = new Unpacked();
+        try {
+            inputs.forEach(input -> unpacked.add(input.path(), input.name()));
+            return new Reading(unpacked, options);
+        } catch (RuntimeException e) {
+            unpacked.close();
+            throw e;
         }
     }
 
-    public List<DonationFile> files() {
-        return files;
+    /// @return whether there are new answers to try
+    private boolean ask(List<Question> found) {
+        ReadOptions before = answers.plus(standIns);
+        Set<String> set = new HashSet<>();
+        for (Question question : found) {
+            String key = key(question);
+            if (!asked.add(key)) {
+                continue;
+            }
+            Optional<Answer> answer = question.suggested();
+            if (answer.isPresent() && contradicts(answer.get().options())) {
+                if (set.contains(question.file() + question.option())) {
+                    // Two answers of one round set the same option; the next round asks the second again.
+                    asked.remove(key);
+                } else {
+                    questions.add(new Question(
+                            question.file(),
+                            question.option(),
+                            question.text() + " (another file needs another answer; import this one by itself)",
+                            question.choices(),
+                            Optional.empty()));
+                }
+                continue;
+            }
+            questions.add(question);
+            set.add(question.file() + question.option());
+            if (answer.isPresent()) {
+                answers = answers.plus(answer.get().options());
+            } else if (question.option().equals("currency")) {
+                standIns = standIns.with("currency", "EUR");
+            }
+        }
+        return !answers.plus(standIns).equals(before);
     }
 
+    /// The same for a question in each round, though its lines, counts and details change.
+    private static String key(Question question) {
+        return question.file()
+                + question.option()
+                + DETAILS.matcher(question.text()).replaceAll("");
+    }
+
+    private boolean contradicts(ReadOptions answer) {
+        return answer.asMap().entrySet().stream()
+                .anyMatch(option -> !ReadOptions.accumulates(option.getKey())
+                        && !option.getValue().containsAll(answers.all(option.getKey())));
+    }
+
+    /// Everything that has to be answered before the files can be recorded.
+    public List<Question> questions() {
+        return List.copyOf(questions);
+    }
+
+    /// The given options, with the suggested answer to each question that has one.
+    public ReadOptions suggested() {
+        return given.plus(answers);
+    }
+
+    /// How each table is read with the [#suggested] options. Empty while a question has no suggested answer.
+    public List<Preview> previews() {
+        return last.questions().isEmpty() && standIns.asMap().isEmpty() ? last.previews() : List.of();
+    }
+
+    /// The tables: one for each CSV file and each sheet. They can be read until [#close].
+    ///
+    /// @throws IllegalStateException if there are questions
+    public List<DonationFile> files() {
+        if (!questions.isEmpty()) {
+            throw new IllegalStateException("the questions have to be answered first");
+        }
+        return last.files();
+    }
+
+    /// Deletes the temporary files.
     @Override
-    public void close() {}
+    public void close() {
+        unpacked.close();
+    }
 }

@@ -1,128 +1,304 @@
 package dev.pando.donations.files;
 
 import de.siegmar.fastcsv.reader.CsvParseException;
+import dev.pando.donations.files.AmountColumn.TooPrecise;
+import dev.pando.donations.files.CsvRecords.Broken;
+import dev.pando.donations.files.CsvRecords.Item;
+import dev.pando.donations.files.FileItem.Donated;
+import dev.pando.donations.files.FileItem.LeftOut;
+import dev.pando.donations.files.FileItem.Refunded;
+import dev.pando.donations.files.FileItem.Rejected;
+import dev.pando.donations.files.Question.Answer;
+import dev.pando.donations.files.RowFilter.Verdict;
 import dev.pando.donations.files.TableRow.Gift;
-import dev.pando.donations.files.TableRow.Nothing;
-import dev.pando.donations.files.TableRow.Refund;
-import dev.pando.donations.files.TableRow.Rejected;
-import dev.pando.donations.files.TableRow.Total;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
 
-/// Makes donations of the rows of a file.
+/// Makes items of the rows of a file, in one pass.
 ///
-/// @param currency that of all rows, if they have none of their own; so are `region` and `time`
-record RowReader(
-        Layout layout,
-        Columns columns,
-        AmountColumn amounts,
-        TimeColumn times,
-        Optional<CurrencyUnit> currency,
-        Optional<String> region,
-        Optional<Instant> time) {
+/// A row is judged in this order: a rule leaves it out, it is a total, it is malformed, it is a donation or a refund.
+/// A row is never read in part: if one of its cells is invalid, its only item is [Rejected].
+final class RowReader {
 
+    static final String ANONYMOUS = "Anonymous";
+    static final String UNKNOWN_REGION = "unknown";
+
+    private static final String OUTGOING = "money paid out";
     private static final Pattern LINE_END = Pattern.compile("\r\n|\r|\n");
+
+    private final Plan plan;
+    private final Columns columns;
+    private final Findings findings;
+    private final RowFilter filter;
+    private final RowAmounts amounts;
+    private final TotalRows totals;
+    private final List<Integer> debitColumns;
+    private final Optional<Instant> fixedTime;
+    private final boolean negativeIsExpense;
+
+    /// @throws IllegalArgumentException if the option `time` is invalid
+    RowReader(Plan plan, Findings findings) {
+        this.plan = plan;
+        this.findings = findings;
+        columns = plan.columns();
+        filter = plan.filter();
+        amounts = new RowAmounts(plan);
+        totals = new TotalRows(columns, plan.layout().isPresent());
+        debitColumns = plan.header().among(Vocabulary.DEBIT_COLUMN);
+        negativeIsExpense = plan.options().is("negative", "expense");
+        try {
+            fixedTime = plan.options().get("time").flatMap(plan.times()::time);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(plan.file().name() + ": " + e.getMessage() + ". Pass another --time", e);
+        }
+    }
 
     /// What a row is; nothing if it is empty.
     ///
     /// @param parse divides a line into cells
-    Optional<TableRow> read(FileRow row, TotalRows totals, Function<String, List<String>> parse) {
-        if (row.isBlank() || layout.header().isRepeatedBy(row)) {
-            return Optional.empty();
+    List<FileItem> read(Item item, Function<String, List<String>> parse) {
+        FileRow row = item.row();
+        if (item instanceof Broken broken) {
+            totals.addUnreadable();
+            return List.of(new Rejected(row, broken.reason(), Optional.empty(), false));
         }
+        if (row.isBlank() || plan.header().isRepeatedBy(row)) {
+            return List.of();
+        }
+        Verdict verdict = filter.judge(row);
+        Optional<Money> sum = isTooWide(row)
+                ? Optional.empty()
+                : amounts.sum(row).map(amount -> verdict.debit() ? amount.abs().negated() : amount);
+        List<FileItem> items;
         try {
-            return Optional.of(read(row, totals, row.lastLine() > row.line(), parse));
+            items = read(row, verdict, sum, parse);
         } catch (IllegalArgumentException e) {
-            String extent = row.lastLine() > row.line() ? " (the row ends on line " + row.lastLine() + ")" : "";
-            return Optional.of(new Rejected(row, e.getMessage() + extent, e instanceof Doubt));
+            items = List.of(rejected(row, sum, e));
         }
+        count(items.getFirst(), sum);
+        return items;
     }
 
-    private TableRow read(FileRow row, TotalRows totals, boolean spansLines, Function<String, List<String>> parse) {
-        String donor = donor(row);
-        String written = row.cell(columns.amount());
-        if (totals.isTotal(row, donor, written)) {
-            var total = new Total(row, PlainText.of(written), totals.isSum(written));
-            totals.startAgain();
-            return total;
-        }
-        requireWidth(row);
-        if (spansLines && row.cells().stream().anyMatch(cell -> holdsRow(cell, parse))) {
+    private List<FileItem> read(
+            FileRow row, Verdict verdict, Optional<Money> sum, Function<String, List<String>> parse) {
+        if (row.lastLine() > row.line() && row.cells().stream().anyMatch(cell -> holdsRow(cell, parse))) {
             throw new IllegalArgumentException("broken quoting: a quoted cell holds whole rows");
         }
-        if (PlainText.isBlank(donor)) {
-            throw new IllegalArgumentException("donor is blank");
+        Optional<String> reason = isTooWide(row) ? Optional.empty() : leftOut(row, verdict, sum);
+        if (reason.isPresent()) {
+            return List.of(new LeftOut(row, reason.get(), sum));
         }
-        Money amount = amount(row);
-        totals.add(amount.getAmount());
-        if (amount.isZero()) {
-            return new Nothing(row);
+        requireWidth(row);
+        if (verdict.unknown().isPresent()) {
+            int place = verdict.unknown().get();
+            throw MixedColumn.unknown(plan.header(), place, PlainText.of(row.cell(place)), sum);
         }
-        return amount.isNegative() ? new Refund(row, amount.negated()) : gift(row, donor, amount);
+        String donor = donor(row);
+        List<FileItem> items = new ArrayList<>();
+        List<Optional<Money>> all = amounts.all(row);
+        for (int i = 0; i < all.size(); i++) {
+            String suffix = i == 0 ? "" : "/" + (i + 1);
+            all.get(i)
+                    .filter(amount -> !amount.isZero())
+                    .map(amount -> verdict.debit() ? amount.abs().negated() : amount)
+                    .ifPresent(amount -> add(items, row, donor, amount, verdict, suffix));
+        }
+        return items.isEmpty() ? List.of(new LeftOut(row, LeftOut.ZERO, sum)) : items;
     }
 
-    FileItem refund(Refund refund) {
-        Gift gift = gift(refund.row(), donor(refund.row()), refund.amount());
-        return new FileItem.Refunded(
-                gift.row(), gift.donor(), gift.amount(), gift.region(), gift.time(), gift.id(), Optional.empty(), false);
+    /// Why a row is left out as a whole, if it is.
+    private Optional<String> leftOut(FileRow row, Verdict verdict, Optional<Money> sum) {
+        if (verdict.skipped().filter(reason -> !reason.endsWith(" is empty")).isPresent()) {
+            return verdict.skipped();
+        }
+        String written = row.cell(columns.amounts().getFirst());
+        if (sum.isEmpty() && columns.amounts().stream().allMatch(place -> PlainText.isBlank(row.cell(place)))) {
+            if (debitColumns.stream().anyMatch(place -> AmountColumn.isAmount(row.cell(place)))) {
+                return Optional.of(OUTGOING);
+            }
+            if (totals.isAfterTotal() && PlainText.isBlank(columns.donor(row))) {
+                return Optional.of("a line below a total");
+            }
+        }
+        if (isTotal(row, written, sum)) {
+            return Optional.of(totals.summed(written) > 0 ? LeftOut.TOTAL : LeftOut.OTHER_TOTAL);
+        }
+        return verdict.skipped();
     }
 
-    private Gift gift(FileRow row, String donor, Money amount) {
-        return new Gift(
+    private boolean isTotal(FileRow row, String written, Optional<Money> sum) {
+        var verdict = totals.verdict(
+                row,
+                columns.donor(row),
+                written,
+                sum.map(plan.amounts()::asWritten).orElse(null));
+        return switch (verdict) {
+            case DONATION -> false;
+            case TOTAL -> true;
+            case NOTABLE -> {
+                findings.note(row, "read as a donation, though its name or amount resembles a total");
+                yield false;
+            }
+            case LIKELY_TOTAL, LIKELY_DONATION -> {
+                var skip = Answer.of("leave it out as a total", "totals", "skip");
+                var record = Answer.of("record it as a donation", "totals", "record");
+                yield plan.options()
+                        .get("totals")
+                        .orElseThrow(() -> new Doubt(
+                                "totals",
+                                "the row with the amount" + AmountColumn.shown(written)
+                                        + " can be a total or a donation",
+                                "Pass --totals skip or --totals record",
+                                verdict == TotalRows.Verdict.LIKELY_TOTAL
+                                        ? List.of(skip, record)
+                                        : List.of(record, skip),
+                                true))
+                        .equals("skip");
+            }
+        };
+    }
+
+    /// Keeps the sums by which totals are recognised. A total of several amount columns is known by the first.
+    private void count(FileItem item, Optional<Money> sum) {
+        if (item instanceof LeftOut out && out.isTotal()) {
+            totals.startAgain();
+        } else if (sum.isPresent()) {
+            Money amount = columns.amounts().size() == 1
+                    ? sum.get()
+                    : amounts.optional(item.row(), columns.amounts().getFirst())
+                            .orElse(Money.zero(sum.get().getCurrencyUnit()));
+            totals.add(
+                    item.row(),
+                    plan.amounts().asWritten(amount),
+                    amount.getCurrencyUnit().getCode(),
+                    !(item instanceof LeftOut));
+        } else if (item instanceof Rejected) {
+            totals.addUnreadable();
+        }
+    }
+
+    private Rejected rejected(FileRow row, Optional<Money> sum, IllegalArgumentException failure) {
+        if (failure instanceof Doubt doubt) {
+            findings.doubt(row, doubt);
+        } else if (failure instanceof TooPrecise && !plan.options().has("round")) {
+            findings.doubt(
+                    row,
+                    new Doubt(
+                            "round",
+                            String.valueOf(failure.getMessage()),
+                            "Pass --round half-up",
+                            List.of(
+                                    Answer.of("round each amount", "round", "half-up"),
+                                    Answer.of("reject such rows", "round", "reject")),
+                            true));
+        }
+        String extent = row.lastLine() > row.line() ? " (the row ends on line " + row.lastLine() + ")" : "";
+        return new Rejected(row, failure.getMessage() + extent, sum, failure instanceof Doubt);
+    }
+
+    /// @param suffix tells the id of a further amount from that of the first
+    private void add(List<FileItem> items, FileRow row, String donor, Money amount, Verdict verdict, String suffix) {
+        if (negativeIsExpense && amount.isNegative() != verdict.refund()) {
+            items.add(
+                    new LeftOut(row, verdict.refund() ? "a refund of money paid out" : OUTGOING, Optional.of(amount)));
+            return;
+        }
+        String region = region(row);
+        Optional<Instant> time = time(row, columns.time(row), amount).or(() -> fixedTime);
+        if (amount.isNegative() || verdict.refund()) {
+            Optional<String> id = columns.refundId().or(columns::id).flatMap(place -> text(row, place));
+            Optional<String> payment = columns.refundOf().flatMap(place -> text(row, place));
+            items.add(new Refunded(
+                    row,
+                    donor,
+                    amount.abs(),
+                    region,
+                    time,
+                    id.map(text -> text + suffix),
+                    payment.map(text -> text + suffix),
+                    false));
+            return;
+        }
+        Optional<String> id = columns.id().map(place -> id(row.cell(place)) + suffix);
+        Optional<Money> refunded = columns.refunded()
+                .filter(_ -> items.isEmpty())
+                .flatMap(place -> amounts.beside(row, place, amount))
+                .map(Money::abs)
+                .filter(Money::isPositive)
+                .or(() -> Optional.of(amount).filter(_ -> verdict.reversed()));
+        if (refunded.filter(back -> back.isGreaterThan(amount)).isPresent()) {
+            throw new IllegalArgumentException("the refunded amount is more than the amount");
+        }
+        items.add(new Donated(
+                new Gift(row, donor, amount, region, time, id), columns.source().flatMap(place -> text(row, place))));
+        refunded.ifPresent(back -> items.add(new Refunded(
                 row,
                 donor,
-                amount,
-                columns.region()
-                        .map(place -> region(row.cell(place)))
-                        .or(() -> region)
-                        .orElseThrow(),
-                columns.time().map(place -> times.time(row.cell(place))).orElse(time),
-                columns.id().map(place -> id(row.cell(place))));
+                back,
+                region,
+                columns.refundTime()
+                        .flatMap(place -> time(row, row.cell(place), amount))
+                        .or(() -> time),
+                Optional.empty(),
+                id,
+                true)));
     }
 
-    /// Cells that are missing or empty at the end of a row do not matter.
+    private Optional<Instant> time(FileRow row, String text, Money amount) {
+        return plan.times()
+                .time(
+                        text,
+                        columns.zone().map(row::cell).orElse(""),
+                        amount.getCurrencyUnit().equals(CurrencyUnit.USD));
+    }
+
+    private static Optional<String> text(FileRow row, int place) {
+        return Optional.of(row.cell(place).strip()).filter(text -> !text.isEmpty());
+    }
+
+    /// Cells that are empty at the end of a row do not matter.
+    private boolean isTooWide(FileRow row) {
+        int width = plan.shape().width();
+        return row.cells().size() > width
+                && !row.cells().subList(width, row.cells().size()).stream().allMatch(PlainText::isBlank);
+    }
+
     private void requireWidth(FileRow row) {
         int cells = row.cells().size();
-        boolean more = cells > layout.width()
-                && !row.cells().subList(layout.width(), cells).stream().allMatch(PlainText::isBlank);
-        if (more || columns.amount() >= cells) {
+        if (isTooWide(row) || columns.amounts().getFirst() >= cells) {
             throw new IllegalArgumentException(cells + " cells where "
-                    + (layout.header().names().isEmpty() ? "the first row" : "the header") + " has " + layout.width());
+                    + (plan.header().names().isEmpty() ? "the first row" : "the header") + " has "
+                    + plan.shape().width());
         }
     }
 
-    /// One column is taken as it is; the parts of a name from several are put together.
     private String donor(FileRow row) {
-        return columns.donor().size() == 1
-                ? row.cell(columns.donor().getFirst())
-                : columns.donor().stream()
-                        .map(row::cell)
-                        .map(String::strip)
-                        .filter(part -> !PlainText.isBlank(part))
-                        .collect(Collectors.joining(" "));
+        return orDefault(row, columns.donor(row), "donor", ANONYMOUS);
     }
 
-    private Money amount(FileRow row) {
-        CurrencyUnit unit = columns.currency()
-                .map(place -> CurrencyMarks.currency(row.cell(place)))
-                .or(() -> currency)
-                .orElseThrow();
-        return amounts.amount(row.cell(columns.amount()), unit);
+    private String region(FileRow row) {
+        String cell =
+                columns.region().map(place -> PlainText.of(row.cell(place))).orElse("");
+        return orDefault(
+                row, cell.isEmpty() ? plan.options().get("region").orElse("") : cell, "region", UNKNOWN_REGION);
     }
 
-    private static String region(String cell) {
-        String region = PlainText.of(cell);
-        if (region.isEmpty()) {
-            throw new IllegalArgumentException("region is blank");
+    private String orDefault(FileRow row, String text, String what, String otherwise) {
+        if (!PlainText.isBlank(text)) {
+            return text;
         }
-        return region;
+        if (columns.rejectsAnonymous()) {
+            throw new IllegalArgumentException(what + " is blank");
+        }
+        findings.note(row, "no " + what + ", read as " + otherwise);
+        return otherwise;
     }
 
     private static String id(String cell) {
@@ -148,7 +324,8 @@ record RowReader(
         try {
             var row = new FileRow(0, 0, line, parse.apply(line));
             requireWidth(row);
-            return !PlainText.isBlank(donor(row)) && AmountColumn.isNumber(row.cell(columns.amount()));
+            return !PlainText.isBlank(columns.donor(row))
+                    && AmountColumn.isNumber(row.cell(columns.amounts().getFirst()));
         } catch (CsvParseException | IllegalArgumentException _) {
             return false;
         }

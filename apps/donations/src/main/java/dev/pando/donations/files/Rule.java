@@ -1,9 +1,10 @@
 package dev.pando.donations.files;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A condition on a column, as the options `where`, `skip` and `refund-where` state it: `Status=Paid|Refunded`,
+/// A condition on a column, as options such as `where` and `skip` state it: `Status=Paid|Refunded`,
 /// `Type!=*Hold*`. Case does not matter.
 ///
 /// @param patterns folded, each cut at its wildcards
@@ -12,7 +13,8 @@ record Rule(String column, boolean negated, List<List<String>> patterns) {
     static Rule of(String text) {
         int equals = text.indexOf('=');
         boolean negated = equals > 0 && text.charAt(equals - 1) == '!';
-        String column = text.substring(0, Math.max(0, negated ? equals - 1 : equals)).strip();
+        String column =
+                text.substring(0, Math.max(0, negated ? equals - 1 : equals)).strip();
         if (column.isEmpty()) {
             throw new IllegalArgumentException("expected COLUMN=VALUE, such as Status=Paid");
         }
@@ -24,9 +26,11 @@ record Rule(String column, boolean negated, List<List<String>> patterns) {
                         .toList());
     }
 
-    static String checked(String text) {
-        var _ = of(text);
-        return text;
+    /// The rule that matches these cells of a column.
+    static String text(String column, Collection<String> cells) {
+        return column + "="
+                + String.join(
+                        "|", cells.stream().map(cell -> cell.replace('|', '*')).toList());
     }
 
     /// @param value folded

@@ -17,7 +17,8 @@ import java.util.Optional;
 /// UTF-8.
 ///
 /// @param name what messages call it
-record TextFile(Path path, String name, Charset charset) {
+/// @param isSheet whether it is the sheet of a workbook, converted to CSV
+record TextFile(Path path, String name, Charset charset, boolean isSheet) {
 
     private static final int HEAD = 1_024;
     private static final int ZEROS_PART = 8;
@@ -32,30 +33,29 @@ record TextFile(Path path, String name, Charset charset) {
             new Signature("fffe", StandardCharsets.UTF_16LE),
             new Signature("feff", StandardCharsets.UTF_16BE));
 
-    /// ZIP, which the files of today's spreadsheet programs are, and the one of Excel's older files.
-    private static final List<String> WORKBOOKS = List.of("504b0304", "d0cf11e0");
-
     /// @throws IllegalArgumentException if it cannot be read, or is no text
     static TextFile of(Path path, String name, Optional<Charset> charset) {
+        byte[] head = head(path, name);
+        String bytes = HexFormat.of().formatHex(head);
+        Charset found = MARKS.stream()
+                .filter(mark -> bytes.startsWith(mark.bytes()))
+                .map(Signature::charset)
+                .findFirst()
+                .or(() -> charset)
+                .orElseGet(() -> unmarked(head));
+        OtherFormats.refuse(name, bytes, new String(head, found));
+        return new TextFile(path, name, found, false);
+    }
+
+    /// The first bytes of a file.
+    ///
+    /// @throws IllegalArgumentException if it cannot be read
+    static byte[] head(Path path, String name) {
         if (Files.isDirectory(path)) {
             throw new IllegalArgumentException(name + ": is a directory. Pass a CSV file");
         }
         try (InputStream in = Files.newInputStream(path)) {
-            byte[] head = in.readNBytes(HEAD);
-            String bytes = HexFormat.of().formatHex(head);
-            if (WORKBOOKS.stream().anyMatch(bytes::startsWith)) {
-                throw new IllegalArgumentException(
-                        name + ": is a workbook. Save it as CSV, in Excel as \"CSV UTF-8\", and pass that file");
-            }
-            return new TextFile(
-                    path,
-                    name,
-                    MARKS.stream()
-                            .filter(mark -> bytes.startsWith(mark.bytes()))
-                            .map(Signature::charset)
-                            .findFirst()
-                            .or(() -> charset)
-                            .orElseGet(() -> unmarked(head)));
+            return in.readNBytes(HEAD);
         } catch (NoSuchFileException _) {
             throw new IllegalArgumentException(name + ": no such file. Pass the path of a CSV file");
         } catch (AccessDeniedException _) {

@@ -1,10 +1,15 @@
 package dev.pando.donations.files;
 
+import dev.pando.donations.files.Question.Answer;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -15,7 +20,11 @@ final class TimeColumn {
     private static final List<DateOrder> ORDERS =
             List.of(DateOrder.DAY_FIRST, DateOrder.MONTH_FIRST, DateOrder.YEAR_FIRST);
 
+    private static final int LIKELY_FROM = 1995;
+
     private final Optional<DateOrder> given;
+    private final Optional<ZoneId> zone;
+    private final Optional<String> calendar;
 
     /// The orders in which each date that was seen can be read.
     private final List<DateOrder> possible = new ArrayList<>(ORDERS);
@@ -26,7 +35,14 @@ final class TimeColumn {
     private final Set<String> lastNumbers = new HashSet<>();
 
     TimeColumn(Optional<DateOrder> given) {
+        this(given, Optional.empty(), Optional.empty());
+    }
+
+    /// @param zone of times that name none; UTC if it is empty
+    TimeColumn(Optional<DateOrder> given, Optional<ZoneId> zone, Optional<String> calendar) {
         this.given = given;
+        this.zone = zone;
+        this.calendar = calendar;
     }
 
     /// Takes a cell as evidence, before any is read.
@@ -52,11 +68,17 @@ final class TimeColumn {
                         ORDERS.stream().anyMatch(order -> written.date(order).isPresent()));
     }
 
+    Optional<Instant> time(String cell) {
+        return time(cell, "", false);
+    }
+
     /// The time; nothing if the cell is empty.
     ///
+    /// @param zoneCell the row's time zone, if it has a column for it
+    /// @param american whether to suggest that the month comes first
     /// @throws Doubt if the cell has two meanings
     /// @throws IllegalArgumentException if it has none
-    Optional<Instant> time(String cell) {
+    Optional<Instant> time(String cell, String zoneCell, boolean american) {
         String text = PlainText.of(cell);
         if (text.isEmpty() || text.equals("-") || text.startsWith("0000-00-00")) {
             return Optional.empty();
@@ -64,10 +86,16 @@ final class TimeColumn {
         Optional<Instant> excel = WrittenTime.excel(text);
         if (excel.isPresent()) {
             if (given.isPresent() && given.get() == DateOrder.EXCEL) {
-                return excel;
+                return excel.map(time -> time.atZone(ZoneOffset.UTC)
+                        .withZoneSameLocal(zone(zoneCell))
+                        .toInstant());
             }
             throw new Doubt(
-                    "time '" + text + "' looks like a number of days. If Excel made the file, pass --dates excel");
+                    "dates",
+                    "time '" + text + "' looks like a number of days",
+                    "If Excel made the file, pass --dates excel",
+                    List.of(Answer.of("it is " + excel.get(), "dates", "excel")),
+                    true);
         }
         WrittenTime written = WrittenTime.of(text).orElseThrow(() -> noTime());
         List<LocalDate> dates = orders().stream()
@@ -77,13 +105,67 @@ final class TimeColumn {
         if (dates.isEmpty()) {
             throw noTime();
         }
+        List<DateOrder> fitting = orders().stream()
+                .filter(order -> written.date(order).isPresent())
+                .toList();
         if (dates.size() > 1) {
-            throw new Doubt("time '" + text + "' can be "
-                    + String.join(
-                            " or ", dates.stream().map(LocalDate::toString).toList())
-                    + ". Pass --dates day-first, month-first or year-first");
+            throw new Doubt(
+                    "dates",
+                    "time '" + text + "' can be "
+                            + String.join(
+                                    " or ",
+                                    dates.stream().map(LocalDate::toString).toList()),
+                    "Pass --dates day-first, month-first or year-first",
+                    fitting.stream()
+                            .sorted(Comparator.comparing(order -> american && order != DateOrder.MONTH_FIRST))
+                            .map(order -> Answer.of(
+                                    "it is " + written.date(order).orElseThrow(),
+                                    "dates",
+                                    order.name().toLowerCase(Locale.ROOT).replace('_', '-')))
+                            .toList(),
+                    true);
         }
-        return Optional.of(written.at(dates.getFirst()));
+        requireCalendar(written.calendar(fitting.getFirst()), text, dates.getFirst());
+        return Optional.of(dates.getFirst()
+                .atTime(written.time())
+                .atZone(zone(written.zone().isEmpty() ? zoneCell : written.zone()))
+                .toInstant());
+    }
+
+    private void requireCalendar(String written, String text, LocalDate date) {
+        if (written.equals("gregorian") || calendar.equals(Optional.of(written))) {
+            return;
+        }
+        if (calendar.isPresent()) {
+            throw new IllegalArgumentException("time '" + text + "' is not in the " + calendar.get() + " calendar");
+        }
+        // Today's years of the Solar Hijri calendar, which the JDK lacks, are lunar years of the 1980s.
+        boolean likely = date.getYear() >= LIKELY_FROM;
+        throw new Doubt(
+                "calendar",
+                "time '" + text + "' has no Gregorian year"
+                        + (likely ? "" : "; a Solar Hijri date has to be converted in the file"),
+                "Pass --calendar " + written + " if it is " + date,
+                List.of(Answer.of("it is " + date, "calendar", written)),
+                likely);
+    }
+
+    private ZoneId zone(String name) {
+        if (PlainText.isBlank(name)) {
+            return zone.orElse(ZoneOffset.UTC);
+        }
+        return Zones.find(name)
+                .or(() -> zone)
+                .orElseThrow(() -> new Doubt(
+                        "zone",
+                        Zones.isAmbiguous(name)
+                                ? "time zone " + PlainText.of(name).toUpperCase(Locale.ROOT) + " has several meanings"
+                                : "the time zone is not known",
+                        "Pass --zone ZONE, such as Asia/Kolkata",
+                        Zones.meanings(name).stream()
+                                .map(id -> Answer.of(id, "zone", id))
+                                .toList(),
+                        true));
     }
 
     private List<DateOrder> orders() {

@@ -1,147 +1,211 @@
 package dev.pando.donations.files;
 
+import dev.pando.donations.files.TotalLabels.Use;
 import java.math.BigDecimal;
-import java.util.Locale;
-import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/// Tells the rows that add up others from donations.
+/// Distinguishes the rows that add up others from donations, in one pass over a file.
+///
+/// A label alone does not decide, since donors are named Suma or Total, and nor does a missing name. Three things
+/// count: the label, whether the amount is a sum of the rows above, and whether the row has the details that the
+/// row before it has, such as a date. Where they disagree, the user is asked.
 final class TotalRows {
 
-    private static final Set<String> LABELS = Set.of(
-            "total",
-            "totals",
-            "grand total",
-            "overall total",
-            "subtotal",
-            "sub total",
-            "sub-total",
-            "sum",
-            "sum total",
-            "summe",
-            "gesamt",
-            "gesamtsumme",
-            "gesamtbetrag",
-            "endsumme",
-            "zwischensumme",
-            "insgesamt",
-            "total général",
-            "total general",
-            "somme",
-            "sous-total",
-            "total geral",
-            "soma",
-            "suma",
-            "suma total",
-            "totale",
-            "somma",
-            "subtotale",
-            "totaal",
-            "subtotaal",
-            "totalt",
-            "summa",
-            "sum totalt",
-            "i alt",
-            "yhteensä",
-            "razem",
-            "ogółem",
-            "łącznie",
-            "celkem",
-            "součet",
-            "spolu",
-            "összesen",
-            "mindösszesen",
-            "toplam",
-            "genel toplam",
-            "итого",
-            "всего",
-            "сумма",
-            "разом",
-            "всього",
-            "усього",
-            "сума",
-            "σύνολο",
-            "المجموع",
-            "الإجمالي",
-            "סה\"כ",
-            "合計",
-            "小計",
-            "総計",
-            "合计",
-            "总计",
-            "小计",
-            "합계",
-            "총계",
-            "jumlah",
-            "tổng",
-            "tổng cộng",
-            "รวม",
-            "कुल");
-
-    /// Few donors begin with one of these.
-    private static final Set<String> FIRST_WORDS =
-            LABELS.stream().map(TotalRows::firstWord).collect(Collectors.toUnmodifiableSet());
-
-    /// Colons, years, and the currency in `Total (EUR)`.
-    private static final Pattern DECORATION =
-            Pattern.compile("\\([^)]*\\)|\\b(?:eur|usd|gbp|chf|aud|cad|inr)\\b|[^\\p{L}\\p{M}\"' -]+|[ -]+$");
-
-    private BigDecimal all = BigDecimal.ZERO;
-    private BigDecimal sinceLast = BigDecimal.ZERO;
-
-    /// Adds a donation or, less than zero, a refund.
-    void add(BigDecimal amount) {
-        all = all.add(amount);
-        sinceLast = sinceLast.add(amount);
+    enum Verdict {
+        DONATION,
+        /// A donation that the user should look at.
+        NOTABLE,
+        TOTAL,
+        LIKELY_TOTAL,
+        LIKELY_DONATION
     }
 
-    /// Whether a row adds up rows above it: it says so, or it has no donor and their sum.
-    boolean isTotal(FileRow row, String donor, String amount) {
-        if (isLabel(donor)) {
-            return true;
+    /// So many rows rarely add up to the next one by coincidence.
+    private static final int ROWS_BEYOND_COINCIDENCE = 3;
+
+    private static final class Sum {
+        private BigDecimal amount = BigDecimal.ZERO;
+        private long rows;
+
+        void add(BigDecimal more) {
+            amount = amount.add(more);
+            rows++;
         }
-        return PlainText.isBlank(donor)
-                ? row.cells().stream().anyMatch(TotalRows::isLabel) || isSum(amount)
-                : beginsAsLabel(donor) && isSum(amount);
     }
 
-    /// Whether an amount is the sum of the rows above, or of those since the last total.
-    boolean isSum(String amount) {
-        return Stream.of(all, sinceLast)
-                .filter(sum -> sum.signum() != 0)
-                .anyMatch(sum -> AmountColumn.canBe(amount, sum));
+    private final Columns columns;
+    private final boolean generated;
+
+    /// People total different things: all rows, the valid ones, those without refunds, those of one currency.
+    private final Map<String, Sum> all = new HashMap<>();
+
+    private final Map<String, Sum> sinceLast = new HashMap<>();
+    private BigDecimal largest = BigDecimal.ZERO;
+    private boolean incomplete;
+    private boolean afterTotal;
+    private @Nullable FileRow previous;
+
+    /// @param generated whether a program wrote the file, so that a row with an id is a payment whatever its name
+    TotalRows(Columns columns, boolean generated) {
+        this.generated = generated;
+        this.columns = columns;
     }
 
-    /// To be told after each total.
+    /// Adds a row that is no total.
+    ///
+    /// @param amount as it is written
+    /// @param counts whether the row is a donation or a refund
+    void add(FileRow row, BigDecimal amount, String currency, boolean counts) {
+        add("every", amount);
+        if (counts) {
+            add("valid", amount);
+            add(currency, amount);
+            if (amount.signum() > 0) {
+                add("gross", amount);
+            }
+            largest = largest.max(amount);
+            previous = row;
+        }
+        afterTotal = false;
+    }
+
+    private void add(String kind, BigDecimal amount) {
+        all.computeIfAbsent(kind, _ -> new Sum()).add(amount);
+        sinceLast.computeIfAbsent(kind, _ -> new Sum()).add(amount);
+    }
+
+    /// Notes a row whose amount cannot be read, so that the sums are too small.
+    void addUnreadable() {
+        incomplete = true;
+    }
+
+    /// To be called after each total.
     void startAgain() {
-        sinceLast = BigDecimal.ZERO;
+        sinceLast.clear();
+        largest = BigDecimal.ZERO;
+        afterTotal = true;
     }
 
-    private static String firstWord(String text) {
-        int begin = 0;
-        while (begin < text.length() && !Character.isLetter(text.charAt(begin))) {
-            begin++;
+    /// Whether no row with an amount has come since the last total.
+    boolean isAfterTotal() {
+        return afterTotal;
+    }
+
+    /// How many rows above add up to an amount; 0 if none do.
+    long summed(String amount) {
+        return Math.max(summed(all, amount), summed(sinceLast, amount));
+    }
+
+    private static long summed(Map<String, Sum> sums, String amount) {
+        return sums.values().stream()
+                .filter(sum -> sum.amount.signum() != 0 && AmountColumn.canBe(amount, sum.amount))
+                .mapToLong(sum -> sum.rows)
+                .max()
+                .orElse(0);
+    }
+
+    /// @param value the amount as it is written; null if it cannot be read
+    Verdict verdict(FileRow row, String donor, String amount, @Nullable BigDecimal value) {
+        boolean large = value == null || value.compareTo(largest) >= 0;
+        if ((generated || PlainText.isBlank(donor)) && hasId(row)) {
+            return Verdict.DONATION;
         }
-        int end = begin;
-        while (end < text.length() && Character.isLetter(text.charAt(end))) {
-            end++;
+        if (PlainText.isBlank(donor)) {
+            return nameless(row, amount, large && value != null);
         }
-        return text.substring(begin, end).toLowerCase(Locale.ROOT);
+        if (Vocabulary.BALANCE.has(donor)) {
+            return Verdict.TOTAL;
+        }
+        Use use = TotalLabels.use(donor);
+        if (use == Use.NONE) {
+            return value != null && large ? unlabelled(row, value) : Verdict.DONATION;
+        }
+        long summed = summed(amount);
+        if (use == Use.LABEL || summed > 1 || (summed == 1 && use != Use.NAME && !hasDetails(row))) {
+            return Verdict.TOTAL;
+        }
+        if (isEmptier(row) && (use == Use.COMPANY || !hasDetails(row))) {
+            return use == Use.COMPANY ? Verdict.TOTAL : Verdict.LIKELY_TOTAL;
+        }
+        if (use == Use.COMPANY && large) {
+            return hasDetails(row) ? Verdict.LIKELY_DONATION : value == null ? Verdict.TOTAL : Verdict.LIKELY_TOTAL;
+        }
+        return incomplete && large && !hasDetails(row) ? Verdict.LIKELY_TOTAL : Verdict.NOTABLE;
+    }
+
+    private boolean hasId(FileRow row) {
+        return columns.id()
+                .map(row::cell)
+                .filter(id -> !PlainText.isBlank(id) && !isLabel(id))
+                .isPresent();
+    }
+
+    private Verdict nameless(FileRow row, String amount, boolean large) {
+        if (row.cells().stream().anyMatch(TotalRows::isLabel)) {
+            return Verdict.TOTAL;
+        }
+        long summed = summed(amount);
+        if (row.cells().stream().anyMatch(cell -> TotalLabels.use(cell) != Use.NONE)) {
+            return summed > 0 ? Verdict.TOTAL : large ? Verdict.LIKELY_TOTAL : Verdict.DONATION;
+        }
+        if (hasDetails(row)) {
+            return summed < 2 ? Verdict.DONATION : isEmptier(row) ? Verdict.LIKELY_TOTAL : Verdict.LIKELY_DONATION;
+        }
+        if (summed > 0) {
+            return summed > 1 || isEmptier(row) ? Verdict.TOTAL : Verdict.LIKELY_DONATION;
+        }
+        if (!large || columns.rejectsAnonymous()) {
+            return Verdict.DONATION;
+        }
+        return isEmptier(row) || incomplete ? Verdict.LIKELY_TOTAL : Verdict.LIKELY_DONATION;
+    }
+
+    /// A total may have its label in another column, or in a language that is not known here.
+    private Verdict unlabelled(FileRow row, BigDecimal value) {
+        long summed = Math.max(exactly(all, value), exactly(sinceLast, value));
+        if (summed < 2) {
+            return Verdict.DONATION;
+        }
+        if (row.cells().stream().anyMatch(TotalRows::isLabel)) {
+            return Verdict.TOTAL;
+        }
+        if (isEmptier(row) && !hasDetails(row)) {
+            return Verdict.LIKELY_TOTAL;
+        }
+        return summed >= ROWS_BEYOND_COINCIDENCE && !hasDetails(row) ? Verdict.NOTABLE : Verdict.DONATION;
+    }
+
+    private static long exactly(Map<String, Sum> sums, BigDecimal value) {
+        Sum sum = sums.get("valid");
+        return sum != null && sum.amount.compareTo(value) == 0 ? sum.rows : 0;
     }
 
     private static boolean isLabel(String cell) {
-        return FIRST_WORDS.contains(firstWord(cell))
-                && LABELS.contains(
-                        PlainText.of(DECORATION.matcher(PlainText.folded(cell)).replaceAll("")));
+        Use use = TotalLabels.use(cell);
+        return use == Use.LABEL || use == Use.COMPANY || Vocabulary.BALANCE.has(cell);
     }
 
-    private static boolean beginsAsLabel(String donor) {
-        if (!FIRST_WORDS.contains(firstWord(donor))) {
-            return false;
-        }
-        String folded = PlainText.folded(donor);
-        return LABELS.stream().anyMatch(label -> folded.startsWith(label + " "));
+    /// Whether a row has a date or a text of its own. Totals have numbers, and perhaps a currency and a region.
+    private boolean hasDetails(FileRow row) {
+        return IntStream.range(0, row.cells().size())
+                .filter(place -> !columns.isOfTotals(place))
+                .mapToObj(row::cell)
+                .anyMatch(cell -> !PlainText.isBlank(cell)
+                        && CurrencyMarks.find(cell).isEmpty()
+                        && (!AmountColumn.isAmount(cell) || TimeColumn.isTime(cell)));
+    }
+
+    /// Whether a row fills fewer cells than the donation before it, apart from the donor's.
+    private boolean isEmptier(FileRow row) {
+        return previous != null && filled(row) < filled(previous);
+    }
+
+    private long filled(FileRow row) {
+        return IntStream.range(0, row.cells().size())
+                .filter(place -> !columns.donor().contains(place) && !PlainText.isBlank(row.cell(place)))
+                .count();
     }
 }

@@ -13,14 +13,14 @@ record WrittenNumber(boolean negative, String before, String digits, int exponen
 
     private static final int LENGTH_MAX = 60;
     private static final String LETTER = "[\\p{L}\\p{M}]";
-    private static final String MARK = "[\\p{L}\\p{M}\\p{Sc}]+(?:\\." + LETTER + "+)*(?:(?<=" + LETTER + ")[./])?";
+    private static final String MARK = "[\\p{L}\\p{M}\\p{Sc}\\\\]+(?:\\." + LETTER + "+)*(?:(?<=" + LETTER + ")[./])?";
     private static final Pattern SHAPE =
             Pattern.compile("(?<open>\\()? ?(?<sign>[-+])? ?(?<before>" + MARK + ")? ?(?<second>[-+])? ?"
                     + "(?<digits>[.,]?[0-9](?:[0-9.,' ]*[0-9])?)(?:[eE](?<exponent>[+-]?[0-9]{1,2}))?"
                     + " ?(?<third>-)? ?(?<after>" + MARK + ")? ?(?<fourth>-)? ?(?<close>\\))?");
 
-    /// `10,-` is a round amount in some countries, and no negative one.
-    private static final Pattern NO_DECIMALS = Pattern.compile("(?<=[0-9])[.,]--?(?![0-9])");
+    /// `10,-` and, in South Asia, `10/-` are round amounts, not negative ones.
+    private static final Pattern NO_DECIMALS = Pattern.compile("(?<=[0-9])(?:[.,]--?| ?/[-=])(?![0-9])");
 
     /// How accountants' formats show nothing: `$ -`.
     private static final Pattern NOTHING = Pattern.compile("(?:" + MARK + ")? ?- ?(?:" + MARK + ")?");

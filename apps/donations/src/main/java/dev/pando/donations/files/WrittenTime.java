@@ -5,10 +5,13 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.time.chrono.HijrahDate;
+import java.time.chrono.ThaiBuddhistDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,18 +21,30 @@ import java.util.regex.Pattern;
 /// @param month the one that is a name
 /// @param separator what stands between the numbers
 /// @param time midnight if there is none
-/// @param offset UTC if there is none
-record WrittenTime(List<String> numbers, Optional<Integer> month, char separator, LocalTime time, ZoneOffset offset) {
+/// @param zone an offset or the name of a time zone; empty if there is none
+record WrittenTime(List<String> numbers, Optional<Integer> month, char separator, LocalTime time, String zone) {
 
     private static final int LENGTH_MAX = 80;
     private static final int CENTURY_FROM = 1970;
     private static final int YEAR_LENGTH = 4;
     private static final Pattern COMPACT = Pattern.compile("[0-9]{8}");
+    private static final int HEISEI_FROM = 1989;
+    private static final int REIWA_FROM = 2019;
     private static final int NOON = 12;
 
     private static final Pattern TIME = Pattern.compile("(?:(?<=[0-9])t|,?"
             + " )(?<hour>[0-9]{1,2})[:.h](?<minute>[0-9]{2})(?::(?<second>[0-9]{2}))?(?:[.,](?<fraction>[0-9]{1,9}))?"
-            + " ?(?<half>[ap]\\.? ?m\\.?)? ?(?:(?<utc>z|utc|gmt)|(?<offset>[+-][0-9]{2}(?::?[0-9]{2})?))?$");
+            + " ?(?<half>[ap]\\.? ?m\\.?)? ?"
+            + "\\(?(?<zone>(?:utc|gmt)? ?[+-][0-9]{1,2}(?::?[0-9]{2})?|[a-z]{1,4}|[a-z]+/[a-z_/-]+)?\\)?$");
+
+    /// Years that are no Gregorian years of a donation. Thai dates are also written with the last two digits.
+    private static final Pattern HIJRI_YEAR = Pattern.compile("1[34][0-9]{2}");
+
+    private static final Pattern BUDDHIST_YEAR = Pattern.compile("2[56][0-9]{2}|6[0-9]");
+    private static final int BUDDHIST_CENTURY = 2500;
+
+    /// `令和7年` or `R7.`: the seventh year of an era, whose first year is written `元`.
+    private static final Pattern JAPANESE_YEAR = Pattern.compile("^(令和|平成|[rh]) ?([0-9]{1,2}|元)(?=[-./])");
 
     private static final Pattern NUMBERS = Pattern.compile("([0-9]{1,4})([-./ ]) ?([0-9]{1,2})\\2 ?([0-9]{1,4})[./]?");
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{M}]+|[0-9]+");
@@ -46,13 +61,16 @@ record WrittenTime(List<String> numbers, Optional<Integer> month, char separator
         String folded = text.toLowerCase(Locale.ROOT)
                 .replace('年', '-')
                 .replace('月', '-')
-                .replace("日", "");
+                .replace("日", "")
+                .replace("هـ", "")
+                .strip();
+        folded = JAPANESE_YEAR.matcher(folded).replaceFirst(WrittenTime::gregorianYear);
         Matcher time = TIME.matcher(folded);
         boolean mayHaveTime = folded.indexOf(' ') > 0 || folded.indexOf('t') > 0;
         try {
             return mayHaveTime && time.find()
-                    ? date(folded.substring(0, time.start()).strip(), timeOfDay(time), offset(time))
-                    : date(folded, LocalTime.MIDNIGHT, ZoneOffset.UTC);
+                    ? date(folded.substring(0, time.start()).strip(), timeOfDay(time), zone(time))
+                    : date(folded, LocalTime.MIDNIGHT, "");
         } catch (DateTimeException _) {
             return Optional.empty();
         }
@@ -75,11 +93,20 @@ record WrittenTime(List<String> numbers, Optional<Integer> month, char separator
                 Integer.parseInt((fraction + "00000000").substring(0, 9)));
     }
 
-    private static ZoneOffset offset(Matcher time) {
-        return time.group("offset") == null ? ZoneOffset.UTC : ZoneOffset.of(time.group("offset"));
+    private static String gregorianYear(MatchResult era) {
+        int first = era.group(1).equals("令和") || era.group(1).equals("r") ? REIWA_FROM : HEISEI_FROM;
+        return String.valueOf(first + (era.group(2).equals("元") ? 0 : Integer.parseInt(era.group(2)) - 1));
     }
 
-    private static Optional<WrittenTime> date(String text, LocalTime time, ZoneOffset offset) {
+    private static String zone(Matcher time) {
+        String zone = Optional.ofNullable(time.group("zone")).orElse("");
+        if (!zone.isEmpty() && Zones.find(zone).isEmpty() && !Zones.isAmbiguous(zone)) {
+            throw new DateTimeException("no time zone");
+        }
+        return zone;
+    }
+
+    private static Optional<WrittenTime> date(String text, LocalTime time, String zone) {
         Matcher numbers = NUMBERS.matcher(text);
         if (numbers.matches()) {
             return Optional.of(new WrittenTime(
@@ -87,16 +114,16 @@ record WrittenTime(List<String> numbers, Optional<Integer> month, char separator
                     Optional.empty(),
                     numbers.group(2).charAt(0),
                     time,
-                    offset));
+                    zone));
         }
         if (COMPACT.matcher(text).matches()) {
-            return Optional.of(new WrittenTime(List.of(text), Optional.empty(), ' ', time, offset));
+            return Optional.of(new WrittenTime(List.of(text), Optional.empty(), ' ', time, zone));
         }
-        return named(text, time, offset);
+        return named(text, time, zone);
     }
 
     /// Two numbers and the name of a month; words such as "Tuesday", "de" and "th" say nothing more.
-    private static Optional<WrittenTime> named(String text, LocalTime time, ZoneOffset offset) {
+    private static Optional<WrittenTime> named(String text, LocalTime time, String zone) {
         List<String> numbers = new ArrayList<>();
         List<Integer> months = new ArrayList<>();
         Matcher words = WORD.matcher(text);
@@ -109,7 +136,7 @@ record WrittenTime(List<String> numbers, Optional<Integer> month, char separator
         }
         boolean fits = numbers.size() == 2 && months.stream().distinct().count() == 1;
         return fits
-                ? Optional.of(new WrittenTime(numbers, Optional.of(months.getFirst()), ' ', time, offset))
+                ? Optional.of(new WrittenTime(numbers, Optional.of(months.getFirst()), ' ', time, zone))
                 : Optional.empty();
     }
 
@@ -127,8 +154,18 @@ record WrittenTime(List<String> numbers, Optional<Integer> month, char separator
         return numbers.stream().allMatch(number -> number.length() <= 2) && month.isEmpty();
     }
 
-    Instant at(LocalDate date) {
-        return date.atTime(time).toInstant(offset);
+    /// The calendar of the year, as the option `calendar` names it.
+    String calendar(DateOrder order) {
+        if (numbers.size() == 1) {
+            return "gregorian";
+        }
+        boolean yearFirst =
+                numbers.getFirst().length() == YEAR_LENGTH || (order == DateOrder.YEAR_FIRST && hasShortYear());
+        String year = yearFirst ? numbers.getFirst() : numbers.getLast();
+        if (HIJRI_YEAR.matcher(year).matches()) {
+            return "hijri";
+        }
+        return BUDDHIST_YEAR.matcher(year).matches() ? "buddhist" : "gregorian";
     }
 
     private LocalDate named() {
@@ -180,6 +217,13 @@ record WrittenTime(List<String> numbers, Optional<Integer> month, char separator
             throw new DateTimeException("no date");
         }
         int number = Integer.parseInt(year);
+        if (HIJRI_YEAR.matcher(year).matches()) {
+            return LocalDate.from(HijrahDate.of(number, month, Integer.parseInt(day)));
+        }
+        if (BUDDHIST_YEAR.matcher(year).matches()) {
+            int whole = year.length() == 2 ? BUDDHIST_CENTURY + number : number;
+            return LocalDate.from(ThaiBuddhistDate.of(whole, month, Integer.parseInt(day)));
+        }
         if (year.length() == 2) {
             number += CENTURY_FROM / 100 * 100;
             number += number < CENTURY_FROM ? 100 : 0;

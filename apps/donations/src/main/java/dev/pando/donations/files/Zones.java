@@ -4,18 +4,19 @@ import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Time zones as files name them: `Europe/Berlin`, `PDT`, `GMT+01:00`.
 final class Zones {
 
-    /// India, Ireland or Israel; North America, China or Cuba; the Atlantic or Arabia.
-    private static final Set<String> AMBIGUOUS = Set.of("ist", "ast");
+    private static final Map<String, List<String>> AMBIGUOUS = Map.of(
+            "ist", List.of("Asia/Kolkata", "Europe/Dublin", "Asia/Jerusalem"),
+            "ast", List.of("America/Halifax", "Asia/Riyadh"));
 
     /// An abbreviation states an offset, whatever the date. The JDK maps some to regions, and `BST` to Bangladesh.
     /// `CST` is read as in PayPal's files, for North America.
@@ -23,7 +24,8 @@ final class Zones {
         z utc ut gmt wet=+00 bst west cet mez wat=+01 cest mesz eet sast cat=+02 eest msk eat trt idt=+03 gst=+04 \
         pkt=+05 npt=+05:45 ict wib=+07 sgt hkt myt pht awst wita=+08 jst kst wit=+09 acst=+09:30 aest=+10 \
         acdt=+10:30 aedt=+11 nzst=+12 nzdt=+13 ndt=-02:30 adt brt art=-03 nst=-03:30 edt=-04 est cdt cot=-05 \
-        cst mdt=-06 mst pdt=-07 pst akdt=-08 akst=-09 hst=-10""";
+        cst mdt=-06 mst pdt=-07 pst akdt=-08 akst=-09 hst=-10\
+        """;
 
     private static final Pattern OFFSET = Pattern.compile("(?:utc|gmt)? ?([+-])([0-9]{1,2})(?::?([0-9]{2}))?");
     private static final Map<String, ZoneId> NAMES = names();
@@ -60,7 +62,12 @@ final class Zones {
     }
 
     static boolean isAmbiguous(String text) {
-        return AMBIGUOUS.contains(PlainText.folded(text));
+        return !meanings(text).isEmpty();
+    }
+
+    /// The regions that share an abbreviation; none if it has one meaning, or is unknown.
+    static List<String> meanings(String text) {
+        return AMBIGUOUS.getOrDefault(PlainText.folded(text), List.of());
     }
 
     static ZoneId named(String text) {

@@ -1,13 +1,17 @@
-/// Reads files of donations as people, spreadsheets and other programs save them.
+/// Reads files of donations as people, spreadsheets and payment providers save them, and accounts for every row.
 ///
-/// Start with [DonationFile], which gives a [TableRow] for each row. [FileOptions] says what the user knows about the
-/// file; the rest is found out, or refused with a message that names the option which decides.
+/// Start with [Reading]. It takes files and [ReadOptions], and gives either [Question]s or a [DonationFile] for each
+/// table, whose rows are [FileItem]s. A [Preview] shows how a table is read, and [Accounts] add its items up.
 ///
-/// - From bytes to cells: `TextFile` finds the encoding, `LineReader` and `StrictDecoder` cut lines, `CsvRecords` cuts
-///   cells, and `Layout` finds the delimiter and the [header][Header].
-/// - From cells to donations: `RowReader` reads a row with its `Columns`. `AmountColumn` and `TimeColumn` look at their
-///   whole column first; `WrittenNumber`, `WrittenTime`, `MonthNames` and `CurrencyMarks` read one cell. `TotalRows`
-///   finds rows that add up others.
+/// - From inputs to text files: `Unpacked` opens ZIP archives, and `Workbook` converts sheets to CSV, both within an
+///   `Allowance`. `OtherFormats` names the formats that are refused.
+/// - From bytes to cells: `TextFile` finds the encoding or `CharsetAdvice` asks for it, `LineReader` and `CsvRecords`
+///   cut lines and cells, and `Shape` finds the delimiter and the `Header`.
+/// - From cells to items: a `Plan` combines the options with one of the `Layouts`, and finds the `Columns`.
+///   `AmountColumn` and `TimeColumn` look at their whole column first. `RowReader` then reads each row, with
+///   `RowFilter` for the rules, `RowAmounts` for the money and `TotalRows` for rows that add up others.
+/// - From items to questions: a `Round` reads all tables once. `MissingColumns` suggests columns, `Findings` collects
+///   each `Doubt` about a cell, and a `Survey` watches the columns that are not read, by their `Vocabulary`.
 @NullMarked
 package dev.pando.donations.files;
 

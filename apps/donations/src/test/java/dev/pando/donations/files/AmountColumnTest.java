@@ -250,7 +250,7 @@ class AmountColumnTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "ZZZ", "XXX", "XTS", "XAU", "Euro", "$", "US", "036", "ÜSD"})
+    @ValueSource(strings = {"", "ZZZ", "XXX", "XTS", "XAU", "Dollar", "$", "US", "036", "ÜSD"})
     void unknownOrUnspendableCurrencyIsRefused(String text) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> CurrencyMarks.currency(text))

@@ -43,6 +43,7 @@ import java.util.stream.Stream;
 ///
 /// Every other record keeps its components, and every other sealed type and enum its cases, because programs may
 /// have them in a pattern or an exhaustive `switch`.
+@SuppressWarnings("deprecation") // The CSV reader of 0.1 is still promised.
 final class Growing {
 
     /// May gain components, if every former constructor stays.

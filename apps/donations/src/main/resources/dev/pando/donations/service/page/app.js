@@ -195,17 +195,17 @@ Region",cell:i=>o(C,{children:i.region})},{title:"Kind",cell:i=>i.kind==="refund
 i.kind==="refund"?rt(i.amount):i.amount,i.currency)})}];return o(v,{children:e.map(({file:i,layout:s,first:a,ignored:u,notes:l})=>o("div",{class:"preview",children:[
 o("h3",{children:["The first rows of ",o("bdi",{children:i}),t&&", with the suggested answers"]}),s&&o("p",{class:"quiet",children:["Recognised layout: ",s]}),l.
 map(c=>o("p",{class:"notice info",children:A(c)})),a.length>0?o(N,{label:`First rows of ${i}`,columns:r,rows:a}):o("p",{children:"No row is a donation or a refu\
-nd."}),u.length>0&&o("p",{class:"quiet",children:["Columns that are not imported:"," ",u.map((c,p)=>o(v,{children:[p>0&&", ",o("bdi",{children:c})]}))]})]}))})}var eo=6,to=["where","skip","refund-where","ignore"];function mn({questions:e,options:t,onAnswer:n}){let r=[...new Map(e.map(s=>[`${s.option} ${s.text}`,s])).values()];
-return o("form",{class:"questions",onSubmit:s=>{s.preventDefault();let a=new FormData(s.currentTarget),u=r.map((l,c)=>{let p=a.get(String(c));return l.choices.length>
-0?fn(l)[Number(p)].options:{[l.option]:[p.trim()]}});n(u.reduce(no,t))},children:[r.map((s,a)=>o("fieldset",{children:[o("legend",{id:`question-${a}`,children:A(
-s.text)}),s.places&&s.places.length>0&&o("p",{class:"quiet",children:o(C,{children:`For example: ${s.places.join(", ")}`})}),o(oo,{question:s,name:String(a),labelId:`\
-question-${a}`})]})),o("div",{class:"buttons",children:o("button",{type:"submit",class:"primary",children:"Continue to the preview"})})]})}function no(e,t){let n=Object.
-entries(t).map(([r,i])=>[r,to.includes(r)?[...new Set([...e[r]??[],...i])]:i]);return{...e,...Object.fromEntries(n)}}function fn({choices:e,suggested:t}){return t?
-[t,...e.filter(n=>n.label!==t.label)]:e}function oo({question:e,name:t,labelId:n}){let{option:r,suggested:i}=e;if(e.choices.length===0)return o("input",{name:t,
-required:!0,pattern:".*\\S.*",dir:"auto","aria-labelledby":n,defaultValue:i?.options[r]?.[0]});let s=fn(e);return s.length>eo?o("select",{name:t,required:!0,"ar\
-ia-labelledby":n,children:[!i&&o("option",{value:"",children:"Choose…"}),s.map((a,u)=>o("option",{value:u,children:a===i?`${a.label} (suggested)`:a.label}))]}):
-o(v,{children:s.map((a,u)=>o("label",{class:"choice",children:[o("input",{type:"radio",name:t,value:u,required:!0,defaultChecked:a===i}),o("span",{children:[o("\
-bdi",{children:a.label})," ",a===i&&o("span",{class:"quiet",children:"(suggested)"})]})]}))})}var ro=[{title:"Result",cell:e=>o("span",{class:e.needsAttention?"warn":void 0,children:e.title})},{title:"Rows",kind:"number",cell:e=>e.tally.rows.toLocaleString()},
+nd."}),u.length>0&&o("p",{class:"quiet",children:["Columns that are not imported:"," ",u.map((c,p)=>o(v,{children:[p>0&&", ",o("bdi",{children:c})]}))]})]}))})}var eo=6,to=["where","skip","accept","refund-where","reversed-where","debit-where","ignore"];function mn({questions:e,options:t,onAnswer:n}){let r=[...new Map(e.
+map(s=>[`${s.option} ${s.text}`,s])).values()];return o("form",{class:"questions",onSubmit:s=>{s.preventDefault();let a=new FormData(s.currentTarget),u=r.map((l,c)=>{
+let p=a.get(String(c));return l.choices.length>0?fn(l)[Number(p)].options:{[l.option]:[p.trim()]}});n(u.reduce(no,t))},children:[r.map((s,a)=>o("fieldset",{children:[
+o("legend",{id:`question-${a}`,children:A(s.text)}),s.places&&s.places.length>0&&o("p",{class:"quiet",children:o(C,{children:`For example: ${s.places.join(", ")}`})}),
+o(oo,{question:s,name:String(a),labelId:`question-${a}`})]})),o("div",{class:"buttons",children:o("button",{type:"submit",class:"primary",children:"Continue to \
+the preview"})})]})}function no(e,t){let n=Object.entries(t).map(([r,i])=>[r,to.includes(r)?[...new Set([...e[r]??[],...i])]:i]);return{...e,...Object.fromEntries(
+n)}}function fn({choices:e,suggested:t}){return t?[t,...e.filter(n=>n.label!==t.label)]:e}function oo({question:e,name:t,labelId:n}){let{option:r,suggested:i}=e;
+if(e.choices.length===0)return o("input",{name:t,required:!0,pattern:".*\\S.*",dir:"auto","aria-labelledby":n,defaultValue:i?.options[r]?.[0]});let s=fn(e);return s.
+length>eo?o("select",{name:t,required:!0,"aria-labelledby":n,children:[!i&&o("option",{value:"",children:"Choose…"}),s.map((a,u)=>o("option",{value:u,children:a===
+i?`${a.label} (suggested)`:a.label}))]}):o(v,{children:s.map((a,u)=>o("label",{class:"choice",children:[o("input",{type:"radio",name:t,value:u,required:!0,defaultChecked:a===
+i}),o("span",{children:[o("bdi",{children:a.label})," ",a===i&&o("span",{class:"quiet",children:"(suggested)"})]})]}))})}var ro=[{title:"Result",cell:e=>o("span",{class:e.needsAttention?"warn":void 0,children:e.title})},{title:"Rows",kind:"number",cell:e=>e.tally.rows.toLocaleString()},
 {title:"Amount",kind:"number",cell:e=>Object.keys(e.tally.sums).length>0&&o(Ne,{of:e.tally})}];function _n({status:e,dryRun:t}){let{accounts:n,ledger:r,rejects:i,
 rejected:s,notes:a=[]}=e;if(!n||!r)return o("p",{children:R(e.recorded,"new donation")});let u=[{title:t?"New donations":"Donations recorded",tally:r.recorded},
 {title:t?"New refunds":"Refunds recorded",tally:r.refundsRecorded},{title:"Donations that were already there",tally:r.known},{title:"Refunds that were already t\

@@ -1,0 +1,97 @@
+package dev.pando.cli.imports;
+
+import dev.pando.donations.files.FileItem;
+import dev.pando.donations.files.FileItem.Donated;
+import dev.pando.donations.files.FileItem.Refunded;
+import dev.pando.donations.files.Preview;
+import dev.pando.donations.files.TableRow.Gift;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.joda.money.Money;
+
+/// Shows how files are read: their notes and, in a dry run, their first rows and the columns that are ignored.
+final class PreviewText {
+
+    private static final List<String> HEADINGS = List.of("line", "kind", "amount", "time", "region", "id", "donor");
+    private static final int CELL_MAX = 40;
+
+    private PreviewText() {}
+
+    static Stream<String> notes(List<Preview> previews) {
+        return previews.stream()
+                .flatMap(preview -> Stream.concat(
+                                preview.layout().map(name -> "read with the layout " + name).stream(),
+                                preview.notes().stream())
+                        .map(note -> preview.file() + ": note: " + note));
+    }
+
+    static void printNotes(List<Preview> previews, PrintWriter out) {
+        notes(previews).forEach(out::println);
+        out.flush();
+    }
+
+    static void printRows(List<Preview> previews, PrintWriter out) {
+        for (Preview preview : previews) {
+            out.println();
+            out.println(preview.file() + ": the first rows, as they would be recorded");
+            List<List<String>> rows = Stream.concat(
+                            Stream.of(HEADINGS), preview.first().stream().flatMap(PreviewText::cells))
+                    .toList();
+            rows.forEach(row -> out.println(aligned(row, rows)));
+            if (!preview.ignored().isEmpty()) {
+                out.println("Ignored columns: " + String.join(", ", preview.ignored()));
+            }
+        }
+        out.flush();
+    }
+
+    private static String aligned(List<String> row, List<List<String>> rows) {
+        return IntStream.range(0, row.size())
+                .mapToObj(column -> {
+                    int width = rows.stream()
+                            .mapToInt(other -> other.get(column).length())
+                            .max()
+                            .orElseThrow();
+                    return "  " + row.get(column)
+                            + " ".repeat(width - row.get(column).length());
+                })
+                .collect(Collectors.joining())
+                .stripTrailing();
+    }
+
+    private static Stream<List<String>> cells(FileItem item) {
+        return switch (item) {
+            case Donated(Gift gift, Optional<String> _) ->
+                Stream.of(cells(item, "donation", gift.amount(), gift.time(), gift.region(), gift.id(), gift.donor()));
+            case Refunded back ->
+                Stream.of(cells(item, "refund", back.amount(), back.time(), back.region(), back.id(), back.donor()));
+            default -> Stream.of();
+        };
+    }
+
+    private static List<String> cells(
+            FileItem item,
+            String kind,
+            Money amount,
+            Optional<Instant> time,
+            String region,
+            Optional<String> id,
+            String donor) {
+        return Stream.of(
+                        String.valueOf(item.row().line()),
+                        kind,
+                        amount.toString(),
+                        time.map(Instant::toString).orElse("-"),
+                        region,
+                        id.orElse("-"),
+                        donor)
+                .map(cell -> cell.replaceAll("\\p{Cc}", " "))
+                .map(cell -> cell.length() <= CELL_MAX ? cell : cell.substring(0, CELL_MAX - 1) + "…")
+                .toList();
+    }
+}

@@ -1,0 +1,117 @@
+package dev.pando.cli.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The questions, the preview, and the files that `pando import` writes.
+class ImportQuestionsTest {
+
+    private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
+
+    @TempDir
+    Path folder;
+
+    private Path file(String name, String content) throws IOException {
+        return Files.writeString(folder.resolve(name), content);
+    }
+
+    private static Outcome dryRun(Path file, Object... more) {
+        return Outcome.of(Stream.concat(
+                        Stream.of("import", file, "--dry-run", "--currency", "EUR", "--region", "x"), Stream.of(more))
+                .toArray());
+    }
+
+    /// Runs the command on the last line of a message.
+    private static Outcome follow(Outcome refusal) {
+        return Outcome.of(WORD.matcher(refusal.err().lines().toList().getLast())
+                .results()
+                .skip(1)
+                .map(word -> word.group(1) != null ? word.group(1) : word.group(2))
+                .toArray());
+    }
+
+    @Test
+    void oneMessageHasAllQuestionsAndACommandThatWorks() throws IOException {
+        Path file = file("my gifts.csv", "Full name,Gift amount,Status\nAda,$10.00,Paid\nBen,$5.00,Failed\n");
+        Path ledger = folder.resolve("ledger");
+
+        Outcome refusal = Outcome.of("import", file, "--ledger", ledger, "--json", "--donor", "who");
+
+        assertThat(refusal.exit()).isEqualTo(2);
+        assertThat(refusal.err()).contains("there are 5 questions").doesNotContain("Ada");
+        assertThat(ledger).doesNotExist();
+        assertThat(follow(refusal).json().get("totals")).isEqualTo(Map.of("USD", "10.00"));
+    }
+
+    @Test
+    void textsOfTheFileAreQuotedForTheShell() throws IOException {
+        Outcome refusal = dryRun(file("a.csv", "donor,amount,Status\nAda,1,Paid\nBen,2,it's $(x)\n"));
+
+        assertThat(refusal.err().strip()).endsWith("--skip 'Status=it'\\''s $(x)'");
+    }
+
+    @Test
+    void aDryRunShowsTheFirstRowsAndTheIgnoredColumns() throws IOException {
+        Outcome outcome = dryRun(file("a.csv", "donor,amount,day,memo\nAda,1.5,31.1.2025,x\n"), "--time-column", "day");
+
+        assertThat(outcome.out())
+                .containsPattern("2 +donation +EUR 1.50 +2025-01-31T00:00:00Z +x +- +Ada")
+                .contains("Ignored columns: memo");
+    }
+
+    @Test
+    void aSavedLayoutReplacesTheOptions() throws IOException {
+        Path file = file("a.csv", "who,amount,kind\nAda,1,gift\nBen,2,sale\n");
+        Path layout = folder.resolve("bank.layout");
+
+        dryRun(file, "--donor", "who", "--where", "kind=gift", "--save-layout", layout);
+        Outcome outcome = Outcome.of("import", file, "--dry-run", "--json", "--layout", layout, "--currency", "CHF");
+
+        assertThat(outcome.json().get("totals")).isEqualTo(Map.of("CHF", "1.00"));
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
+    void anInputIsNeverOverwritten() throws IOException {
+        String content = "donor,amount\nAda,1\nBen,two\n";
+        Path file = file("a.csv", content);
+        List<Path> names = List.of(
+                file,
+                folder.resolve(".").resolve("a.csv"),
+                Files.createSymbolicLink(folder.resolve("soft"), file),
+                Files.createLink(folder.resolve("hard"), file));
+
+        for (String option : List.of("--rejects", "--save-layout")) {
+            for (Path name : names) {
+                assertThat(dryRun(file, option, name).err()).contains(option, "would be overwritten");
+            }
+        }
+        assertThat(file).hasContent(content);
+    }
+
+    @Test
+    void columnNumbersHoldInTheRejectsFile() throws IOException {
+        Path rejects = folder.resolve("rejects.csv");
+        for (String header : List.of("", "who,receipt,gift,memo\n")) {
+            Path file = file("a.csv", header + "Ada,71,1,x\nBen,72,two,x\nCy,73,three\n");
+
+            dryRun(file, "--donor", "1", "--amount", "3", "--rejects", rejects);
+            Files.writeString(rejects, Files.readString(rejects).replace("three", "3"));
+            Outcome outcome = dryRun(rejects, "--donor", "1", "--amount", "3", "--json");
+
+            assertThat(outcome.json().get("totals")).isEqualTo(Map.of("EUR", "3.00"));
+            assertThat(outcome.json().get("rejected")).isEqualTo(1);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package dev.pando.donations.files;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// Collects the doubts and the notes of one pass over a file, each with the rows that it is about.
+final class Findings {
+
+    private static final int LINES_SHOWN = 3;
+
+    /// A column of free text could raise another doubt in each row.
+    private static final int DOUBTS_MAX = 20;
+
+    private static final class Lines {
+        private final List<Long> first = new ArrayList<>();
+        private long count;
+
+        void add(FileRow row) {
+            if (count++ < LINES_SHOWN) {
+                first.add(row.line());
+            }
+        }
+
+        @Override
+        public String toString() {
+            return (count == 1 ? "line " : "lines ")
+                    + first.stream().map(String::valueOf).collect(Collectors.joining(", "))
+                    + (count > first.size() ? " and " + (count - first.size()) + " more" : "");
+        }
+    }
+
+    private record Raised(Doubt first, Lines lines) {}
+
+    private final Map<String, Raised> doubts = new LinkedHashMap<>();
+    private final Map<String, Lines> notes = new LinkedHashMap<>();
+
+    void doubt(FileRow row, Doubt doubt) {
+        if (doubts.size() < DOUBTS_MAX || doubts.containsKey(doubt.key())) {
+            doubts.computeIfAbsent(doubt.key(), _ -> new Raised(doubt, new Lines()))
+                    .lines()
+                    .add(row);
+        }
+    }
+
+    /// @param text one of a few fixed texts
+    void note(FileRow row, String text) {
+        notes.computeIfAbsent(text, _ -> new Lines()).add(row);
+    }
+
+    List<Question> questions(String file) {
+        return doubts.values().stream()
+                .map(raised -> raised.first().question(file, raised.lines().toString()))
+                .toList();
+    }
+
+    List<String> notes() {
+        return notes.entrySet().stream()
+                .map(note -> note.getValue() + ": " + note.getKey())
+                .toList();
+    }
+}

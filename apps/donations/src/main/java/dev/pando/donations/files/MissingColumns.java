@@ -1,0 +1,149 @@
+package dev.pando.donations.files;
+
+import dev.pando.donations.files.Columns.Missing;
+import dev.pando.donations.files.Question.Answer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Asks for the columns that a file lacks, and suggests others by their names and their first cells.
+final class MissingColumns {
+
+    private static final int CHOICES_MAX = 8;
+
+    private MissingColumns() {}
+
+    static List<Question> questions(Plan plan) {
+        return plan.columns().missing().stream()
+                .map(missing -> question(plan, missing))
+                .distinct()
+                .toList();
+    }
+
+    private static Question question(Plan plan, Missing missing) {
+        Shape shape = plan.shape();
+        String file = plan.file().name();
+        String text = "no column '" + missing.name() + "'";
+        return switch (missing.option()) {
+            case "donor" -> Question.suggesting(file, "donor", text, donors(shape));
+            case "amount" -> Question.suggesting(file, "amount", text, answers(shape, "amount", amounts(shape)));
+            case String option
+            when option.equals("region-column") && !plan.given().has(option) ->
+                Question.suggesting(
+                        file,
+                        "region",
+                        text,
+                        List.of(Answer.of("one region for all rows", "region", RowReader.UNKNOWN_REGION)));
+            default ->
+                new Question(
+                        file,
+                        missing.option(),
+                        text,
+                        OptionTable.isRule(missing.option())
+                                ? List.of()
+                                : answers(shape, missing.option(), where(shape, _ -> true)),
+                        Optional.empty());
+        };
+    }
+
+    private static List<Answer> donors(Shape shape) {
+        Header header = shape.header();
+        List<Answer> answers = new ArrayList<>();
+        List<Integer> first = header.among(Vocabulary.FIRST_NAME);
+        List<Integer> last = header.among(Vocabulary.LAST_NAME);
+        if (!first.isEmpty() && !last.isEmpty()) {
+            answers.add(new Answer(
+                    "first and last name",
+                    ReadOptions.none()
+                            .with("donor", header.reference(first.getFirst()))
+                            .with("donor", header.reference(last.getFirst()))));
+        }
+        Predicate<Integer> hasNames = place -> shape.mostly(place, MissingColumns::isName);
+        answers.addAll(answers(
+                shape,
+                "donor",
+                Stream.of(
+                                header.among(Vocabulary.DONOR).stream(),
+                                header.among(Vocabulary.DONOR_ELSE).stream().filter(hasNames),
+                                where(
+                                        shape,
+                                        place -> shape.mostly(
+                                                place,
+                                                cell -> isName(cell)
+                                                        && cell.strip().contains(" "))),
+                                where(shape, hasNames))
+                        .flatMap(places -> places)));
+        return answers;
+    }
+
+    private static boolean isName(String cell) {
+        return cell.codePoints().anyMatch(Character::isLetter)
+                && !AmountColumn.isAmount(cell)
+                && !TimeColumn.isTime(cell)
+                && CurrencyMarks.find(cell).isEmpty();
+    }
+
+    private static Stream<Integer> amounts(Shape shape) {
+        Header header = shape.header();
+        Predicate<Integer> hasAmounts =
+                place -> shape.mostly(place, cell -> AmountColumn.isAmount(cell) && !TimeColumn.isTime(cell));
+        return Stream.of(
+                        header.among(Vocabulary.AMOUNT).stream().filter(hasAmounts),
+                        header.among(Vocabulary.AMOUNT_ELSE).stream().filter(hasAmounts),
+                        where(
+                                shape,
+                                hasAmounts.and(place -> shape.mostly(
+                                        place, cell -> !cell.strip().matches("[0-9]+")))),
+                        where(shape, hasAmounts))
+                .flatMap(places -> places);
+    }
+
+    /// The columns that may have the currency of the amounts.
+    static List<Integer> currencies(Shape shape) {
+        Header header = shape.header();
+        return Stream.concat(
+                        header.among(Vocabulary.CURRENCY).stream()
+                                .filter(place -> shape.mostly(
+                                        place, cell -> CurrencyMarks.find(cell).isPresent())),
+                        where(shape, place -> shape.mostly(place, MissingColumns::isCode)))
+                .filter(place -> !Vocabulary.OTHER_CURRENCY.has(header.name(place)))
+                .distinct()
+                .toList();
+    }
+
+    private static boolean isCode(String cell) {
+        return cell.strip().matches("[A-Z]{3}") && CurrencyMarks.find(cell).isPresent();
+    }
+
+    /// The values of `time-column` for a file's first date column, with its time of day; none if it has no dates.
+    static List<String> times(Shape shape) {
+        Header header = shape.header();
+        return shape.timeColumns().stream()
+                .limit(1)
+                .flatMap(date -> Stream.concat(
+                        Stream.of(date),
+                        header.among(Vocabulary.TIME_OF_DAY).stream()
+                                .filter(place -> !shape.mostly(date, cell -> cell.contains(":"))
+                                        && shape.mostly(place, cell -> TimeColumn.isTime("2000-01-01 " + cell)))
+                                .limit(1)))
+                .map(header::reference)
+                .toList();
+    }
+
+    private static Stream<Integer> where(Shape shape, Predicate<Integer> test) {
+        return IntStream.range(0, shape.width()).boxed().filter(test);
+    }
+
+    private static List<Answer> answers(Shape shape, String option, Stream<Integer> places) {
+        return places.distinct()
+                .limit(CHOICES_MAX)
+                .map(place -> Answer.of(
+                        "the column " + shape.header().name(place),
+                        option,
+                        shape.header().reference(place)))
+                .toList();
+    }
+}

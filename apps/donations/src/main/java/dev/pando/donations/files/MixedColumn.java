@@ -1,0 +1,166 @@
+package dev.pando.donations.files;
+
+import dev.pando.donations.files.Question.Answer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.joda.money.Money;
+
+/// Watches a column that no option names, and asks about it if its values suggest that some rows are no donations:
+/// a status, a type, debit and credit, or a flag.
+final class MixedColumn {
+
+    /// A column with more values is no category, unless its name says so.
+    private static final int VALUES_MAX = 30;
+
+    private static final int VALUE_LENGTH_MAX = 60;
+
+    private final Header header;
+    private final int place;
+    private final String name;
+    private final Map<String, Long> counts = new LinkedHashMap<>();
+    private boolean overflown;
+
+    MixedColumn(Header header, int place) {
+        this.header = header;
+        this.place = place;
+        name = header.name(place);
+    }
+
+    /// Takes a row that would be recorded.
+    void see(FileRow row) {
+        if (overflown) {
+            return;
+        }
+        String value = PlainText.of(row.cell(place));
+        overflown = value.length() > VALUE_LENGTH_MAX || (counts.size() == VALUES_MAX && !counts.containsKey(value));
+        if (!overflown) {
+            counts.merge(value, 1L, Long::sum);
+        }
+    }
+
+    Optional<Question> question(String file) {
+        boolean named = Vocabulary.STATUS.has(name) || Vocabulary.TYPE.has(name);
+        if (!named && (overflown || Vocabulary.DESCRIPTIVE.has(name))) {
+            return Optional.empty();
+        }
+        Map<String, List<String>> byOption = counts.keySet().stream()
+                .collect(Collectors.groupingBy(this::option, LinkedHashMap::new, Collectors.toList()));
+        boolean suspect = byOption.keySet().stream().anyMatch(option -> !option.equals("accept"));
+        boolean mixed =
+                counts.keySet().stream().map(PlainText::folded).distinct().count() > 1;
+        if (!suspect && !(named && mixed)) {
+            return Optional.empty();
+        }
+        List<Answer> choices = new ArrayList<>();
+        if (suspect) {
+            choices.add(sorted(byOption));
+        }
+        choices.add(Answer.of("all rows count", "ignore", header.reference(place)));
+        counts.keySet()
+                .forEach(value ->
+                        choices.add(Answer.of("only " + shown(value) + " counts", "where", rule(List.of(value)))));
+        String values = counts.entrySet().stream()
+                .map(entry -> shown(entry.getKey()) + " (" + entry.getValue() + ")")
+                .collect(Collectors.joining(", ", "", overflown ? " and more" : ""));
+        boolean understood = suspect
+                || !Vocabulary.STATUS.has(name)
+                || counts.keySet().stream().allMatch(value -> value.isEmpty() || Vocabulary.SUCCEEDED.has(value));
+        return Optional.of(new Question(
+                file,
+                "where",
+                "the column " + name + " may mark rows that are no donations: " + values,
+                choices,
+                understood ? Optional.of(choices.getFirst()) : Optional.empty()));
+    }
+
+    /// The option that a value probably needs.
+    private String option(String value) {
+        if (Vocabulary.FLAG.has(name)) {
+            boolean set = Vocabulary.YES.has(value);
+            return !set ? "accept" : Vocabulary.REFUNDED.has(name) ? "reversed-where" : "skip";
+        }
+        if (Vocabulary.INVERSE_FLAG.has(name) && counts.keySet().stream().anyMatch(Vocabulary.YES::has)) {
+            return Vocabulary.YES.has(value) ? "accept" : "skip";
+        }
+        if (isDirection()) {
+            return Vocabulary.DEBIT.has(value) ? "skip" : "accept";
+        }
+        String known = likelyOption(value);
+        if (known.equals("accept") && Vocabulary.TYPE.has(name)) {
+            return Vocabulary.NO_GIFT.has(value) || (value.length() > 1 && Vocabulary.DEBIT.has(value))
+                    ? "skip"
+                    : known;
+        }
+        boolean unsuccessful = Vocabulary.STATUS.has(name)
+                && !value.isEmpty()
+                && !Vocabulary.SUCCEEDED.has(value)
+                && !Vocabulary.REFUNDED.has(value)
+                && counts.keySet().stream().anyMatch(Vocabulary.SUCCEEDED::has);
+        return known.equals("accept") && unsuccessful ? "skip" : known;
+    }
+
+    private boolean isDirection() {
+        return counts.keySet().stream().anyMatch(Vocabulary.CREDIT::has)
+                && counts.keySet().stream()
+                        .allMatch(value ->
+                                value.isEmpty() || Vocabulary.CREDIT.has(value) || Vocabulary.DEBIT.has(value));
+    }
+
+    private static String likelyOption(String value) {
+        if (Vocabulary.FAILED.has(value)) {
+            return "skip";
+        }
+        if (Vocabulary.REVERSED.has(value)) {
+            return "reversed-where";
+        }
+        return Vocabulary.REFUND.has(value) ? "refund-where" : "accept";
+    }
+
+    private Answer sorted(Map<String, List<String>> byOption) {
+        ReadOptions options = ReadOptions.none();
+        List<String> meanings = new ArrayList<>();
+        for (var entry : byOption.entrySet()) {
+            options = options.with(entry.getKey(), rule(entry.getValue()));
+            meanings.add(entry.getValue().stream().map(MixedColumn::shown).collect(Collectors.joining(", ")) + ": "
+                    + meaning(entry.getKey()));
+        }
+        return new Answer(String.join("; ", meanings), options);
+    }
+
+    private static String meaning(String option) {
+        return switch (option) {
+            case "skip" -> "left out";
+            case "refund-where" -> "refunds";
+            case "reversed-where" -> "donations refunded in full";
+            default -> "donations";
+        };
+    }
+
+    private String rule(List<String> values) {
+        return Rule.text(header.reference(place), values);
+    }
+
+    private static String shown(String value) {
+        return value.isEmpty() ? "empty" : value;
+    }
+
+    /// The doubt about a value that the rules of a column do not know.
+    static Doubt unknown(Header header, int place, String value, Optional<Money> amount) {
+        String rule = Rule.text(header.reference(place), List.of(value));
+        boolean negative = amount.filter(Money::isNegative).isPresent();
+        return new Doubt(
+                "accept",
+                "it is not known what " + header.name(place) + " '" + value + "' means",
+                "Pass --accept, --refund-where or --skip",
+                List.of(
+                        Answer.of("leave such rows out", "skip", rule),
+                        negative
+                                ? Answer.of("they are refunds", "refund-where", rule)
+                                : Answer.of("they are donations", "accept", rule)),
+                true);
+    }
+}

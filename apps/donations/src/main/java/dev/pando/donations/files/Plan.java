@@ -1,0 +1,149 @@
+package dev.pando.donations.files;
+
+import dev.pando.donations.files.Columns.Doubled;
+import dev.pando.donations.files.CsvRecords.Cells;
+import dev.pando.donations.files.CsvRecords.Item;
+import dev.pando.donations.files.Layouts.Layout;
+import java.math.RoundingMode;
+import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// How one file is read: its shape, its layout, and the options that apply to it.
+///
+/// @param given the user's options
+/// @param options those, on top of the layout's and the defaults
+/// @param marksDecide whether `£5` is read as pounds though the given currency is another one; if not, it is rejected
+record Plan(
+        TextFile file,
+        Shape shape,
+        Optional<Layout> layout,
+        ReadOptions given,
+        ReadOptions options,
+        Columns columns,
+        AmountColumn amounts,
+        TimeColumn times,
+        boolean marksDecide) {
+
+    /// Reads the first rows only.
+    static Plan of(TextFile file, ReadOptions given, boolean marksDecide) {
+        Shape shape = Shape.find(file, given);
+        Optional<Layout> layout = Layouts.of(shape.header(), given);
+        ReadOptions options = withDefaults(
+                layout.map(found -> found.optionsFor(shape.header(), given))
+                        .orElse(ReadOptions.none())
+                        .plus(given),
+                file,
+                shape,
+                layout.isPresent());
+        return new Plan(
+                file,
+                shape,
+                layout,
+                given,
+                options,
+                Columns.of(shape.header(), options),
+                new AmountColumn(
+                        options.get("decimal").map(word -> DecimalMark.valueOf(constant(word))),
+                        shape.delimiter(),
+                        options.is("units", "minor"),
+                        options.get("round")
+                                .filter(word -> !word.equals("reject"))
+                                .map(word -> RoundingMode.valueOf(constant(word)))),
+                new TimeColumn(
+                        options.get("dates").map(word -> DateOrder.valueOf(constant(word))),
+                        options.get("zone").map(ZoneId::of),
+                        options.get("calendar")),
+                marksDecide);
+    }
+
+    private static String constant(String word) {
+        return word.toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+
+    private static ReadOptions withDefaults(ReadOptions given, TextFile file, Shape shape, boolean hasLayout) {
+        Header header = shape.header();
+        ReadOptions options = given;
+        if (!options.has("donor") && !hasLayout) {
+            options = options.with("donor", "donor");
+        }
+        if (!options.has("amount")) {
+            options = options.with("amount", "amount");
+        }
+        if (!options.has("currency") && !options.has("currency-column") && header.has("currency")) {
+            options = options.with("currency-column", "currency");
+        }
+        if (!options.has("region") && !options.has("region-column")) {
+            options = options.with("region-column", "region");
+        }
+        // Derived ids depend on the time, so a CSV file keeps the ids that earlier releases gave it without one.
+        if (file.isSheet() && !options.has("time") && !options.has("time-column")) {
+            options = shape.timeColumns().size() == 1
+                    ? options.replacing("time-column", MissingColumns.times(shape))
+                    : options;
+        }
+        List<Integer> zones = header.among(Vocabulary.ZONE);
+        if (options.all("time-column").size() > 1 && !options.has("zone-column") && zones.size() == 1) {
+            options = options.with("zone-column", header.reference(zones.getFirst()));
+        }
+        return options;
+    }
+
+    Header header() {
+        return shape.header();
+    }
+
+    RowFilter filter() {
+        return new RowFilter(
+                header(),
+                given,
+                layout.map(found -> found.optionsFor(header(), given)).orElse(ReadOptions.none()));
+    }
+
+    /// Reads the file once, to find out how its amounts and dates are written.
+    ///
+    /// @return the columns of one name that differ, each with the first line where they do
+    Map<Doubled, Long> study() {
+        Map<Doubled, Long> differing = new LinkedHashMap<>();
+        try (CsvRecords records = records()) {
+            items(records).forEach(item -> {
+                if (item instanceof Cells(FileRow row)) {
+                    columns.amounts().forEach(place -> amounts.see(row.cell(place)));
+                    columns.refunded().ifPresent(place -> amounts.see(row.cell(place)));
+                    if (!columns.time().isEmpty()) {
+                        times.see(columns.time(row));
+                    }
+                    columns.refundTime().ifPresent(place -> times.see(row.cell(place)));
+                    columns.doubled().stream()
+                            .filter(doubled -> doubled.differIn(row))
+                            .forEach(doubled -> differing.putIfAbsent(doubled, row.line()));
+                }
+            });
+        }
+        return differing;
+    }
+
+    /// What the rows mean. Close the stream.
+    Stream<FileItem> items(Findings findings) {
+        var reader = new RowReader(this, findings);
+        CsvRecords records = records();
+        return items(records)
+                .flatMap(item -> reader.read(item, records::parse).stream())
+                .onClose(records::close);
+    }
+
+    private CsvRecords records() {
+        return new CsvRecords(file.lines(), shape.delimiter());
+    }
+
+    private Stream<Item> items(CsvRecords records) {
+        return Stream.generate(records::next)
+                .takeWhile(Optional::isPresent)
+                .map(Optional::orElseThrow)
+                .filter(item -> item.row().line() > header().line());
+    }
+}

@@ -1,0 +1,116 @@
+package dev.pando.donations.files;
+
+import dev.pando.donations.files.Question.Answer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.joda.money.CurrencyUnit;
+import org.joda.money.Money;
+
+/// Reads the money of a row. Its currency comes from the currency column, else from the amount, else from the option.
+final class RowAmounts {
+
+    private static final Pattern AROUND_MARKS = Pattern.compile("[ ()\\[\\]_,]+");
+
+    private final Plan plan;
+    private final Optional<CurrencyUnit> fixed;
+
+    RowAmounts(Plan plan) {
+        this.plan = plan;
+        fixed = plan.options().get("currency").map(CurrencyUnit::of);
+    }
+
+    /// The amounts of a row, with their signs. Of several amount columns, the empty ones are passed over.
+    ///
+    /// @throws IllegalArgumentException if one cannot be read
+    List<Optional<Money>> all(FileRow row) {
+        List<Integer> places = plan.columns().amounts();
+        boolean empty = places.stream().allMatch(place -> PlainText.isBlank(row.cell(place)));
+        if (empty) {
+            throw new IllegalArgumentException("amount is empty");
+        }
+        return places.stream().map(place -> optional(row, place)).toList();
+    }
+
+    /// The amount in a column, unless the cell is empty.
+    Optional<Money> optional(FileRow row, int place) {
+        String cell = row.cell(place);
+        return PlainText.isBlank(cell)
+                ? Optional.empty()
+                : Optional.of(plan.amounts().amount(cell, currency(row, cell)));
+    }
+
+    /// The amount in another column of a donation's row, which has its currency.
+    Optional<Money> beside(FileRow row, int place, Money amount) {
+        String cell = row.cell(place);
+        return PlainText.isBlank(cell)
+                ? Optional.empty()
+                : Optional.of(plan.amounts().amount(cell, amount.getCurrencyUnit()));
+    }
+
+    /// The sum of a row's amounts, if they can be read and have one currency.
+    Optional<Money> sum(FileRow row) {
+        try {
+            return all(row).stream().flatMap(Optional::stream).reduce(Money::plus);
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    private CurrencyUnit currency(FileRow row, String amount) {
+        String cell = plan.columns().currency().map(row::cell).orElse("");
+        if (!PlainText.isBlank(cell)) {
+            return CurrencyMarks.find(cell)
+                    .or(() -> fixed.filter(unit -> CurrencyMarks.fits(PlainText.of(cell), unit)))
+                    .orElseGet(() -> {
+                        if (fixed.isEmpty()
+                                && !CurrencyMarks.meanings(PlainText.of(cell)).isEmpty()) {
+                            throw unknown(PlainText.of(cell));
+                        }
+                        return CurrencyMarks.currency(cell);
+                    });
+        }
+        String mark = AmountColumn.mark(amount);
+        return fixed.filter(unit -> CurrencyMarks.fits(mark, unit))
+                .or(() -> CurrencyMarks.named(mark).filter(_ -> plan.marksDecide()))
+                .or(() -> fixed)
+                .orElseThrow(() -> {
+                    if (plan.columns().currency().isPresent()) {
+                        return new IllegalArgumentException("currency is empty");
+                    }
+                    return AmountColumn.isNumber(amount)
+                            ? unknown(mark)
+                            : new IllegalArgumentException("amount" + AmountColumn.shown(amount) + " is not a number");
+                });
+    }
+
+    /// The choices are a column of currencies, the meanings of the mark, and a currency in the amount's heading.
+    private Doubt unknown(String mark) {
+        Header header = plan.header();
+        List<Answer> choices = new ArrayList<>();
+        if (plan.columns().currency().isEmpty()) {
+            MissingColumns.currencies(plan.shape())
+                    .forEach(place -> choices.add(Answer.of(
+                            "the column " + header.name(place) + " has it",
+                            "currency-column",
+                            header.reference(place))));
+        }
+        Stream.concat(
+                        Stream.of(AROUND_MARKS.split(
+                                header.name(plan.columns().amounts().getFirst()), -1)),
+                        Stream.of(mark))
+                .flatMap(word -> CurrencyMarks.meanings(word).stream())
+                .distinct()
+                .forEach(unit -> choices.add(Answer.of("it is " + unit, "currency", unit.getCode())));
+        return new Doubt(
+                "currency",
+                CurrencyMarks.meanings(mark).isEmpty()
+                        ? "the amount has no currency"
+                        : "the currency '" + mark + "' has several meanings",
+                "Pass --currency CODE",
+                choices,
+                true);
+    }
+}

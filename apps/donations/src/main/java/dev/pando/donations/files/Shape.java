@@ -1,0 +1,230 @@
+package dev.pando.donations.files;
+
+import dev.pando.donations.files.CsvRecords.Broken;
+import dev.pando.donations.files.CsvRecords.Cells;
+import dev.pando.donations.files.CsvRecords.Item;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// How the cells of a file are divided, and where its header is. Titles and empty rows may stand before it.
+///
+/// @param width how many columns there are
+/// @param titles how many rows stand before the header
+/// @param sample the first rows after the header
+record Shape(char delimiter, Header header, int width, int titles, List<FileRow> sample) {
+
+    private static final int ROWS_MAX = 100;
+    private static final List<Character> DELIMITERS = List.of(',', ';', '\t', '|');
+
+    /// With this first line a file tells Excel its delimiter.
+    private static final Pattern SEPARATOR = Pattern.compile("\"?sep=(.)\"?[,;\t|]*", Pattern.CASE_INSENSITIVE);
+
+    /// The first rows of a file, read with one delimiter.
+    private record Sample(char delimiter, List<FileRow> rows, Optional<Broken> broken) {
+
+        /// The number of cells that most rows have; rows of one cell may be titles, however many there are.
+        int width() {
+            return rows.stream()
+                    .filter(row -> row.cells().size() > 1)
+                    .collect(Collectors.groupingBy(row -> row.cells().size(), Collectors.counting()))
+                    .entrySet()
+                    .stream()
+                    .max(Map.Entry.<Integer, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
+                    .map(Map.Entry::getKey)
+                    .orElse(rows.isEmpty() ? 0 : 1);
+        }
+
+        long rowsOfThatWidth() {
+            int width = width();
+            return width < 2
+                    ? 0
+                    : rows.stream().filter(row -> row.cells().size() == width).count();
+        }
+
+        Shape below(FileRow header) {
+            int place = rows.indexOf(header);
+            return new Shape(
+                    delimiter, Header.of(header), header.cells().size(), place, rows.subList(place + 1, rows.size()));
+        }
+
+        Shape from(FileRow first) {
+            int place = rows.indexOf(first);
+            return new Shape(
+                    delimiter,
+                    Header.none(first.line() - 1),
+                    first.cells().size(),
+                    place,
+                    rows.subList(place, rows.size()));
+        }
+    }
+
+    /// Finds the header: one that a layout recognises, else one with the columns of the donor and the amount, else
+    /// the row that looks most like one.
+    ///
+    /// @throws IllegalArgumentException if the file has no rows
+    static Shape find(TextFile file, ReadOptions options) {
+        Optional<Character> separator = separator(file);
+        List<Character> delimiters = file.isSheet()
+                ? List.of(',')
+                : options.get("delimiter")
+                        .map(Shape::delimiter)
+                        .or(() -> separator)
+                        .map(List::of)
+                        .orElse(DELIMITERS);
+        List<Sample> samples = delimiters.stream()
+                .map(delimiter -> sample(file, delimiter, separator.isPresent()))
+                .toList();
+        List<String> donor = options.has("donor") ? options.all("donor") : List.of("donor");
+        String amount = options.get("amount").orElse("amount");
+        List<String> wanted = Stream.concat(donor.stream(), Stream.of(amount)).toList();
+        boolean numbered =
+                wanted.stream().allMatch(column -> Header.number(column).isPresent());
+        return first(samples, header -> Layouts.of(header, options).isPresent())
+                .or(() -> numbered
+                        ? byNumber(samples, donor, amount)
+                        : first(samples, header -> wanted.stream().allMatch(header::has)))
+                .orElseGet(() -> likeliest(file.name(), samples));
+    }
+
+    private static char delimiter(String text) {
+        return switch (text) {
+            case "tab" -> '\t';
+            case "space" -> ' ';
+            default -> text.charAt(0);
+        };
+    }
+
+    private static Optional<Character> separator(TextFile file) {
+        try (LineReader lines = file.lines()) {
+            return lines.next()
+                    .map(line -> SEPARATOR.matcher(line.text()))
+                    .filter(Matcher::matches)
+                    .map(line -> line.group(1).charAt(0));
+        }
+    }
+
+    private static Sample sample(TextFile file, char delimiter, boolean afterFirstLine) {
+        List<FileRow> rows = new ArrayList<>();
+        Optional<Broken> broken = Optional.empty();
+        try (CsvRecords records = new CsvRecords(file.lines(), delimiter)) {
+            Optional<Item> next = records.next();
+            while (next.isPresent() && rows.size() < ROWS_MAX) {
+                switch (next.get()) {
+                    case Cells(FileRow row)
+                    when !row.isBlank() && !(afterFirstLine && row.line() == 1) -> rows.add(row);
+                    case Cells _ -> {}
+                    case Broken first -> broken = broken.or(() -> Optional.of(first));
+                }
+                next = records.next();
+            }
+        }
+        return new Sample(delimiter, rows, broken);
+    }
+
+    private static Optional<Shape> first(List<Sample> samples, Predicate<Header> isHeader) {
+        return samples.stream()
+                .flatMap(sample -> sample.rows().stream()
+                        .filter(row -> isHeader.test(Header.of(row)))
+                        .limit(1)
+                        .map(sample::below))
+                .max(Comparator.comparingInt(Shape::width));
+    }
+
+    /// If all columns are given by their numbers: the delimiter that gives the most rows with a donor and an amount.
+    private static Optional<Shape> byNumber(List<Sample> samples, List<String> donor, String amount) {
+        int place = Header.number(amount).orElseThrow();
+        List<Integer> names =
+                donor.stream().flatMap(column -> Header.number(column).stream()).toList();
+        Predicate<FileRow> isGift = row -> AmountColumn.isAmount(row.cell(place))
+                && names.stream().anyMatch(name -> !PlainText.isBlank(row.cell(name)));
+        return samples.stream()
+                .max(Comparator.comparingLong(
+                        sample -> sample.rows().stream().filter(isGift).count()))
+                .flatMap(sample ->
+                        sample.rows().stream().filter(isGift).findFirst().map(gift -> around(sample, gift, place)));
+    }
+
+    /// The table begins with the first row that is as wide as a donation and has something in the amount's column.
+    private static Shape around(Sample sample, FileRow gift, int amount) {
+        FileRow first = sample.rows().stream()
+                .filter(row -> row.cells().size() == gift.cells().size() && !PlainText.isBlank(row.cell(amount)))
+                .findFirst()
+                .orElse(gift);
+        return !first.equals(gift) && isHeader(first) ? sample.below(first) : sample.from(first);
+    }
+
+    private static Shape likeliest(String file, List<Sample> samples) {
+        Sample sample = samples.stream()
+                .max(Comparator.comparingLong(Sample::rowsOfThatWidth).thenComparingInt(Sample::width))
+                .orElseThrow();
+        long first = sample.rows().isEmpty()
+                ? Long.MAX_VALUE
+                : sample.rows().getFirst().line();
+        Optional<Broken> broken = sample.broken().filter(item -> item.row().line() < first);
+        if (broken.isPresent()) {
+            throw new IllegalArgumentException(file + ":" + broken.get().row().line() + ": "
+                    + broken.get().reason() + ". Pass a file whose first line names its columns");
+        }
+        if (sample.rows().isEmpty()) {
+            throw new IllegalArgumentException(file + ": is empty. Pass a file whose first line names its columns");
+        }
+        return first(samples, Shape::namesDonorAndAmount).orElseGet(() -> fullest(sample));
+    }
+
+    private static boolean namesDonorAndAmount(Header header) {
+        return !header.among(Vocabulary.AMOUNT).isEmpty()
+                && !header.among(Vocabulary.DONOR).isEmpty();
+    }
+
+    /// Titles fill few cells, so the table begins with the first row that fills most.
+    private static Shape fullest(Sample sample) {
+        long most = sample.rows().stream().mapToLong(Shape::filled).max().orElseThrow();
+        FileRow first = sample.rows().stream()
+                .filter(row -> filled(row) * 3 >= most * 2)
+                .findFirst()
+                .orElseThrow();
+        boolean hasValues = sample.rows().getLast().equals(first)
+                || sample.rows().stream().anyMatch(row -> row.cells().stream().anyMatch(Shape::isValue));
+        boolean known = !Header.of(first).among(Vocabulary.AMOUNT).isEmpty()
+                || !Header.of(first).among(Vocabulary.DONOR).isEmpty();
+        return known || (hasValues && isHeader(first)) ? sample.below(first) : sample.from(first);
+    }
+
+    private static long filled(FileRow row) {
+        return row.cells().stream().filter(cell -> !PlainText.isBlank(cell)).count();
+    }
+
+    /// Whether a row names columns, and may be shown in messages: it has no values, or the name of an amount.
+    private static boolean isHeader(FileRow row) {
+        return row.cells().stream().noneMatch(Shape::isValue)
+                || row.cells().stream().anyMatch(Vocabulary.AMOUNT::has);
+    }
+
+    private static boolean isValue(String cell) {
+        return AmountColumn.isAmount(cell) || TimeColumn.isTime(cell);
+    }
+
+    /// Whether most filled cells of a column in the sample pass a test, and one at least.
+    boolean mostly(int place, Predicate<String> test) {
+        List<String> cells = sample.stream()
+                .map(row -> row.cell(place))
+                .filter(cell -> !PlainText.isBlank(cell))
+                .toList();
+        return cells.stream().filter(test).count() * 2 > cells.size();
+    }
+
+    /// The columns that have a name of times, and times in them.
+    List<Integer> timeColumns() {
+        return header.among(Vocabulary.TIME).stream()
+                .filter(place -> mostly(place, TimeColumn::isTime))
+                .toList();
+    }
+}

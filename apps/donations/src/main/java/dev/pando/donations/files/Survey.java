@@ -1,0 +1,301 @@
+package dev.pando.donations.files;
+
+import dev.pando.donations.files.FileItem.Donated;
+import dev.pando.donations.files.FileItem.Refunded;
+import dev.pando.donations.files.Question.Answer;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.joda.money.Money;
+
+/// Reads a whole file as it would be recorded, and looks for what would make the result wrong: above all in the
+/// columns that are not read. It keeps counts and a few rows, so its memory does not grow with the file.
+final class Survey {
+
+    private static final int FIRST_MAX = 10;
+
+    /// The ids of Stripe and Razorpay, whose APIs count cents.
+    private static final Pattern API_ID = Pattern.compile("(?:ch|pi|py|txn|pay)_[A-Za-z0-9]+");
+
+    private static final Pattern DIGITS = Pattern.compile("-?[0-9]+");
+
+    private final Plan plan;
+    private final Header header;
+    private final String file;
+    private final RowAmounts amounts;
+    private final Findings findings = new Findings();
+    private final Accounts accounts = new Accounts();
+    private final List<FileItem> first = new ArrayList<>();
+    private final SortedMap<String, Money> fees = new TreeMap<>();
+
+    /// The columns that no option names; a layout knows those of its files.
+    private final List<Integer> unread;
+
+    private final List<MixedColumn> categories;
+    private final List<Integer> amountCandidates;
+    private final List<Integer> currencyCandidates;
+
+    /// The candidates that have another amount, or another currency, than a donation in their row.
+    private final Set<Integer> differing = new HashSet<>();
+
+    private boolean allWhole = true;
+    private boolean hasNegative;
+
+    private Survey(Plan plan) {
+        this.plan = plan;
+        header = plan.header();
+        file = plan.file().name();
+        amounts = new RowAmounts(plan);
+        Set<Integer> ignored = plan.options().all("ignore").stream()
+                .flatMap(column -> header.places(column).stream())
+                .collect(Collectors.toSet());
+        unread = unused().filter(place -> plan.layout().isEmpty() && !ignored.contains(place))
+                .toList();
+        categories =
+                unread.stream().map(place -> new MixedColumn(header, place)).toList();
+        amountCandidates = unread.stream()
+                .filter(place -> isRefunded(place)
+                        ? plan.columns().refunded().isEmpty() && !Vocabulary.TIME.has(header.name(place))
+                        : isFurtherAmount(header.name(place)))
+                .toList();
+        currencyCandidates = plan.columns().currency().isPresent()
+                ? List.of()
+                : unread.stream()
+                        .filter(place -> Vocabulary.CURRENCY.has(header.name(place))
+                                && !Vocabulary.OTHER_CURRENCY.has(header.name(place)))
+                        .toList();
+    }
+
+    static Survey of(Plan plan) {
+        var survey = new Survey(plan);
+        try (Stream<FileItem> items = plan.items(survey.findings)) {
+            items.forEach(survey::see);
+        }
+        return survey;
+    }
+
+    private Stream<Integer> unused() {
+        return IntStream.range(0, plan.shape().width())
+                .boxed()
+                .filter(place -> !plan.columns().used().contains(place));
+    }
+
+    private boolean isRefunded(int place) {
+        return Vocabulary.REFUNDED.has(header.name(place));
+    }
+
+    private static boolean isFurtherAmount(String name) {
+        return Vocabulary.FURTHER_AMOUNT.has(name) && !Vocabulary.DERIVED_AMOUNT.has(name);
+    }
+
+    private void see(FileItem item) {
+        long rows = accounts.rows();
+        accounts.add(item);
+        boolean counts = item instanceof Donated || item instanceof Refunded;
+        if (counts && first.size() < FIRST_MAX) {
+            first.add(item);
+        }
+        if (accounts.rows() == rows) {
+            return;
+        }
+        FileRow row = item.row();
+        if (!(item instanceof FileItem.LeftOut out) || out.reason().equals(FileItem.LeftOut.ZERO)) {
+            amountCandidates.stream()
+                    .filter(place -> hasOtherAmount(row, place))
+                    .forEach(differing::add);
+        }
+        if (counts) {
+            categories.forEach(column -> column.see(row));
+            allWhole = allWhole && DIGITS.matcher(firstAmount(row)).matches();
+            hasNegative |= item instanceof Refunded refund && !refund.cumulative();
+        }
+        if (item instanceof Donated donated) {
+            see(row, donated.gift().amount());
+        }
+    }
+
+    private void see(FileRow row, Money amount) {
+        currencyCandidates.stream()
+                .filter(place -> CurrencyMarks.find(row.cell(place))
+                        .filter(unit -> !unit.equals(amount.getCurrencyUnit()))
+                        .isPresent())
+                .forEach(differing::add);
+        String currency = amount.getCurrencyUnit().getCode();
+        if (plan.given().has("currency") && !plan.given().is("currency", currency)) {
+            findings.note(row, "read in the currency that the row names, not in the given one");
+        }
+        try {
+            plan.columns()
+                    .fee()
+                    .flatMap(place -> amounts.beside(row, place, amount))
+                    .ifPresent(fee -> fees.merge(currency, fee.abs(), Money::plus));
+        } catch (IllegalArgumentException _) {
+            findings.note(row, "the fee cannot be read");
+        }
+    }
+
+    private String firstAmount(FileRow row) {
+        return row.cell(plan.columns().amounts().getFirst()).strip();
+    }
+
+    private boolean hasOtherAmount(FileRow row, int place) {
+        String cell = row.cell(place);
+        return !differing.contains(place)
+                && AmountColumn.isAmount(cell)
+                && !AmountColumn.canBe(cell, BigDecimal.ZERO)
+                && (isRefunded(place)
+                        ? !Vocabulary.FLAG.has(header.name(place)) || !Vocabulary.YES.has(cell)
+                        : amounts.sum(row)
+                                .filter(sum ->
+                                        AmountColumn.canBe(cell, plan.amounts().asWritten(sum)))
+                                .isEmpty());
+    }
+
+    List<Question> questions() {
+        List<Question> questions = new ArrayList<>(findings.questions(file));
+        categories.forEach(column -> column.question(file).ifPresent(questions::add));
+        currencyCandidates.stream()
+                .filter(differing::contains)
+                .limit(1)
+                .map(this::otherCurrency)
+                .forEach(questions::add);
+        List<Integer> others =
+                amountCandidates.stream().filter(differing::contains).toList();
+        others.stream()
+                .filter(this::isRefunded)
+                .limit(1)
+                .map(this::refundedAmount)
+                .forEach(questions::add);
+        others.stream()
+                .filter(place -> !isRefunded(place))
+                .map(this::furtherAmount)
+                .forEach(questions::add);
+        if (mayCountCents()) {
+            questions.add(Question.suggesting(
+                    file,
+                    "units",
+                    "all amounts are whole numbers, and may count cents",
+                    List.of(
+                            Answer.of("2500 is 25.00", "units", "minor"),
+                            Answer.of("2500 is 2,500.00", "units", "major"))));
+        }
+        if (hasNegative
+                && isStatement()
+                && questions.stream().noneMatch(one -> one.option().equals("where"))) {
+            questions.add(Question.suggesting(
+                    file,
+                    "negative",
+                    "the file looks like a bank statement, whose negative amounts may be expenses or refunds",
+                    List.of(
+                            Answer.of("leave them out as expenses", "negative", "expense"),
+                            Answer.of("they are refunds", "negative", "refund"))));
+        }
+        return questions;
+    }
+
+    private boolean isStatement() {
+        return !plan.options().has("negative")
+                && !plan.options().has("refund-where")
+                && !header.among(Vocabulary.BANK_COLUMN).isEmpty();
+    }
+
+    private boolean mayCountCents() {
+        return allWhole
+                && !plan.options().has("units")
+                && accounts.donations().sums().values().stream().anyMatch(sum -> sum.getScale() > 0)
+                && (Vocabulary.CENTS.has(header.name(plan.columns().amounts().getFirst()))
+                        || (plan.layout().isEmpty()
+                                && first.getFirst().row().cells().stream()
+                                        .anyMatch(cell -> API_ID.matcher(cell).matches())));
+    }
+
+    private Answer ignore(int place) {
+        return Answer.of("ignore the column", "ignore", header.reference(place));
+    }
+
+    private Question otherCurrency(int place) {
+        return Question.suggesting(
+                file,
+                "currency-column",
+                "the column " + header.name(place) + " contradicts the given currency",
+                List.of(Answer.of("the column decides", "currency-column", header.reference(place)), ignore(place)));
+    }
+
+    private Question refundedAmount(int place) {
+        return Question.suggesting(
+                file,
+                "refunded-column",
+                "the column " + header.name(place) + " has amounts that may have been refunded",
+                List.of(Answer.of("they are refunds", "refunded-column", header.reference(place)), ignore(place)));
+    }
+
+    /// A column with a general name is more often the same money again, converted or in part.
+    private Question furtherAmount(int place) {
+        var add = new Answer(
+                "each is a further donation",
+                ReadOptions.none()
+                        .replacing("amount", plan.options().all("amount"))
+                        .with("amount", header.reference(place)));
+        String name = header.name(place);
+        boolean further = !Vocabulary.AMOUNT_ELSE.has(name)
+                || name.toLowerCase(Locale.ROOT).contains("match");
+        return Question.suggesting(
+                file,
+                "amount",
+                "the column " + name + " has further amounts",
+                further ? List.of(add, ignore(place)) : List.of(ignore(place), add));
+    }
+
+    Preview preview() {
+        return new Preview(
+                file,
+                plan.layout().map(Layouts.Layout::name),
+                IntStream.range(0, plan.shape().width()).mapToObj(header::name).toList(),
+                unused().map(header::name).toList(),
+                notes(),
+                first,
+                accounts);
+    }
+
+    private List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        Optional<Layouts.Layout> kept = plan.layout().filter(layout -> layout.keepsDerivedIds(plan.given()));
+        List<String> times = MissingColumns.times(plan.shape());
+        if (kept.isPresent()) {
+            notes.add("the layout's ids and times are not read, because a donor column was given; to read them, set"
+                    + " the option layout to " + kept.get().name());
+        } else if (!plan.options().has("time-column") && !plan.options().has("time") && !times.isEmpty()) {
+            notes.add("the column " + times.getFirst() + " is not read, so the donations have no time; to read it,"
+                    + " set the option time-column to " + String.join(" and to ", times));
+        }
+        if (plan.options().has("time-column")
+                && !plan.options().has("zone")
+                && plan.columns().zone().isEmpty()) {
+            header.among(Vocabulary.ZONE)
+                    .forEach(place -> notes.add("the column " + header.name(place)
+                            + " is not read, so times are in UTC; to read it, set the option zone-column"));
+        }
+        if (plan.shape().titles() > 0) {
+            notes.add("the table begins on line "
+                    + Math.max(1, header.line() + (header.names().isEmpty() ? 1 : 0))
+                    + "; the lines above are not read");
+        }
+        notes.addAll(findings.notes());
+        fees.values().removeIf(Money::isZero);
+        if (!fees.isEmpty()) {
+            notes.add("donations are gross; their fees are "
+                    + fees.values().stream().map(Money::toString).collect(Collectors.joining(", ")));
+        }
+        return notes;
+    }
+}

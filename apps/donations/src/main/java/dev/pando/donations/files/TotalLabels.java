@@ -1,0 +1,57 @@
+package dev.pando.donations.files;
+
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The words with which people label a total.
+final class TotalLabels {
+
+    private static final Set<String> LABELS = Set.of("""
+        total|totals|grand total|overall total|subtotal|sub total|sub-total|sum|sum total|summe|\
+        gesamt|gesamtsumme|gesamtbetrag|endsumme|zwischensumme|insgesamt|total général|total general|\
+        somme|sous-total|total geral|soma|suma|suma total|totale|somma|subtotale|totaal|subtotaal|\
+        totalt|summa|sum totalt|i alt|yhteensä|razem|ogółem|łącznie|celkem|součet|spolu|összesen|\
+        mindösszesen|toplam|genel toplam|итого|всего|сумма|разом|всього|усього|сума|σύνολο|المجموع|\
+        الإجمالي|סה"כ|合計|小計|総計|合计|总计|小计|합계|총계|jumlah|tổng|tổng cộng|รวม|कुल\
+        """.split("\\|", -1));
+
+    /// These are names of people, too.
+    private static final Set<String> NAMES = Set.of("suma", "soma", "somma", "summa", "sum", "somme", "сума");
+
+    /// Colons, years, and the currency in `Total (EUR)`.
+    private static final Pattern DECORATION =
+            Pattern.compile("\\([^)]*\\)|\\b(?:eur|usd|gbp|chf|aud|cad|inr)\\b|[^\\p{L}\\p{M}\"' -]+|[ -]+$");
+
+    private static final Pattern BETWEEN_WORDS = Pattern.compile("[^\\p{L}\\p{M}\"]+");
+
+    /// How a cell uses such a word.
+    enum Use {
+        NONE,
+        /// Among other words: `March total`, `Total Wine Ltd`.
+        PART,
+        /// As a person's name or a part of it: `Suma`.
+        NAME,
+        /// `Total`, which is a company too.
+        COMPANY,
+        /// As nothing but a label: `Grand total`.
+        LABEL
+    }
+
+    private TotalLabels() {}
+
+    static Use use(String cell) {
+        String folded = PlainText.folded(cell);
+        var words = Stream.of(BETWEEN_WORDS.split(folded, -1))
+                .filter(word -> LABELS.contains(word) || word.endsWith("summe") || word.equals("alt"))
+                .toList();
+        if (words.isEmpty()) {
+            return Use.NONE;
+        }
+        String bare = PlainText.of(DECORATION.matcher(folded).replaceAll(""));
+        if (LABELS.contains(bare) && !NAMES.contains(bare)) {
+            return bare.equals("total") ? Use.COMPANY : Use.LABEL;
+        }
+        return words.stream().allMatch(word -> NAMES.contains(word) || word.equals("alt")) ? Use.NAME : Use.PART;
+    }
+}

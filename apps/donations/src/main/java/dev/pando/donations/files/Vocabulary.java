@@ -1,0 +1,114 @@
+package dev.pando.donations.files;
+
+/// The words by which columns and their values are recognised in files without a layout.
+///
+/// A match leads to a question, to a suggested answer or to a note, so a missing or wrong word costs little.
+enum Vocabulary {
+    DONOR("""
+        donor|donor name|name|full name|payer|payer name|supporter|supporter name|contributor|contributor name|\
+        customer name|counterparty|sender|spender|spender*in|auftraggeber*|*zahlungspflichtige*|\
+        name zahlungsbeteiligter|nom|donateur|nombre|donante|nome|doador|donatore|naam|naam *|nama|donatur|navn|namn|\
+        darczyńca|имя|фио|الاسم|المتبرع|寄付者|氏名|姓名|이름|ชื่อ\
+        """),
+    DONOR_ELSE("*donor*|*name*|*payer*|*payee*|*customer*|*email*|*e-mail*|from|description"),
+    FIRST_NAME("first|*first name|*firstname|given name|vorname|prénom|voornaam"),
+    LAST_NAME("last|*last name|*lastname|surname|family name|nachname|nom|apellido*|achternaam|cognome"),
+    AMOUNT("""
+        amount|amount (*|gross|gross amount|donation|donation amount|gift|gift amount|credit|credit amount|paid in|\
+        money in|betrag|betrag (*|brutto|umsatz|spende|haben|montant|montant (*|crédit|importe|monto|valor|importo|\
+        bedrag|bedrag (*|jumlah|nominal|belopp|beløb|beløp|kwota|částka|tutar|сумма|сума|المبلغ|金額|寄付金額|金额|\
+        금액|จำนวนเงิน\
+        """),
+    AMOUNT_ELSE("*amount*|*gross*|*donation*|*betrag*|*montant*|*total*|sum|value"),
+    FURTHER_AMOUNT("""
+        *match*|*gift aid*|*amount*|*donation*|*betrag*|*spende*|*montant*|*importe*|zakat al*|sadaqa*|tip|cash|\
+        cheque|online|offline\
+        """),
+    /// These repeat a part of the amount, or are no money of this payment.
+    DERIVED_AMOUNT("""
+        *fee*|net|net *|* net|* net *|*(net)|*netto*|*balance*|*saldo*|*tax*|*vat*|*convert*|*facing*|*settle*|\
+        *original*|*ursprüng*|*shipping*|*insurance*|*total*|*to date*|*ytd*|*aggregate*|* id|* no|*number*|*count|\
+        *date*|*year*|*captured*|*debit*|*payout*|*goal*|*pledge*|*deductible*|*ref|*reference*\
+        """),
+    REFUNDED("*refund*|*erstatt*|*rembours*|*reembols*|*rimbors*|*terugbetaal*"),
+    CENTS("*cents*|* cent|*(cent)|*minor*|*pence*|*paise*|*centavos*|*centimes*|*kobo*|*halala*"),
+    DEBIT_COLUMN("debit|debit *|débit*|withdrawal*|paid out|money out|soll|soll (*|belastung*|cargo|addebiti"),
+    CURRENCY("""
+        currency|currency code|* currency|ccy|cur|curr|währung|waehrung|devise|monnaie|moneda|divisa|moeda|valuta|\
+        munt|waluta|měna|mata uang|валюта|العملة|通貨|币种\
+        """),
+    /// The currency of another amount than the gift's.
+    OTHER_CURRENCY("*fee*|*convert*|*facing*|*settle*|*original*|*payout*|*local*|*foreign*|*balance*"),
+    TIME("""
+        time|date|* date|date *|* date *|datetime|timestamp|created*|* at|datum|*datum|buchungstag|buchung|fecha*|data|\
+        tanggal|dato|дата|التاريخ|*日|日付|日期|날짜|วันที่\
+        """),
+    TIME_OF_DAY("time|uhrzeit|zeit|heure|hora|ora|tijd"),
+    ZONE("timezone|time zone|tz|zeitzone|fuseau horaire|zona horaria|tijdzone|fuso orario|fuso horário"),
+    BANK_COLUMN("""
+        *iban*|*balance|*saldo*|solde*|buchungstag|buchungstext|verwendungszweck|wertstellung|valutadatum|\
+        value date|posting date|booking date|sort code|tegenrekening|libellé\
+        """),
+    STATUS("""
+        status|*payment status|*transaction* status|*donation status|*financial status|*charge status|*gift status|\
+        *contribution status|*order status|result|outcome|zahlungsstatus|statut|état|estado|stato|situação|статус|\
+        الحالة|ステータス|状态\
+        """),
+    TYPE("""
+        type|kind|transaction type|txn type|entry type|record type|typ|art|umsatzart|transaktionstyp|tipo|\
+        type d'opération|тип|النوع\
+        """),
+    /// Yes in such a column means that the row is no donation.
+    FLAG("""
+        test|is test|test mode|refunded|is refunded|cancelled|canceled|void|voided|failed|deleted|reversed|\
+        storniert|storno\
+        """),
+    /// No in such a column means the same.
+    INVERSE_FLAG("paid|is paid|captured|livemode|live mode|received|success*|bezahlt"),
+    /// Their values say nothing about whether money arrived.
+    DESCRIPTIVE("""
+        *card*|*funding*|*method*|*address*|*mail*|*receipt*|*subscription*|*recurring*|*thank*|*gift aid*|*cvc*|\
+        *avs*|*note*|*comment*|*message*|*initial*|*grade*\
+        """),
+    YES("true|yes|y|1|x|ja|oui|sí|si|wahr"),
+    SUCCEEDED("""
+        paid|complete|completed|succeeded|success|successful|settled|captured|approved|cleared|confirmed|received|\
+        posted|booked|processed|paid out|ok|live|abgeschlossen|bezahlt|gebucht|umsatz gebucht|erfolgreich|terminé|\
+        payé|validé|completado|pagado|aprobado|completata|completato|pago|aprovado|concluído|voltooid|betaald|\
+        berhasil|успешно|оплачен*|مكتمل*|ناجح*|完了|成功\
+        """),
+    FAILED("""
+        failed|failure|pending|canceled|cancelled|declined|denied|rejected|expired|void|voided|abandoned|incomplete|\
+        unpaid|uncaptured|error|bounced|reverted|test|sandbox|pledge|pledged|requires *|fehlgeschlagen|ausstehend|\
+        storniert|abgelehnt|*vorgemerkt|échoué|refusé|annulé|en attente|fallido|pendiente|cancelado|rechazado|\
+        pendente|recusado|annullat*|in sospeso|mislukt|geannuleerd|verlopen|gagal|отменен*|ошибка|فشل*|ملغ*|失敗|失败\
+        """),
+    REVERSED("refunded|reversed|charged back|chargedback|erstattet|zurückgezahlt|remboursé|reembolsado|terugbetaald"),
+    REFUND("""
+        refund|* refund|chargeback|reversal|payment reversal|rückzahlung|rückerstattung|erstattung|rücklastschrift|\
+        remboursement|reembolso|rimborso|terugbetaling\
+        """),
+    NO_GIFT("""
+        payout|*withdrawal*|fee|fees|* fee|*conversion*|*hold|*hold *|adjustment|expense|purchase|interest|\
+        auszahlung|gebühr*|ausgabe|entgelt*|zinsen\
+        """),
+    DEBIT("d|dr|db|dbit|debit|débit|débito|debet|s|soll|af|out|outgoing|-|belastung|cargo|dare|مدين"),
+    CREDIT("c|cr|crdt|credit|crédit|crédito|kredit|k|h|haben|bij|in|incoming|+|gutschrift|abono|avere|دائن"),
+    BALANCE("""
+        *opening balance*|*closing balance*|*beginning balance*|*ending balance*|*starting balance*|balance|\
+        *brought forward*|*carried forward*|saldo|anfangssaldo*|endsaldo*|schlusssaldo*|*kontostand*|übertrag|\
+        solde|solde initial|solde final|saldo inicial|saldo final|saldo anterior|saldo awal|saldo akhir\
+        """);
+
+    @SuppressWarnings("ImmutableEnumChecker") // Its lists are unmodifiable.
+    private final Rule words;
+
+    Vocabulary(String words) {
+        this.words = Rule.of(name() + "=" + words);
+    }
+
+    /// Whether a cell is one of the words, in any case, and also with underscores for spaces.
+    boolean has(String cell) {
+        return words.matches(PlainText.folded(cell).replace('_', ' '));
+    }
+}

@@ -1,0 +1,91 @@
+package dev.pando.donations.files;
+
+import static dev.pando.donations.files.Workbooks.number;
+import static dev.pando.donations.files.Workbooks.row;
+import static dev.pando.donations.files.Workbooks.shared;
+import static dev.pando.donations.files.Workbooks.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A million rows with a million different names are read in a heap that cannot hold the names.
+@Tag("thorough")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+class FlatMemoryTest {
+
+    private static final int ROWS = 1_000_000;
+
+    @TempDir
+    Path folder;
+
+    /// Runs in the small heap.
+    static final class Reader {
+
+        private Reader() {}
+
+        public static void main(String[] arguments) {
+            Accounts.Tally donations = new Readings(Path.of(arguments[0]))
+                    .preview(Readings.EUR + "time-column = date")
+                    .accounts()
+                    .donations();
+            System.out.println(donations.count() + " " + donations.sums().values());
+        }
+    }
+
+    private static String donor(int number) {
+        return "Donor & Partner with the number " + number;
+    }
+
+    @Test
+    void aMillionRowsOfCsv() throws IOException, InterruptedException {
+        Stream<String> lines = Stream.concat(
+                Stream.of("donor,amount,date"),
+                IntStream.range(0, ROWS).mapToObj(number -> donor(number) + ",12.50,2025-01-31"));
+
+        assertReadInSmallHeap(Files.write(folder.resolve("gifts.csv"), (Iterable<String>) lines::iterator));
+    }
+
+    @Test
+    void aMillionRowsAndSharedStringsOfAWorkbook() throws IOException, InterruptedException {
+        Stream<String> rows = Stream.concat(
+                Stream.of(row(text("donor"), text("amount"), text("date"))),
+                IntStream.range(0, ROWS).mapToObj(index -> row(shared(index), number(12.5, 0), number(45_688, 1))));
+        Stream<String> names = IntStream.range(0, ROWS)
+                .mapToObj(number -> "<t>" + donor(number).replace("&", "&amp;") + "</t>");
+
+        assertReadInSmallHeap(new Workbooks()
+                .strings(names)
+                .sheet("Gifts", "visible", rows)
+                .write(folder)
+                .file());
+    }
+
+    private void assertReadInSmallHeap(Path file) throws IOException, InterruptedException {
+        Path output = folder.resolve("output");
+        Process reader = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx32m",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Reader.class.getName(),
+                        file.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertThat(reader.waitFor(9, TimeUnit.MINUTES)).isTrue();
+        } finally {
+            reader.destroyForcibly();
+        }
+        assertThat(output).content().contains("1000000 [EUR 12500000.00]");
+    }
+}

@@ -1,0 +1,215 @@
+package dev.pando.donations.files;
+
+import static dev.pando.donations.files.Readings.EUR;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Files without a layout: what is read, what is asked, and whether the suggested answers are right.
+class QuestionsTest {
+
+    @TempDir
+    Path folder;
+
+    /// A tilde ends a line.
+    private Readings file(String content) {
+        return Readings.of(folder, content.replace('~', '\n'));
+    }
+
+    private static String[] items(String expected) {
+        return expected.split(" ~ ", -1);
+    }
+
+    @Test
+    void allQuestionsAreAskedAtOnce() {
+        byte[] bytes = "Vorname;Nachname;Betrag (€);Status\nJörg;Weiß;10,00;bezahlt\nIda;Süß;5,00;storniert\n"
+                .getBytes(Charset.forName("windows-1252"));
+
+        assertThat(Readings.of(folder, bytes).answered("", "charset", "donor", "amount", "region", "currency", "where"))
+                .containsExactly("Jörg Weiß EUR 10.00", "out: Status is storniert EUR 5.00");
+    }
+
+    @Test
+    void filesAreNotHandedOutWhileThereAreQuestions() {
+        try (Reading reading = file("donor,amount~Ada,1").open("")) {
+            assertThat(reading.questions()).extracting(Question::option).containsExactly("region", "currency");
+            assertThat(reading.previews()).as("no currency is suggested").isEmpty();
+            assertThatIllegalStateException().isThrownBy(reading::files);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        donor,amount,state~A,1,ok~B,2,declined | where | A EUR 1.00 ~ out: state is declined EUR 2.00
+        donor,amount,Status~A,1,Failed | where | out: Status is Failed EUR 1.00
+        donor,amount,Status~A,1,Paid~B,2,Review | where | A EUR 1.00 ~ out: Status is Review EUR 2.00
+        donor,amount,Status~A,1,Refunded | where | A EUR 1.00 ~ refund EUR 1.00
+        donor,amount,Type~A,3,Gift~A,2,Refund~B,1,Payout | where | \
+        A EUR 3.00 ~ refund EUR 2.00 ~ out: Type is Payout EUR 1.00
+        donor,amount,Af Bij~A,1,Bij~B,2,Af | where | A EUR 1.00 ~ out: Af Bij is Af EUR 2.00
+        donor,amount,is_test~A,1,0~B,2,1 | where | A EUR 1.00 ~ out: is_test is 1 EUR 2.00
+        donor,amount,Refund amount~A,5,2 | refunded-column | A EUR 5.00 ~ refund EUR 2.00
+        donor,amount,Employer match~A,5,2~B,,3 | amount | A EUR 5.00 ~ A EUR 2.00 ~ B EUR 3.00
+        donor,amount,Devise~A,5,CHF | currency-column | A CHF 5.00
+        id,donor,amount~ch_1,A,1999 | units | A EUR 19.99
+        donor,amount~A,1.0051 | round | A EUR 1.01
+        donor,amount,Balance~A,5,5~B,-2,3 | negative | A EUR 5.00 ~ out: money paid out EUR -2.00
+        donor,amount~A,5~B,6~Total,12 | totals | \
+        A EUR 5.00 ~ B EUR 6.00 ~ out: a total that is not the sum of the rows above EUR 12.00
+        donor,amount~A,5~,5 | totals | A EUR 5.00 ~ Anonymous EUR 5.00
+        donor,amount,note~A,5,x~B,6,y~Kokku,11, | totals | A EUR 5.00 ~ B EUR 6.00 ~ out: a total EUR 11.00
+        """)
+    void aDoubtStopsTheImportAndTheSuggestionResolvesIt(String content, String option, String expected) {
+        assertThat(file(content).answered(EUR, option)).containsExactly(items(expected));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        donor,amount,Status~A,1,Paid~B,2,paid | A EUR 1.00 ~ B EUR 2.00
+        donor,amount,Card type~A,1,credit~B,2,debit | A EUR 1.00 ~ B EUR 2.00
+        donor,amount,Net amount,Fee~A,5,4,1 | A EUR 5.00
+        donor,amount,debit~A,5,~B,,9 | A EUR 5.00 ~ out: money paid out
+        donor,amount~A,5~Suma,70~Soma Das,9 | A EUR 5.00 ~ Suma EUR 70.00 ~ Soma Das EUR 9.00
+        donor,amount~A,5~Total,2 | A EUR 5.00 ~ Total EUR 2.00
+        donor,amount~A,5~B,6~Suma,11 | A EUR 5.00 ~ B EUR 6.00 ~ out: a total EUR 11.00
+        donor,amount~A,5~,2~Q1 total,7 | A EUR 5.00 ~ Anonymous EUR 2.00 ~ out: a total EUR 7.00
+        donor,amount,day~A,5,2025-01-01~,5,2025-01-02 | A EUR 5.00 ~ Anonymous EUR 5.00
+        donor,amount~A,£5~B,CHF 6~C,7 | A GBP 5.00 ~ B CHF 6.00 ~ C EUR 7.00
+        """)
+    void anOrdinaryFileRaisesNoQuestion(String content, String expected) {
+        assertThat(file(content).items(EUR)).containsExactly(items(expected));
+    }
+
+    @Test
+    void anUnknownStatusHasNoSuggestion() {
+        assertThat(file("donor,amount,status~A,1,7~B,2,9").questions(EUR))
+                .singleElement()
+                .matches(question -> question.suggested().isEmpty());
+    }
+
+    @Test
+    void rulesHaveAlternativesWildcardsAndNegation() {
+        Readings file = file("donor,amount,fund~A,1,Roof 2024~B,2,Roof 2025~C,4,Organ~D,8,Bells");
+
+        assertThat(file.items(EUR + "where = fund=roof*|Organ; where = 3!=*2024"))
+                .filteredOn(item -> !item.startsWith("out"))
+                .containsExactly("B EUR 2.00", "C EUR 4.00");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "INR|Rs. 1,101/-|1101.00",
+                "PKR|Rs 500/=|500.00",
+                "IDR|Rp 75.000|75000.00",
+                "SAR|٧٥ ريال|75.00",
+                "QAR|75 ريال|75.00",
+                "JPY|\\1,500|1500",
+                "VND|200.000đ|200000"
+            })
+    void localAmountsAreRead(String currency, String cell, String amount) {
+        assertThat(file("donor\tamount~A\t" + cell).items("region = x; currency = " + currency))
+                .containsExactly("A " + currency + " " + amount);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "2025-07-01 14:00 CEST||2025-07-01T12:00:00Z",
+                "2025-07-01 14:00:00 GMT+05:30||2025-07-01T08:30:00Z",
+                "2025-01-01 9:00 PM America/New_York||2025-01-02T02:00:00Z",
+                "2025-07-01 14:00|zone = Europe/London|2025-07-01T13:00:00Z",
+                "令和元年5月1日||2019-05-01"
+            })
+    void zonesAndErasAreRead(String cell, String option, String expected) {
+        assertThat(file("donor,amount,t~A,1," + cell).items(EUR + "time-column = t; " + (option == null ? "" : option)))
+                .containsExactly("A EUR 1.00 " + expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1445/09/01, calendar, 2024-03-11",
+        "29/02/2567, calendar, 2024-02-29",
+        "2025-07-01 14:00 IST, zone, 2025-07-01T08:30:00Z"
+    })
+    void otherCalendarsAndAmbiguousZonesRaiseAQuestion(String cell, String option, String expected) {
+        assertThat(file("donor,amount,t~A,1," + cell).answered(EUR + "time-column = t", option))
+                .containsExactly("A EUR 1.00 " + expected);
+    }
+
+    @Test
+    void aDataRowIsNoHeaderThoughItHasTheColumnsNumber() {
+        assertThat(file("n,who,gift~2,A,3~3,B,4").items(EUR + "donor = 2; amount = 3"))
+                .containsExactly("A EUR 3.00", "B EUR 4.00");
+    }
+
+    @Test
+    void invalidRowsAtTheTopAreAccountedFor() {
+        assertThat(file("who,gift~A,x~B,y~C,4").items(EUR + "donor = 1; amount = 2"))
+                .hasSize(3);
+    }
+
+    @Test
+    void aTimeColumnThatIsNotReadGetsANote() {
+        Preview preview = file("donor,amount,Date,Memo~A,1,2025-01-01,x").preview(EUR);
+
+        assertThat(preview.notes()).singleElement().asString().contains("Date is not read", "time-column");
+        assertThat(preview.ignored()).containsExactly("Date", "Memo");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "windows-1252, EUR, François Müller",
+        "windows-1250, PLN, Łukasz Wróblewski",
+        "windows-1251, EUR, Мария Иванова",
+        "windows-1253, EUR, Γιώργος Παπαδόπουλος",
+        "windows-1254, TRY, Ayşe Yılmaz",
+        "windows-1256, SAR, محمد عبدالله",
+        "Shift_JIS, USD, 鈴木さくら",
+        "GBK, CNY, 王小明",
+        "EUC-KR, KRW, 김민준"
+    })
+    void theSuggestedCharsetSpellsTheNames(String charset, String currency, String name) {
+        byte[] bytes = ("donor,amount\n" + name + ",1\n").getBytes(Charset.forName(charset));
+
+        assertThat(Readings.of(folder, bytes).answered("region = x; currency = " + currency, "charset"))
+                .singleElement()
+                .asString()
+                .startsWith(name);
+    }
+
+    @Test
+    void noCharsetIsSuggestedForDamagedUtf8() {
+        var bytes = new ByteArrayOutputStream();
+        bytes.writeBytes("donor,amount\nZoë,1\nJosé,2\n".getBytes(StandardCharsets.UTF_8));
+        bytes.writeBytes("René,3\n".getBytes(StandardCharsets.ISO_8859_1));
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Readings.of(folder, bytes.toByteArray()).open(EUR))
+                .withMessageContaining("line 4 is not UTF-8, though other lines are");
+    }
+
+    @Test
+    void filesThatNeedDifferentAnswersGetNoCommonSuggestion() {
+        List<Reading.Input> inputs = List.of(
+                new Reading.Input(file("Name,amount~A,1").file(), "a"),
+                new Reading.Input(file("Spender,amount~B,2").file(), "b"));
+
+        try (Reading reading = Reading.of(inputs, ReadOptions.parse("currency = EUR\nregion = x"))) {
+            assertThat(reading.questions().getLast().text()).endsWith("import this one by itself)");
+            assertThat(reading.previews()).isEmpty();
+        }
+    }
+}
