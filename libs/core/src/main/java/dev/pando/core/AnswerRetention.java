@@ -5,20 +5,23 @@ package dev.pando.core;
 ///
 /// In each case the server keeps the answer until the caller has received it or the caller's deadline has passed.
 public enum AnswerRetention {
-    /// No longer than that. For a caller that makes the id itself and never repeats an answered request, as
-    /// `Router` does. A [DurableServer] stores nothing for such a request unless it changes the state.
+    /// Keeps the answer only until then. Use this if the caller generates the id and never repeats an answered
+    /// request, as `Router` does. A [DurableServer] stores nothing for such a request unless it changes the state.
     UNTIL_RECEIVED,
 
-    /// Also while it is among the server's last 1,000 answers of this kind, or [Durability#answersMax]. For a
-    /// caller that may repeat an answered request. This is the default of [Node#callOnce].
+    /// Also keeps the answer while it is among the server's last 1,000 answers of this kind, or
+    /// [Durability#answersMax]. Use this if the caller may repeat an answered request. This is the default of
+    /// [Node#callOnce].
     RECENT,
 
-    /// Also while it is among the server's last 1,000 answers of this kind, which other callers do not displace.
-    /// For a sender that delivers from a durable queue, as `DurableTimers` does, and repeats its last requests
-    /// after a crash. If a durable server ends with such a request open, its next process answers `null`.
+    /// Also keeps the answer while it is among the server's last 1,000 answers of this kind, which other callers
+    /// do not displace. For a sender that delivers from a durable queue, as `DurableTimers` does, and repeats its
+    /// last requests after a crash. If a durable server ends with such a request open, its next process answers
+    /// `null`.
     QUEUED;
 
-    /// What stands for it on the wire and in stored answers. Release 0.2 sends none, which reads as 0.
+    /// The number that represents this value on the wire and in stored answers. Release 0.2 sends none, which
+    /// reads as 0.
     int code() {
         return switch (this) {
             case RECENT -> 0;

@@ -15,14 +15,15 @@ import org.jspecify.annotations.Nullable;
 /// Only the server's own process uses it.
 final class Answers {
 
-    /// How long callers may ask again for answers that came with a move: an [Exported] does not say.
+    /// How long callers may ask again for answers that arrived with a move. An [Exported] does not carry their
+    /// deadlines.
     private static final Duration RETENTION_AFTER_MOVE = Duration.ofMinutes(1);
 
     private final LocalProcess self;
     private final boolean durable;
     private final ReplyCache cache;
 
-    /// That of the request at hand, once the handler has asked for its [From].
+    /// The open call of the current request, once the handler has asked for its [From].
     private @Nullable OpenCall current;
 
     private Answers(LocalProcess self, boolean durable, int recentMax, Consumer<ReplyCache.Entry> forgotten) {
@@ -55,8 +56,8 @@ final class Answers {
 
     // ---- the request at hand
 
-    /// Whether the handler is to run. If not, this has answered the request, refused it, or joined it to its first
-    /// try.
+    /// Whether the handler should run. If not, this method has answered the request, refused it, or attached it to
+    /// its first attempt.
     boolean admits(Request request) {
         current = null;
         Request.Repeatable repeatable = request.repeatable();
@@ -92,7 +93,7 @@ final class Answers {
         }
     }
 
-    /// Opens the request at hand for a later answer, unless it is open.
+    /// Leaves the current request open for a later answer, unless it is open already.
     OpenCall open(Request request) {
         if (current != null) {
             return current;
@@ -108,7 +109,7 @@ final class Answers {
         return call;
     }
 
-    /// Keeps the answer that a step gives to the request at hand. [#send] sends it.
+    /// Records the answer that a step gives to the current request. [#send] sends it.
     void decide(Request request, Object answer) {
         Request.Repeatable repeatable = request.repeatable();
         if (current != null) {
@@ -128,19 +129,21 @@ final class Answers {
 
     // ---- ends and moves
 
-    /// Whether a caller may ask again for an answer that is kept here, or that is still to come.
+    /// Whether a caller may still retry a request whose answer is kept here or is pending.
     boolean areNeeded() {
         long now = now();
         return cache.entries().stream().anyMatch(entry -> entry.request.mayComeAgain(now));
     }
 
-    /// Whether a caller may ask again for an answer that is still to come. Between two tries no request is open.
+    /// Whether a caller may still retry a request whose answer is pending. This also holds between two attempts,
+    /// when no call is open.
     boolean areOwed() {
         long now = now();
         return cache.entries().stream().anyMatch(entry -> entry.isOpen() && entry.request.mayComeAgain(now));
     }
 
-    /// The successor takes all of them as [AnswerRetention#RECENT], so those that are come last.
+    /// The successor treats all answers as [AnswerRetention#RECENT], so the answers that have this retention are
+    /// exported last.
     List<Exported.Answered> export() {
         cache.sweep(now());
         List<ReplyCache.Entry> entries = new ArrayList<>(cache.entries());

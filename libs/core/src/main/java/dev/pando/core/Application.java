@@ -4,47 +4,48 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 
-/// Runs a supervision tree as a program: `main` starts it, and a signal stops it in order.
+/// Runs a supervision tree as a program: `main` starts it, and a signal shuts it down gracefully.
 ///
 /// ```java
 /// Supervisor tree = Supervisor.of(Strategy.ONE_FOR_ONE, ChildSpec.of("counter", new Counter()));
 /// System.exit(Application.of(node, tree).run());
 /// ```
 ///
-/// SIGTERM, SIGINT and SIGHUP stop the tree, as do [#stop(Node)] and `System.exit` elsewhere. The child that was
-/// started last stops first. Each child has its own time, and all together have the deadline. What is left then
-/// is killed, and named in the log. A second signal kills at once.
+/// SIGTERM, SIGINT and SIGHUP stop the tree, as do [#stop(Node)] and `System.exit` from outside the tree. The
+/// child that was started last stops first. Each child has its own shutdown timeout, and the whole shutdown has a
+/// deadline. Processes that still run at the deadline are killed and named in the log. A second signal kills them
+/// at once.
 ///
-/// A signal that is obeyed in order ends the program with 0, as in OTP, and not with the JVM's 143 or 130, which
-/// are failures to systemd, Kubernetes and `make`. For that the JVM is halted when [#run] has returned, so other
-/// shutdown hooks get no more time than the tree. Put what has to happen last into `afterStop`. After
-/// `System.exit(n)` from elsewhere the code stays `n`, and nothing is halted.
+/// A graceful shutdown after a signal ends the program with exit code 0, as in OTP. The JVM's own codes, 143 and
+/// 130, count as failures for systemd, Kubernetes and `make`. To set the code, Pando halts the JVM when [#run] has
+/// returned, so other shutdown hooks get no more time than the tree. Put final cleanup into `afterStop`. After
+/// `System.exit(n)` from outside the tree, the code stays `n` and the JVM is not halted.
 ///
-/// A node runs one application, and so does a program.
+/// A node runs at most one application, and so does a JVM.
 ///
 /// @param deadline how long the stop may take as a whole; keep it below what the process manager grants
 ///     (Kubernetes 30 s, systemd 90 s, `docker stop` 10 s)
-/// @param beforeStop runs before the tree is told to stop, for half of the deadline at most: OTP's `prep_stop`
-/// @param afterStop runs when the tree has ended, for whatever reason, in what is left of the deadline: OTP's
-///     `stop`. Unlike there, also after a tree that did not start; never after the deadline
+/// @param beforeStop runs before the tree is stopped, for at most half of the deadline, like OTP's `prep_stop`
+/// @param afterStop runs when the tree has ended for any reason, in the time left until the deadline, like OTP's
+///     `stop`. Unlike in OTP, it also runs if the tree did not start. It never runs after the deadline
 public record Application(
         Node node, Supervisor tree, Duration deadline, ProcessBody beforeStop, ProcessBody afterStop) {
 
-    /// Exit code: the tree was stopped in order, by a signal or by request.
+    /// Exit code: the tree shut down gracefully, after a signal or a request.
     public static final int STOPPED = 0;
 
     /// Exit code: the tree did not start; the log says which child and why.
     public static final int NOT_STARTED = 1;
 
-    /// Exit code: the top supervisor ended by itself, having made more restarts than it may. Shells and command
-    /// lines use 2 for wrong usage.
+    /// Exit code: the top supervisor exceeded its restart intensity. Code 2 is left out, because shells and
+    /// command lines use it for wrong usage.
     public static final int GAVE_UP = 3;
 
-    /// Exit code: the deadline, a second signal or a kill came before all had stopped; the log says what was
-    /// left.
+    /// Exit code: the deadline, a second signal or a kill came before all processes had stopped. The log names
+    /// those that were left.
     public static final int CUT_SHORT = 4;
 
-    /// A little less than what Kubernetes grants.
+    /// The default deadline: a little less than the default grace period of Kubernetes.
     public static final Duration DEADLINE = Duration.ofSeconds(25);
 
     public Application {
@@ -67,21 +68,21 @@ public record Application(
         return new Application(node, tree, deadline, beforeStop, afterStop);
     }
 
-    /// What a process of its own does before the tree is told to stop, such as leaving a load balancer. The stop
-    /// goes on when it fails.
+    /// Sets code that runs in its own process before the tree is stopped, for example to leave a load balancer.
+    /// The shutdown continues if it fails.
     public Application beforeStop(ProcessBody beforeStop) {
         return new Application(node, tree, deadline, beforeStop, afterStop);
     }
 
-    /// What a process of its own does last, such as closing the node's resources.
+    /// Sets code that runs in its own process after the tree has ended, for example to close the node's resources.
     public Application afterStop(ProcessBody afterStop) {
         return new Application(node, tree, deadline, beforeStop, afterStop);
     }
 
     /// Starts the tree, and waits until it has ended and the node is closed.
     ///
-    /// An interrupt of the calling thread is a request to stop. So is a close of the node by somebody else, but
-    /// without `beforeStop` and `afterStop`: a closed node starts no process.
+    /// An interrupt of the calling thread requests a shutdown. Closing the node from another thread does so too,
+    /// but skips `beforeStop` and `afterStop`, because a closed node starts no process.
     ///
     /// @return the exit code
     /// @throws IllegalStateException when an application runs on the node already, or the node is closed
@@ -89,10 +90,10 @@ public record Application(
         return new ApplicationRun(this).run().code();
     }
 
-    /// Asks the application of a node to stop in order, and does not wait for it. It is what a process of the
-    /// tree calls: `System.exit` there would wait for that very process.
+    /// Asks the application of a node to shut down gracefully, and does not wait. A process of the tree must call
+    /// this instead of `System.exit`, which would wait for that process.
     ///
-    /// @throws IllegalStateException when none runs there
+    /// @throws IllegalStateException if no application runs on the node
     public static void stop(Node node) {
         Pid leader = node.whereis(ApplicationLeader.NAME)
                 .orElseThrow(() -> new IllegalStateException("no application runs on " + node));

@@ -31,7 +31,7 @@ final class ApplicationLeader {
         this.node = application.node();
     }
 
-    /// Waits for the order to start, and returns when all is over.
+    /// Waits for the command to start, and returns when the application has ended.
     ApplicationOutcome lead() {
         Self.trapExits(true);
         if (Self.receive(Object.class) != Order.START) {
@@ -53,7 +53,7 @@ final class ApplicationLeader {
                 case Order.STOP -> {
                     return stop(top, started);
                 }
-                // What a node that is being closed sends.
+                // A closing node sends this.
                 case Exit _ -> {
                     return stop(top, started);
                 }
@@ -66,7 +66,7 @@ final class ApplicationLeader {
         long deadline = node.deadline(application.deadline());
         log.info("{} stops", node);
         if (!started) {
-            // A supervisor that starts its children hears of nothing else.
+            // A supervisor handles no other message while it starts its children.
             Optional<Signal> outcome = Self.receive(
                     Signal.class, signal -> signal instanceof Initialized || isExitOf(top, signal), left(deadline));
             if (outcome.isEmpty()) {
@@ -119,7 +119,7 @@ final class ApplicationLeader {
                 "not stopped within " + LogText.time(application.deadline()), names(left));
     }
 
-    /// The processes below one that still live, each after its parent.
+    /// The living descendants of a process, each listed after its parent.
     static List<LocalProcess> descendants(Node node, Pid of) {
         Set<Pid> parents = new LinkedHashSet<>(List.of(of));
         List<LocalProcess> found = new ArrayList<>();

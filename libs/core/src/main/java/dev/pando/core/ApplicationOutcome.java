@@ -29,7 +29,7 @@ sealed interface ApplicationOutcome {
         }
     }
 
-    /// Nobody asked for it.
+    /// The top supervisor ended although no shutdown was requested.
     record GaveUp(ExitReason reason) implements ApplicationOutcome {
         @Override
         public String toString() {
@@ -37,9 +37,9 @@ sealed interface ApplicationOutcome {
         }
     }
 
-    /// Not all had stopped.
+    /// The shutdown ended before all processes had stopped.
     ///
-    /// @param why what did not wait for them
+    /// @param why the event that ended the wait for them
     record CutShort(String why, List<String> left) implements ApplicationOutcome {
         @Override
         public String toString() {

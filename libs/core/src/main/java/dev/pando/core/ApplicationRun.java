@@ -11,13 +11,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// One run of an [Application]: what the thread that runs it, its leader and the shutdown of the machine share.
+/// One run of an [Application]: the state shared by the calling thread, the leader process and the JVM's shutdown
+/// hook.
 final class ApplicationRun {
 
-    /// How often the shutdown looks for a second signal.
+    /// How often the shutdown checks for a second signal.
     private static final Duration SIGNAL_POLL_INTERVAL = Duration.ofMillis(100);
 
-    /// What the leader and the closing of the node may take once the deadline has passed.
+    /// Extra time after the deadline for the leader to end and the node to close.
     private static final Duration GRACE = Duration.ofSeconds(1);
 
     private static final Logger log = LoggerFactory.getLogger(Application.class);
@@ -87,7 +88,7 @@ final class ApplicationRun {
         }
     }
 
-    /// The task of the shutdown: the machine ends when this returns, or in it.
+    /// The body of the shutdown hook. The JVM ends during this method or when it returns.
     private void shutDown(Pid leader) {
         boolean signalled = shutdown.signals() > 0;
         hooked = Thread.currentThread();

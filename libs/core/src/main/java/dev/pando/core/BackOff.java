@@ -2,13 +2,13 @@ package dev.pando.core;
 
 import java.time.Duration;
 
-/// How long a supervisor waits before a restart: `min` the first time, twice as long each time after that, `max`
-/// at most, and a quarter of it more by chance. A child that has run for `max` starts from `min` again.
+/// How long a supervisor waits before a restart. The delay starts at `min` and doubles with each restart, up to
+/// `max`. Random jitter adds up to a quarter. The delay returns to `min` once the child has run for `max`.
 ///
-/// Unlike OTP, which restarts at once and so burns its intensity within milliseconds.
+/// OTP has no back-off: it restarts at once, and so can exhaust its restart intensity within milliseconds.
 public record BackOff(Duration min, Duration max) {
 
-    /// At once, as in OTP.
+    /// Restarts at once, as in OTP.
     public static final BackOff NONE = new BackOff(Duration.ZERO, Duration.ZERO);
 
     public BackOff {
@@ -22,7 +22,7 @@ public record BackOff(Duration min, Duration max) {
         return max.isZero();
     }
 
-    /// The wait before the next restart, without what chance adds.
+    /// The delay before the next restart, without jitter.
     ///
     /// @param failures restarts in a row before this one
     public Duration delay(int failures) {

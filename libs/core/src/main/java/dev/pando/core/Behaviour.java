@@ -4,21 +4,22 @@ import java.util.List;
 
 /// What a process does: a [GenServer], a [Supervisor], a [DynamicSupervisor], or a plain [ProcessBody].
 ///
-/// A behaviour that is a record can be part of a [ChildSpec] that travels to other nodes.
+/// A behaviour that is a record can be part of a [ChildSpec] that is sent to other nodes.
 public sealed interface Behaviour permits GenServer, Supervisor, DynamicSupervisor, ProcessBody, BehaviourWithVia {
 
-    /// The types it will ask [Self#resource] for. A node without one of them cannot run it.
+    /// The types that this behaviour will request from [Self#resource]. A node that lacks one of them cannot run
+    /// it.
     default List<Class<?>> resources() {
         return List.of();
     }
 
-    /// How many messages may wait in its mailbox before senders are held up; without a bound by default, as in
-    /// OTP. A start fails for a number below 1.
+    /// The capacity of the mailbox, for back-pressure. The default is unbounded, as in OTP. The start fails if the
+    /// number is below 1.
     ///
-    /// A sender on this node waits until there is room, for 5 seconds or, with a call, until its deadline, and gets
-    /// `Overloaded` then. From other nodes, calls are refused with `Overloaded` at once; other messages are
-    /// dropped, counted and logged. What the runtime puts itself (exits, monitors, timers) passes the bound, and so
-    /// does what a process sends to itself. Two bounded processes that send to each other can hold each other up.
+    /// When the mailbox is full, a sender on this node waits for 5 seconds, or until the deadline of its call, and
+    /// then gets `Overloaded`. Calls from other nodes are refused with `Overloaded` at once; other messages from
+    /// there are dropped, counted and logged. Exits, monitors, timers and messages that a process sends to itself
+    /// bypass the bound. Two bounded processes that send to each other can block each other.
     default int mailboxMax() {
         return Integer.MAX_VALUE;
     }

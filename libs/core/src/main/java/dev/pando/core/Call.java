@@ -1,4 +1,4 @@
 package dev.pando.core;
 
-/// A message that is answered with an `R`. The answer to a `Call<Void>` only says that it was handled.
+/// A message that is answered with an `R`. The answer to a `Call<Void>` only confirms that it was handled.
 public interface Call<R> {}

@@ -22,19 +22,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The calls of one node: of its threads to servers anywhere, and of other nodes to its servers.
+/// Manages the calls of one node: from its threads to servers on any node, and from other nodes to its servers.
 ///
-/// A call waits in a slot of its own. To a server of this node the request itself is the slot, and
-/// the server fills it; only where that is not possible – the server is elsewhere, or somebody else
-/// is to answer – the answer is addressed to a ref. A call has one outcome: an answer, the end of its
-/// server, its deadline, or that of its caller.
+/// Each call waits in its own slot. For a local server the request itself is the slot, and the server fills it. If
+/// the server is remote, or another process will answer, the answer is addressed to a ref instead. A call has
+/// exactly one outcome: an answer, the exit of the server, a timeout, or the exit of the caller.
 final class Calls {
 
     private static final Logger log = LoggerFactory.getLogger(Node.class);
 
     private final Node node;
     private final Distribution distribution;
-    /// Calls whose answer comes by a ref.
+    /// The calls whose answer is addressed to a ref.
     private final ConcurrentHashMap<Ref, ReplySlot> slots = new ConcurrentHashMap<>();
 
     private final OpenCalls open = new OpenCalls();
@@ -116,7 +115,7 @@ final class Calls {
         return answer(outcome);
     }
 
-    /// Whether it means the process itself, not whoever goes on in its place.
+    /// Whether the message is meant for this very process, and must not follow it when it moves.
     private static boolean isForOneProcess(Call<?> message) {
         return message instanceof StateRequest;
     }
@@ -144,7 +143,7 @@ final class Calls {
             for (Dest each : new LinkedHashSet<>(to)) {
                 begun.put(each, begin(caller, each, new Request(message, caller, null), context, timeout, now));
             }
-            // Where the queue to a node is full, wait for room now that all others have been asked.
+            // All other servers have been asked, so it is now safe to wait for room in a full queue to a node.
             begun.replaceAll((each, slot) -> slot instanceof RemoteCall call && call.isCrowded()
                     ? begin(caller, each, new Request(message, caller, null), context, timeout, deadline)
                     : slot);
@@ -169,7 +168,7 @@ final class Calls {
         return outcome instanceof NoValue ? null : (R) outcome;
     }
 
-    /// Sends a request. The slot that it returns gets the outcome in any case.
+    /// Sends a request. The returned slot always receives an outcome.
     ///
     /// @param roomUntil how long to wait for room in a bounded mailbox, or in the queue to another
     ///     node
@@ -204,7 +203,7 @@ final class Calls {
         };
     }
 
-    /// Nobody would wait for the answer, so nobody is asked.
+    /// The deadline has passed, so the request is not sent.
     private static ReplySlot overdue(Duration timeout) {
         return failed(new ExitReason.Timeout(timeout));
     }
@@ -259,9 +258,9 @@ final class Calls {
                 repeatable == null ? 0 : repeatable.retention().code());
     }
 
-    /// Sends what is answered under its ref, and waits for the answer.
+    /// Sends a signal whose answer comes back under its ref, and waits for that answer.
     ///
-    /// @param unclaimed gets an answer that has come although the caller is told to exit
+    /// @param unclaimed receives an answer that arrives while the caller is exiting
     /// @return a [ReplySlot.Failure] when there is none
     Object ask(
             @Nullable LocalProcess caller,
@@ -309,7 +308,7 @@ final class Calls {
         return slot;
     }
 
-    /// Waits for the outcome of a slot, and gives it up when the time is up or the caller is told to exit.
+    /// Waits for the outcome of a slot. Abandons the slot on a timeout or when the caller must exit.
     ///
     /// @return a [ReplySlot.Failure] with `Timeout` when there is none in time
     Object outcome(@Nullable LocalProcess caller, ReplySlot slot, Duration timeout, long deadline) {
@@ -326,7 +325,7 @@ final class Calls {
         return outcome == null ? new ReplySlot.Failure(new ExitReason.Timeout(timeout)) : outcome;
     }
 
-    /// Waits for what a slot is given; `null` when the time is up.
+    /// Waits for the outcome of a slot; `null` on a timeout.
     @Nullable
     Object await(@Nullable LocalProcess self, ReplySlot slot, long deadline) {
         return self == null ? awaitOutside(slot, deadline) : awaitInside(self, slot, deadline);
@@ -361,7 +360,7 @@ final class Calls {
         return outcome;
     }
 
-    /// As `await`, for whoever ends something: an interrupt must not leave that half-way.
+    /// As `await`, but ignores interrupts, so that stopping a process is never left half done.
     @Nullable
     Object awaitEnd(@Nullable LocalProcess self, ReplySlot slot, long deadline) {
         if (self != null) {
@@ -384,10 +383,10 @@ final class Calls {
         return node.host().clock().nanos() - deadline < 0;
     }
 
-    /// Nobody waits any more; lets the server know.
+    /// Gives up waiting for a call, and notifies the server.
     ///
-    /// @return the outcome, when it has come all the same: it is the caller's, who has been tied to
-    ///     it maybe
+    /// @return the outcome, if it arrived anyway. The caller must handle it, because it may have created a link or
+    ///     monitor
     private @Nullable Object abandon(ReplySlot slot) {
         if (!slot.abandon()) {
             return slot.answer();
@@ -401,7 +400,7 @@ final class Calls {
         return null;
     }
 
-    /// Nobody waits for the answer to a request of this node any more.
+    /// Forgets a request of this node whose caller no longer waits.
     private void close(Request request) {
         Ref ref = request.ref();
         if (ref != null) {
@@ -410,9 +409,9 @@ final class Calls {
         request.release();
     }
 
-    /// Gives the call to which a ref belongs its outcome; the first one counts.
+    /// Completes the call that has this ref. Only the first outcome counts.
     ///
-    /// @return whether somebody waited for it
+    /// @return whether a caller was waiting
     boolean complete(Ref ref, Object outcome) {
         ReplySlot slot = slots.remove(ref);
         if (slot == null) {
@@ -429,8 +428,8 @@ final class Calls {
         return first;
     }
 
-    /// The answer to a call has come from another node. The server is told if it keeps the answer for the case that
-    /// the caller asks again.
+    /// Completes a call with an answer from another node. If the server keeps the answer for retries, it is sent a
+    /// receipt.
     void answered(Ref ref, Object answer) {
         ReplySlot slot = slots.get(ref);
         if (complete(ref, answer)
@@ -465,14 +464,14 @@ final class Calls {
         } else {
             boolean idle = server.deliver(Traced.with(context, request));
             request.soon(idle);
-            // Whoever ended it meanwhile may not have seen the request.
+            // If the server ended meanwhile, its cleanup may have missed this request.
             if (server.isEnded()) {
                 failByEnd(request, server);
             }
         }
     }
 
-    /// Answers a call from the server's own process. An answer that cannot travel fails the call, and nobody else.
+    /// Answers a call from the server's own process. An answer that is not serializable fails only that call.
     void reply(Request request, Object value) {
         if (request instanceof RemoteRequest remote) {
             answer(remote.ref(), value);
@@ -529,10 +528,10 @@ final class Calls {
         }
     }
 
-    /// Fails a call whose server has ended. A normal end is not told as it is: for the caller the
-    /// lack of an answer is a failure, and must not pass for a normal end of its own.
+    /// Fails a call whose server has ended. The reason `Normal` is replaced: a missing answer is a failure, and
+    /// must not look like a normal exit of the caller.
     void failByEnd(Request request, LocalProcess server, ExitReason reason) {
-        // The body of a killed server may still run, so nobody else may look at its loop.
+        // The body of a killed server may still run, so no other thread may read its loop.
         ExitReason told = !(reason instanceof ExitReason.Killed) && server.loop() instanceof GenServerLoop<?, ?> loop
                 ? loop.unanswered(request, reason)
                 : reason;
@@ -553,7 +552,7 @@ final class Calls {
         }
     }
 
-    /// The return address of a call, for an answer by whoever holds it.
+    /// The return address of a call. Any process that has it can answer.
     <R> From<R> from(LocalProcess server, Request request) {
         OpenCall call = server.loop() instanceof GenServerLoop<?, ?> loop ? loop.leaveOpen(request) : null;
         if (call != null) {

@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 import java.util.Optional;
 
-/// How a supervisor starts, restarts and stops one child. A value: it can be compared, printed and – when its
-/// behaviour is a listed record – sent to another node.
+/// How a supervisor starts, restarts and stops one child. A spec is a value: you can compare and print it. You can
+/// send it to another node if its behaviour is a record listed in [Protocols].
 ///
 /// @param id unique among the children of one supervisor
 /// @param shutdown how long the child may take to stop before it is killed

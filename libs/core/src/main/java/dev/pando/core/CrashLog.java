@@ -4,9 +4,10 @@ import dev.pando.core.internal.LogText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reports the abnormal end of a process, once: why, at which message, and who had started it.
+/// Logs the abnormal exit of a process once, with the reason, the last message and the parent.
 ///
-/// Messages are written as their `toString` says, cut to a length; types that hold personal data hide it there.
+/// Messages are logged with `toString` and truncated. A type that holds personal data should omit it from
+/// `toString`.
 final class CrashLog {
 
     private static final Logger log = LoggerFactory.getLogger(Node.class);

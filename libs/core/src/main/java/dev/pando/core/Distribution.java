@@ -39,7 +39,7 @@ final class Distribution implements Transport.Inbound {
     /// Open calls of other nodes to servers of this one.
     private final Map<Ref, Request> served = new ConcurrentHashMap<>();
 
-    /// Answers to other nodes that their callers may not have got yet.
+    /// Answers sent to other nodes whose callers have not confirmed them yet.
     private final Map<Ref, Request.Repeatable> unconfirmed = new ConcurrentHashMap<>();
 
     private final RemoteStarts starts;
@@ -47,7 +47,7 @@ final class Distribution implements Transport.Inbound {
     private final AtomicLong refused = new AtomicLong();
     private final AtomicLong nextLog = new AtomicLong(Long.MIN_VALUE);
 
-    /// A session with another node, and the names that the two have told each other in it.
+    /// A session with another node, and the type names that the two nodes have exchanged in it.
     private final class Session implements Transport.Receiver {
 
         private final Transport.Peer peer;
@@ -95,7 +95,7 @@ final class Distribution implements Transport.Inbound {
             return !received.isBroken();
         }
 
-        /// What a frame says; null when it cannot be read and is for nobody.
+        /// Decodes a frame; null if it is unreadable and its receiver does not exist.
         private @Nullable RemoteSignal decode(byte[] bytes, int from, int end) {
             Codec mine = codec.get();
             try {
@@ -107,13 +107,13 @@ final class Distribution implements Transport.Inbound {
                 if (mine == codec.get()) {
                     throw e;
                 }
-                // The server has started meanwhile, and the node has listed what it speaks before that.
+                // The server has started meanwhile, and the node registered its protocol before that.
                 return decode(bytes, from, end);
             }
         }
 
-        /// Whether a frame that cannot be read is for somebody who is not here. Then it goes the way of all that
-        /// is for nobody: a node need not speak what only others say to each other.
+        /// Whether an unreadable frame is addressed to a process that does not exist here. It is then treated like
+        /// any message to a missing process, because a node need not register protocols that only other nodes use.
         private boolean isForNobody(byte[] bytes, int from, int end) {
             Codec mine = codec.get();
             Optional<RemoteSignal.To> sent =
@@ -143,7 +143,7 @@ final class Distribution implements Transport.Inbound {
         codec.updateAndGet(more::addTo);
     }
 
-    /// What the node speaks now.
+    /// The codec for the protocols that are registered now.
     Codec codec() {
         return codec.get();
     }
@@ -157,7 +157,8 @@ final class Distribution implements Transport.Inbound {
         made.open(this);
     }
 
-    /// The node has closed; who was to part from the others may have been killed before it could.
+    /// Called when the node has closed. The process that should have left the cluster may have been killed before
+    /// it could.
     void close() {
         Transport left = transport.get();
         if (left != null) {
@@ -177,7 +178,7 @@ final class Distribution implements Transport.Inbound {
         return served.size();
     }
 
-    /// Ends this node's part in a call of another one; `false` when that has been done.
+    /// Forgets a call from another node; `false` if it was forgotten already.
     boolean release(Ref ref) {
         Request request = served.remove(ref);
         if (request != null) {
@@ -186,7 +187,7 @@ final class Distribution implements Transport.Inbound {
         return request != null;
     }
 
-    /// An answer is about to be sent. Its caller says when it has come, if it could ask again.
+    /// Notes that an answer is about to be sent. A caller that can retry will send a receipt for it.
     void awaitReceipt(Ref ref) {
         Request request = served.get(ref);
         Request.Repeatable repeatable = request == null ? null : request.repeatable();
@@ -195,7 +196,7 @@ final class Distribution implements Transport.Inbound {
         }
     }
 
-    /// No answer has been sent after all, or its caller does not wait any more.
+    /// Stops waiting for a receipt: the answer was not sent, or the caller no longer waits.
     void dropReceipt(Ref ref) {
         unconfirmed.remove(ref);
     }
@@ -213,8 +214,8 @@ final class Distribution implements Transport.Inbound {
         return session != null && session.way.features().contains(feature);
     }
 
-    /// Sends a message, waiting while the queue is full. What the node is too old to read is dropped here as it
-    /// would be there: a server must not end because another node was replaced by an older one.
+    /// Sends a message, and blocks while the queue is full. A message that the peer's release cannot read is
+    /// dropped here, as it would be there. A server must not crash because a peer was downgraded.
     void deliver(NodeName to, Address address, Object message) {
         try {
             send(to, new RemoteSignal.Send(address, payload(to, message)), true);
@@ -225,12 +226,12 @@ final class Distribution implements Transport.Inbound {
         }
     }
 
-    /// What a message, or a [Traced] one, is to a node.
+    /// The wire form of a message, which may be [Traced].
     Payload payload(NodeName to, Object item) {
         return Node.payload(item instanceof Traced traced ? traced.sent(understands(to, Feature.TRACES)) : item);
     }
 
-    /// Sends a signal; `false` when there is no session with the node. Patient signals wait while the queue is
+    /// Sends a signal; `false` if there is no session with the node. With `mayBlock`, waits while the queue is
     /// full.
     boolean send(NodeName to, RemoteSignal signal, boolean mayBlock) {
         return send(to, signal, (session, bytesMax) -> session.send(signal, mayBlock, bytesMax), false);
@@ -249,7 +250,7 @@ final class Distribution implements Transport.Inbound {
         int bytesMax = out.signalBytesMax();
         Session session = sessions.get(to);
         if (session == null) {
-            // What cannot travel is the caller's error, whether somebody is there or not.
+            // A value that is not serializable is the caller's error, even if the node is unreachable.
             requireSize(codec.get().encode(signal), to, bytesMax);
             return nobody;
         }
@@ -263,8 +264,9 @@ final class Distribution implements Transport.Inbound {
         }
     }
 
-    /// Tells of an end. A reason that cannot travel is told as text: nobody may be left waiting for it. A shutdown
-    /// loses its value instead, so that the receiver never takes it for a failure.
+    /// Sends a signal that carries an exit reason. A reason that is not serializable is sent as text, so that the
+    /// receiver is never left waiting. A shutdown loses its value instead, so that the receiver never takes it for
+    /// a failure.
     void tell(NodeName to, ExitReason reason, Function<ExitReason, RemoteSignal> signal) {
         boolean plain = reason.isShutdown() && !understands(to, Feature.SHUTDOWN_VALUES);
         try {
@@ -373,7 +375,7 @@ final class Distribution implements Transport.Inbound {
         send(ref.node(), new RemoteSignal.Failed(ref, new ExitReason.NoProcess(to.toString())), false);
     }
 
-    /// The caller on another node does not wait any more, or has its answer from elsewhere.
+    /// Forgets a call from another node whose caller no longer waits, or was answered by another process.
     private void giveUp(Ref ref) {
         Request request = served.remove(ref);
         if (request != null) {
@@ -390,7 +392,7 @@ final class Distribution implements Transport.Inbound {
         }
     }
 
-    /// Whether the log may tell of a message that was dropped: once a minute, since each costs a line otherwise.
+    /// Whether a dropped message may be logged now. The limit is one line a minute.
     boolean mayLog() {
         long now = node.host().clock().nanos();
         long next = nextLog.get();

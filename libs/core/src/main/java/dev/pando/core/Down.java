@@ -1,6 +1,6 @@
 package dev.pando.core;
 
-/// The end of a monitored process. Exactly one per monitor.
+/// Reports that a monitored process has ended. Each monitor delivers exactly one.
 ///
 /// @param target the destination as given to [Self#monitor]
 public record Down(Ref ref, Dest target, ExitReason reason) implements Signal {}

@@ -12,19 +12,18 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Duplicate keys of processes on one node: any number of processes under a key, each as often as it likes,
-/// as the subscribers of a topic are.
+/// A registry on one node in which many processes can share a key, such as the subscribers of a topic. A process
+/// may register under the same key several times.
 ///
-/// Registering and giving up take as long however many entries a key has, and a short lock, which keys with
-/// different hashes rarely share. A lookup shares the list of the one before; after a change it makes a new
-/// one, and changes of that key wait for it. The entries of a process go, one by one, before anybody is told
-/// of its end.
+/// Registering and unregistering take constant time and a short, striped lock. Lookups of a key share one list.
+/// The first lookup after a change rebuilds that list, and blocks changes of the key meanwhile. The entries of a
+/// process are removed one by one, before its links and monitors are notified of its exit.
 public final class DuplicateRegistry extends LocalEntries {
 
     private final ConcurrentHashMap<Object, Group> groups = new ConcurrentHashMap<>();
     private final AtomicInteger count = new AtomicInteger();
 
-    /// What a process is granted for one entry.
+    /// The grant that a process holds for one entry.
     private record Membership(DuplicateRegistry registry, Object key, Token token) {}
 
     /// The entries of one key, and the list of them that readers share.
@@ -37,7 +36,7 @@ public final class DuplicateRegistry extends LocalEntries {
             list = null;
         }
 
-        /// Returns those that were still there.
+        /// Returns the entries that were actually removed.
         synchronized List<RegistryEntry> remove(List<RegistryEntry> leaving) {
             list = null;
             return leaving.stream()
@@ -69,12 +68,12 @@ public final class DuplicateRegistry extends LocalEntries {
         super(node, name);
     }
 
-    /// A new registry that nobody else shares.
+    /// Creates an empty registry.
     public static DuplicateRegistry of(Node node, String name) {
         return new DuplicateRegistry(node, name);
     }
 
-    /// Adds a process to those under the key, among which it may be already.
+    /// Adds an entry for a process under the key. The process may have entries there already.
     ///
     /// @throws IllegalArgumentException when the process is on another node
     /// @throws ExitException with `NoProcess` when the process has ended
@@ -94,8 +93,8 @@ public final class DuplicateRegistry extends LocalEntries {
         }
     }
 
-    /// Takes a process from those under the key, however often it is there: all its entries at once. Looks at
-    /// what the process holds, as [#keys] does.
+    /// Removes all entries of a process under the key at once. Scans the keys that the process holds, as [#keys]
+    /// does.
     public void unregister(Object key, Pid pid) {
         synchronized (stripe(key)) {
             remove(key, inOrder(entries(pid, key)));
@@ -147,8 +146,8 @@ public final class DuplicateRegistry extends LocalEntries {
         return inOrder(entries(pid, key)).stream().map(RegistryEntry::value).toList();
     }
 
-    /// Has the entries of a key, as [#lookup] gives them, dealt with in the calling thread; not called when
-    /// there are none. Holds up nobody, however long that takes.
+    /// Calls the action with the entries of a key, in the calling thread. Does nothing if there are none. A slow
+    /// action blocks no other caller.
     public void dispatch(Object key, Consumer<? super List<RegistryEntry>> action) {
         requireNonNull(action, "action");
         List<RegistryEntry> found = lookup(key);

@@ -10,10 +10,10 @@ import java.util.Optional;
 /// ```
 ///
 /// @param key of the state in the [StateStore]; 1 to 300 characters
-/// @param castsWithin how long a change by a cast or a signal may wait for the next one, so that both are stored
-///     at once. A crash loses the changes of this time. An answer never leaves before them
-/// @param answersMax how many of the last answers of [Node#callOnce] are kept although their callers have them
-/// @param timeout how long one try to reach the store takes. Callers that wait longer learn why there is no
+/// @param castsWithin how long a change by a cast or a signal may wait, so that it is stored together with later
+///     ones. A crash loses the changes of this period. An answer is never sent before they are stored
+/// @param answersMax how many recent answers to [Node#callOnce] are kept after their callers have received them
+/// @param timeout the timeout of one attempt to reach the store. Callers that wait longer learn why there is no
 ///     answer
 /// @param name claimed before the state is read; the server ends as `Normal` if another process holds it
 public record Durability(String key, Duration castsWithin, int answersMax, Duration timeout, Optional<Via> name) {
@@ -50,8 +50,9 @@ public record Durability(String key, Duration castsWithin, int answersMax, Durat
         return new Durability(key, castsWithin, answersMax, timeout, name);
     }
 
-    /// Has the server claim a name of a registry first. With a `GlobalRegistry` a process that has lost the name
-    /// cannot change the state again, not even after a restart.
+    /// Makes the server claim a registry name before it reads its state. With a `GlobalRegistry` the name's token
+    /// is a fencing token: a process that has lost the name cannot change the state again, not even after a
+    /// restart.
     ///
     /// ```java
     /// Durability durability = Durability.of("account/17").name(names.via("17"));

@@ -3,7 +3,7 @@ package dev.pando.core;
 import dev.pando.core.wire.StateMigration;
 import java.util.List;
 
-/// A [GenServer] whose state survives a crash: each change is stored before its answer leaves.
+/// A [GenServer] whose state survives a crash: each change is stored before its answer is sent.
 ///
 /// ```java
 /// record Account(String id) implements DurableServer<Account.Message, Account.Balance> {
@@ -29,20 +29,20 @@ import java.util.List;
 /// The node needs a [StateStore] among its [Resources], such as `SqlStateStore` of `pando-sql`, and the server
 /// among its [Protocols].
 ///
-/// - **One commit.** The state that a callback returns, its answers, and the durable timers that it sets or cancels are
-///   one transaction. So is the state from [#init] or [#restore]. No answer leaves before the commit, also if another
-///   process gives it through a [From].
-/// - **A request with an id is handled once**, also when the server crashes and the request is sent again: see
-///   [Node#callOnce] and `Router`. Its answer is never older than a confirmed change. A plain call that changes nothing
-///   is answered from memory.
+/// - **One commit.** The state that a callback returns, its answers, and the durable timers that it sets or
+///   cancels are one transaction. So is the state from [#init] or [#restore]. No answer is sent before the commit,
+///   even if another process gives it through a [From].
+/// - **A request with an id is handled once**, even if the server crashes and the request is sent again: see
+///   [Node#callOnce] and `Router`. Its answer is never older than a confirmed change. A plain call that changes
+///   nothing is answered from memory.
 /// - **One process at a time can change the state.** A server that starts fences its predecessor, wherever that runs.
 ///   The predecessor exits at its next change, without an answer.
 /// - **While the store is unavailable** the server keeps its state and retries. Calls fail with [StateNotStored],
 ///   which says whether the request was handled.
 ///
-/// The state is a record, a sealed interface, a collection or a JDK value. Treat it as immutable: the collections of a
-/// state that was read cannot be changed. The server serializes the state after each callback, and stores it if the
-/// bytes differ. Messages to other processes leave at once, not after the commit.
+/// The state is a record, a sealed interface, a collection or a JDK value. Treat it as immutable: the collections
+/// of a state that was read cannot be changed. The server serializes the state after each callback, and stores it
+/// if the bytes differ. Messages to other processes are sent at once, not after the commit.
 ///
 /// A durable server needs no [Handoff]: when it moves, it reads its state on the other node.
 ///
@@ -57,7 +57,7 @@ public interface DurableServer<M, S> extends GenServer<M, S> {
     @Override
     S init() throws Exception;
 
-    /// Takes up the stored state; runs instead of [#init] if there is one. Set timers and monitors here.
+    /// Runs instead of [#init] if a state is stored. Set timers and monitors here.
     default S restore(S stored) throws Exception {
         return stored;
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Commits what the callbacks of one [DurableServer] have done, before their answers leave.
+/// Commits the changes of one [DurableServer] before their answers are sent.
 ///
 /// Only the server's own process uses it.
 final class DurableState<S> {
@@ -33,12 +33,12 @@ final class DurableState<S> {
 
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
 
-    /// The changes by casts have waited for as long as they may.
+    /// The delay for batching changes by casts has expired.
     record Due() {}
 
     /// One transaction.
     ///
-    /// @param entries whose answers it stores
+    /// @param entries the cache entries whose answers it stores
     private record Write(StateStore.Change change, List<StateStore.Effect> effects, List<ReplyCache.Entry> entries) {}
 
     private final DurableServer<?, S> server;
@@ -48,25 +48,25 @@ final class DurableState<S> {
     private final StateCodec<S> codec;
     private final Answers answers;
 
-    // Of the callbacks that have returned.
+    // The result of the callbacks that have returned.
     private byte[] state = {};
     private final List<StateStore.Effect> effects = new ArrayList<>(0);
     private boolean dirty;
 
-    // Of the callback at hand.
+    // The changes of the running callback.
     private final PendingCommit commit;
     private final Set<ReplyCache.Entry> touched = new LinkedHashSet<>(2);
     private final List<Runnable> held = new ArrayList<>(0);
 
-    /// Open requests that have not changed the state. Each later change may be theirs, so the next write stores
-    /// them.
+    /// Open requests that have not changed the state yet. Any later change may be caused by them, so the next
+    /// write stores them.
     private final Set<ReplyCache.Entry> openUnstored = new LinkedHashSet<>(2);
 
     /// The ids of stored answers that the next write deletes.
     private final Set<String> forgotten = new LinkedHashSet<>(2);
 
-    /// The calls that a former process has left open, by their addresses. Only callbacks can answer them: the
-    /// answer of another process may stem from a change that the former one did not store.
+    /// The calls that a previous process left open, by address. Only callbacks may answer them, because an answer
+    /// from another process may depend on a change that was never stored.
     private final Map<Ref, OpenCall> inherited = new LinkedHashMap<>(2);
 
     private @Nullable Write unconfirmed;
@@ -76,9 +76,9 @@ final class DurableState<S> {
     private enum Phase {
         STARTING,
         RUNNING,
-        /// All is stored, and `terminate` may answer callers.
+        /// Everything is stored, and `terminate` may answer callers.
         ENDED,
-        /// Changes may be lost, so no answer leaves any more.
+        /// Changes may be lost, so no further answer is sent.
         ABORTED
     }
 
@@ -128,7 +128,8 @@ final class DurableState<S> {
         Object answer = encoded;
         Request.Repeatable request = header.inherited(self.node);
         if (header.address().isPresent() && request.retention() == AnswerRetention.QUEUED) {
-            // Whoever was to answer may be gone, and a queue only needs to know that the request is handled.
+            // The process that should answer may be gone, and a queue only needs to know that the request was
+            // handled.
             answer = NoValue.INSTANCE;
         } else if (header.address().isPresent()) {
             OpenCall call = new OpenCall(self, header.address().get(), header.request(), true);
@@ -138,7 +139,7 @@ final class DurableState<S> {
         ReplyCache.Entry entry = answers.add(request, answer);
         entry.stored = true;
         if (answers.entry(entry.id()) == null) {
-            // It had expired, and left before it was marked.
+            // The entry expired and was evicted before it was marked as stored.
             forget(entry);
         }
     }
@@ -156,7 +157,7 @@ final class DurableState<S> {
 
     // ---- answers
 
-    /// Takes an answer that a callback gives through a [From]. It leaves after the commit.
+    /// Holds an answer that a callback gives through a [From] until the commit.
     <R> void hold(From<R> from, R value) {
         OpenCall call = inherited.get(from.ref());
         if (call == null) {
@@ -172,7 +173,7 @@ final class DurableState<S> {
         }
     }
 
-    /// Takes an answer to one of this server's open calls.
+    /// Holds an answer to one of this server's open calls until the commit.
     void hold(OpenCall call, Object answer) {
         if (phase != Phase.ABORTED && call.decide(answer)) {
             held.add(call::release);
@@ -197,10 +198,10 @@ final class DurableState<S> {
 
     // ---- commits
 
-    /// Commits what a callback has done, unless only casts have changed the state and their time is not up.
+    /// Commits the changes of a callback. Changes by casts alone may wait until their batching delay expires.
     ///
-    /// @param request the call at hand
-    /// @param answering whether an answer leaves after this
+    /// @param request the current call
+    /// @param answering whether an answer is sent after this
     void settle(S next, @Nullable Request request, boolean answering) {
         byte[] encoded = encode(next);
         List<StateStore.Effect> added = commit.drain();
@@ -218,7 +219,7 @@ final class DurableState<S> {
         if (changes || !toStore.isEmpty() || (dirty && awaited)) {
             persist(write(encoded, added, toStore), request);
         } else if (!touched.isEmpty()) {
-            // A request with an id never gets the state of a process that was replaced.
+            // A request with an id must never see the stale state of a process that was fenced.
             persist(null, request);
         }
         touched.clear();
@@ -239,7 +240,7 @@ final class DurableState<S> {
         return List.copyOf(both);
     }
 
-    /// A request that changes nothing can be handled again after a crash, unless its caller counts on the same
+    /// A read-only request can safely run again after a crash, unless its caller relies on getting the same
     /// answer.
     private List<ReplyCache.Entry> answersToStore(boolean changes) {
         List<ReplyCache.Entry> toStore = new ArrayList<>(touched.size());
@@ -283,8 +284,8 @@ final class DurableState<S> {
         }
     }
 
-    /// Returns when the store has confirmed a write, or without one the token. While the store is unavailable,
-    /// calls fail, and casts and signals stay in the mailbox.
+    /// Blocks until the store has confirmed the write. If there is nothing to write, it checks the fencing token
+    /// instead. While the store is unavailable, calls fail, and casts and signals stay in the mailbox.
     private void persist(@Nullable Write write, @Nullable Request request) {
         for (Optional<String> outage = attempt(write); outage.isPresent(); outage = attempt(write)) {
             if (phase == Phase.STARTING) {
@@ -310,7 +311,7 @@ final class DurableState<S> {
             outage = session.write(write.change(), write.effects());
         } catch (ExitException e) {
             if (self.exitRequest().isEmpty()) {
-                // The store has refused it. Changes before this callback can still be stored.
+                // The store refused this write. Changes from before this callback can still be stored.
                 unconfirmed = null;
                 write.entries().forEach(entry -> entry.stored = false);
             }
@@ -327,9 +328,9 @@ final class DurableState<S> {
         return outage;
     }
 
-    /// Fails the calls that come until it is time to try again.
+    /// Fails all calls that arrive before the next attempt.
     ///
-    /// @throws ExitException when the server is told to stop
+    /// @throws ExitException when the server must stop
     private void refuseCalls(String outage) {
         long until = self.node.deadline(RETRY_INTERVAL);
         for (Object item = self.takeUntil(this::isUrgent, until);
@@ -361,16 +362,16 @@ final class DurableState<S> {
         return entry != null && entry.stored;
     }
 
-    /// Why a request that is stored gets no answer from this process.
+    /// The reason for which a stored request gets no answer from this process.
     ExitReason unanswered(ExitReason end) {
         return session.reason(Outcome.NOT_CONFIRMED, "its server has ended before the answer: " + end.describe());
     }
 
     // ---- the end
 
-    /// Stores what is not stored yet, in one try.
+    /// Stores the remaining changes, in a single attempt.
     ///
-    /// @param orderly whether no callback has failed. Otherwise the answers that have not left are dropped
+    /// @param orderly whether no callback has failed. Otherwise unsent answers are dropped
     void end(boolean orderly) {
         if (isOver()) {
             return;

@@ -18,7 +18,7 @@ import java.util.List;
 /// Pid worker = DynamicSupervisor.startChild(node, workers, ChildSpec.of("worker", new Counter()));
 /// ```
 ///
-/// Each child is restarted by itself (one-for-one). Ids need not be unique: a child is named by its pid.
+/// Each child is restarted on its own (one-for-one). Ids need not be unique: a child is identified by its pid.
 ///
 /// Children start one after the other, in the supervisor's own process, as in OTP. While one initialises, the
 /// next waits. Where that is too slow, [#partitions] makes several supervisors.
@@ -26,7 +26,7 @@ import java.util.List;
 /// @param childrenMax how many children may run or wait to be restarted at once; 0 refuses all
 public record DynamicSupervisor(int restarts, Duration period, int childrenMax) implements Behaviour {
 
-    /// What a running dynamic supervisor can be asked.
+    /// The requests that a dynamic supervisor accepts.
     public sealed interface Message {}
 
     /// Starts a child.
@@ -66,10 +66,10 @@ public record DynamicSupervisor(int restarts, Duration period, int childrenMax) 
     /// Send [StartChild] instead to get the outcome as a value.
     ///
     /// @param node the node of the caller; the supervisor may run on another one
-    /// @throws ExitException with the reason when the child does not start: that of its `init`, where `Normal`
-    ///     means that it has nothing to do; `NameConflict` when its [key][ChildSpec#via] is taken; or `Other`
-    ///     when the supervisor has as many children as it may. Or with the reasons of
-    ///     [Node#call(Dest, Call, Duration)] when the supervisor does not answer: the child may start yet
+    /// @throws ExitException if the child does not start. The reason is that of its `init`, where `Normal` means
+    ///     that it has nothing to do; `NameConflict` if its [key][ChildSpec#via] is taken; or `Other` if the
+    ///     supervisor is full. If the supervisor does not answer, the reasons are those of
+    ///     [Node#call(Dest, Call, Duration)], and the child may still start
     public static Pid startChild(Node node, Dest supervisor, ChildSpec spec) {
         return switch (node.call(supervisor, new StartChild(spec))) {
             case ChildStart.Running(Pid pid) -> pid;
@@ -96,8 +96,8 @@ public record DynamicSupervisor(int restarts, Duration period, int childrenMax) 
         return new DynamicSupervisor(restarts, period, childrenMax);
     }
 
-    /// A tree of several such supervisors, so that a slow start holds up only its share of the others. Ask
-    /// [#partition] which one is for a key.
+    /// A tree of several dynamic supervisors, so that a slow start blocks only one partition. [#partition] finds
+    /// the supervisor for a key.
     public Supervisor partitions(Name name, int count) {
         requirePartitions(count);
         List<ChildSpec> partitions = new ArrayList<>();
@@ -107,7 +107,7 @@ public record DynamicSupervisor(int restarts, Duration period, int childrenMax) 
         return Supervisor.of(Strategy.ONE_FOR_ONE, partitions.toArray(ChildSpec[]::new));
     }
 
-    /// The partition for a key; the same key, the same partition.
+    /// The partition for a key. Equal keys get the same partition.
     public static Name partition(Name name, int count, String key) {
         requirePartitions(count);
         return partition(name, Math.floorMod(key.hashCode(), count));

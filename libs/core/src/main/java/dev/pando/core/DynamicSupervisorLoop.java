@@ -29,7 +29,7 @@ final class DynamicSupervisorLoop implements Loop {
     private final List<ChildSpec> waiting = new ArrayList<>();
     private final Deque<Long> restarts = new ArrayDeque<>();
 
-    /// A child's restart is to be tried again; other requests come in between.
+    /// Triggers another attempt to restart a child. As a message, it lets other requests run in between.
     private record Again(ChildSpec spec) {}
 
     DynamicSupervisorLoop(DynamicSupervisor supervisor, LocalProcess self) {
@@ -178,7 +178,7 @@ final class DynamicSupervisorLoop implements Loop {
 
     // ---- stop
 
-    /// Stops all children at once, each within the time it may take.
+    /// Stops all children concurrently, each within its shutdown timeout.
     private void end(ExitReason reason) {
         Map<Duration, Map<Ref, Pid>> byTime = new TreeMap<>();
         children.forEach((pid, spec) -> byTime.computeIfAbsent(spec.shutdown(), _ -> new LinkedHashMap<>())

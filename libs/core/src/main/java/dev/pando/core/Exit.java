@@ -1,4 +1,4 @@
 package dev.pando.core;
 
-/// The end of a linked process, told to a process that traps exits.
+/// Reports the exit of a linked process to a process that traps exits.
 public record Exit(Pid from, ExitReason reason) implements Signal {}

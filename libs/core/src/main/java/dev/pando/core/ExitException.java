@@ -1,7 +1,7 @@
 package dev.pando.core;
 
-/// Ends a process with its reason when nobody catches it; thrown by a failed call, and in a process that is told
-/// to exit.
+/// Carries an exit reason, and ends the process unless it is caught. A failed call throws it, and so does any wait
+/// in a process that must exit.
 public final class ExitException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -18,7 +18,8 @@ public final class ExitException extends RuntimeException {
         this.reason = reason;
     }
 
-    /// For a process that is told to exit. Where it was then is of no interest, and may be a million places.
+    /// The exception for a process that must exit. It has no stack trace: that is of no interest, and a million
+    /// processes may exit at once.
     static ExitException told(ExitReason reason) {
         return new ExitException(reason, false);
     }

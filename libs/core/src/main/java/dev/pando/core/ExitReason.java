@@ -52,8 +52,8 @@ public sealed interface ExitReason {
                 : Optional.empty();
     }
 
-    /// Whether this counts as a failure: not [Normal], a shutdown with or without a value, [NameConflict] or [Moved].
-    /// A [NotStarted] is what its own reason is.
+    /// Whether this counts as a failure: not [Normal], a shutdown with or without a value, [NameConflict] or
+    /// [Moved]. A [NotStarted] is abnormal if its nested reason is.
     default boolean abnormal() {
         return switch (this) {
             case Normal _, Shutdown _, NameConflict _, Moved _ -> false;
@@ -64,8 +64,8 @@ public sealed interface ExitReason {
         };
     }
 
-    /// The reason in words, for a log or a page that people read: `node2@localhost is out of reach`. It may be said in
-    /// other words in a later release; use the type to tell reasons apart.
+    /// The reason as text for people, such as `node2@localhost is out of reach`. The wording may change between
+    /// releases, so use the type to distinguish reasons.
     default String describe() {
         return switch (this) {
             case Normal _ -> "it has ended by itself";
@@ -93,10 +93,11 @@ public sealed interface ExitReason {
     /// The body returned.
     record Normal() implements ExitReason {}
 
-    /// Told to stop by its supervisor.
+    /// The supervisor stopped the process.
     record Shutdown() implements ExitReason {}
 
-    /// Ended without being asked. Sent to a process it cannot be trapped; from a link it is an ordinary reason.
+    /// The process was killed. As a direct exit signal this reason cannot be trapped; through a link it is an
+    /// ordinary reason.
     record Killed() implements ExitReason {}
 
     /// There is no such process.
@@ -108,7 +109,8 @@ public sealed interface ExitReason {
     /// No answer within the deadline. The request may still be carried out.
     record Timeout(Duration after) implements ExitReason {}
 
-    /// The node sees too few voters to decide: it is alone, or on the smaller side of a partition. Nothing was done.
+    /// The node cannot reach a majority of the voters: it is alone, or on the minority side of a partition.
+    /// Nothing was done.
     record NoQuorum(NodeName node) implements ExitReason {}
 
     /// The message is not part of the receiver's protocol; nothing was done.
@@ -129,15 +131,14 @@ public sealed interface ExitReason {
         }
     }
 
-    /// Another process holds the key; this one lost it when two parts of the cluster met.
+    /// Another process holds the key. This process lost it when a partition healed, or could not claim it.
     record NameConflict(Payload key, Pid winner) implements ExitReason {}
 
-    /// It goes on as another process, with its state. What it was sent and had not handled was not done: calls follow
-    /// it by themselves.
+    /// The server continues as another process, with its state. It did not handle the messages that were still
+    /// waiting; calls are redirected automatically.
     record Moved(Pid successor) implements ExitReason {}
 
-    /// A child of the supervisor did not start, for the reason within. In a tree they lie within each other, down
-    /// to the child that failed.
+    /// A child of the supervisor did not start. In a tree these reasons are nested, down to the child that failed.
     record NotStarted(String child, ExitReason reason) implements ExitReason {
         @Override
         public String toString() {
@@ -145,10 +146,10 @@ public sealed interface ExitReason {
         }
     }
 
-    /// An exception that nobody caught, as text, since the exception itself does not travel.
+    /// An uncaught exception. It is held as text, because exceptions are not serializable.
     record Crash(String type, String message, String stack) implements ExitReason {
 
-        /// What others are told of it.
+        /// Converts an exception into the reason that other processes see.
         public static Crash of(Throwable thrown) {
             StringWriter stack = new StringWriter();
             String message;
@@ -167,7 +168,7 @@ public sealed interface ExitReason {
         }
     }
 
-    /// A reason of the application's own.
+    /// An application-defined reason.
     record Other(Payload reason) implements ExitReason {
         public static Other of(Object reason) {
             return new Other(new Payload(Objects.requireNonNull(reason, "reason")));

@@ -5,13 +5,13 @@ import java.util.List;
 
 /// The state of a server on its way to another process, see [Handoff].
 ///
-/// @param answers what it has answered to requests with an id, oldest first
+/// @param answers the server's answers to requests with an id, oldest first
 public record Exported(Payload state, int version, List<Answered> answers) {
 
     public Exported {
         answers = List.copyOf(answers);
     }
 
-    /// A request that need not be handled again.
+    /// An answered request, kept so that a retry is not handled again.
     public record Answered(Ref request, Payload answer) {}
 }

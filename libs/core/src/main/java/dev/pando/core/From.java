@@ -1,12 +1,13 @@
 package dev.pando.core;
 
-/// The return address of one call, for an answer after `handle` has returned. May be given to other processes,
-/// also on other nodes; the first answer counts, later ones are dropped.
+/// The return address of one call, for a deferred reply after `handle` has returned. You may pass it to other
+/// processes, also on other nodes. The first answer counts, and later ones are dropped.
 ///
-/// The answer to a call of a [DurableServer] waits for that server: for its current callback, and for the commit.
+/// An answer to a call of a [DurableServer] is held back until the server's current callback has returned and its
+/// changes are committed.
 public record From<R>(Ref ref, Pid server) {
 
-    /// Answers from inside a process; see [Node#reply] for elsewhere. The answer to a `Call<Void>` is null.
+    /// Answers from inside a process; other threads use [Node#reply]. The answer to a `Call<Void>` is null.
     public void reply(R value) {
         Self.node().reply(this, value);
     }

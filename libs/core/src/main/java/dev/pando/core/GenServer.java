@@ -1,6 +1,6 @@
 package dev.pando.core;
 
-/// A process that handles one message after the other and keeps a state between them.
+/// A process that handles one message at a time and keeps a state between messages, like OTP's `gen_server`.
 ///
 /// ```java
 /// record Counter() implements GenServer<Counter.Message, Integer> {
@@ -25,25 +25,26 @@ package dev.pando.core;
 /// The record describes the server and never changes. Only [#handle] and the other callbacks change the state, by
 /// returning the next one. All callbacks run on a virtual thread, one at a time, and may block.
 ///
-/// An exception from a callback is a crash: [#terminate] runs, links and monitors are told, and the supervisor
+/// An exception from a callback is a crash: [#terminate] runs, links and monitors are notified, and the supervisor
 /// decides what to do.
 ///
-/// An idle server has no thread, and its next message may run on another one. So nothing that belongs to a thread
-/// outlasts a callback: no thread-local, and no lock that is held.
+/// An idle server has no thread, and its next message may run on a different one. So do not keep a thread-local or
+/// hold a lock across callbacks.
 ///
 /// @param <M> the protocol; its messages implement [Call] or [Cast]
 /// @param <S> the state
 public non-sealed interface GenServer<M, S> extends Behaviour {
 
-    /// Makes the first state. Whoever starts the server waits until this returns. To refuse, throw, or exit with
-    /// a reason by [Self#exit(ExitReason)]; `Normal` means that there is nothing to do, and a supervisor leaves
-    /// it at that.
+    /// Creates the first state. The caller that starts the server waits until this returns. To refuse the start,
+    /// throw or call [Self#exit(ExitReason)]. The reason `Normal` means that there is nothing to do, and a
+    /// supervisor does not restart the server.
     S init() throws Exception;
 
     /// Handles one call or cast.
     Step<S> handle(M message, S state) throws Exception;
 
-    /// Handles what is not part of the protocol: [Down], [Exit] (when trapping), and notices. Ignored by default.
+    /// Handles signals outside the protocol: [Down], [Exit] (when trapping exits), and notices. The default
+    /// ignores them.
     default Step<S> handleInfo(Signal signal, S state) throws Exception {
         return Step.noReply(state);
     }

@@ -26,10 +26,10 @@ final class GenServerLoop<M, S> implements Loop {
     private @Nullable DurableState<S> durable;
     private @Nullable Suspension suspension;
 
-    /// The id of the request at hand. It stays if that request ends the server.
+    /// The id of the current request. It stays set if that request ends the server.
     private @Nullable Ref currentId;
 
-    /// What the caller of that request learns instead of the server's reason.
+    /// The reason that the caller of that request gets instead of the server's exit reason.
     private @Nullable ExitReason currentFailure;
 
     @SuppressWarnings("unchecked") // whether the types fit is seen when the state is
@@ -124,7 +124,7 @@ final class GenServerLoop<M, S> implements Loop {
                 durable.settle(before, null, false);
                 yield null;
             }
-            // Belongs to `init`, which may have called `idleAfter`.
+            // This counts as part of `init`, so it must not cancel an `idleAfter` that `init` has set.
             case StateLost lost -> answered(server.handleInfo(lost, before), null);
             case Signal signal -> {
                 self.callbackBegins();
@@ -157,9 +157,9 @@ final class GenServerLoop<M, S> implements Loop {
                 : null;
     }
 
-    /// A call that fails inside of the handler ends the server with that call's reason. The request's caller would
-    /// take a `Timeout`, say, for its own, and have the handler run again. So a caller that retries learns of a
-    /// crash.
+    /// Runs the handler. A call that fails inside the handler ends the server with that call's reason. The
+    /// request's caller would mistake a `Timeout`, say, for its own and run the handler again. So a caller that
+    /// retries gets a `Crash` instead.
     private Step<S> handleRequest(Object message, S before) throws Exception {
         try {
             return server.handle(accepted(message), before);
@@ -184,7 +184,7 @@ final class GenServerLoop<M, S> implements Loop {
         };
     }
 
-    /// Whether the handler is to run for a request. Otherwise the request has been dealt with.
+    /// Whether the handler should run for a request. If not, the request has been answered or refused.
     private boolean admits(Request request, Object message, boolean isOfItsKind) {
         if (!isOfItsKind || !protocol.isInstance(message)) {
             self.node.calls().fail(request, notAccepted(message));
@@ -216,16 +216,16 @@ final class GenServerLoop<M, S> implements Loop {
         return answered(server.handle(accepted(message), before), null);
     }
 
-    /// A message of which [#protocol] has said that it is one.
+    /// Casts a message that [#protocol] has accepted.
     @SuppressWarnings("unchecked")
     private M accepted(Object message) {
         return (M) message;
     }
 
-    /// Sends the answer of a step that has one. That of a stop is sent after `terminate`, but
-    /// checked here.
+    /// Applies a step, and sends its answer if it has one. The answer of a stop is checked here, but sent after
+    /// `terminate`.
     ///
-    /// Nothing keeps the step unless it is a stop, so that the JVM need not allocate it.
+    /// Only a stop escapes this method, so the JVM need not allocate the other steps.
     private Step.@Nullable Stop<S> answered(Step<S> step, @Nullable Request request) {
         return switch (step) {
             case Step.Reply<S> reply -> {
@@ -278,13 +278,13 @@ final class GenServerLoop<M, S> implements Loop {
         }
     }
 
-    /// Leaves the request at hand open; null if its answer can go straight to the caller.
+    /// Leaves the current request open; null if its answer can go straight to the caller.
     @Nullable
     OpenCall leaveOpen(Request request) {
         return isTracked(request) ? answers().open(request) : null;
     }
 
-    /// Stores the state of a durable server before its answer leaves.
+    /// Stores the state of a durable server before its answer is sent.
     private void settle(S next, @Nullable Request request, boolean answering) {
         if (durable != null) {
             durable.settle(next, request, answering);
@@ -303,7 +303,7 @@ final class GenServerLoop<M, S> implements Loop {
         return durable == null ? Optional.empty() : durable.pendingCommit();
     }
 
-    /// Stores what a durable server has changed last.
+    /// Stores the last changes of a durable server.
     ///
     /// @param orderly whether no callback has failed
     void end(boolean orderly) {
@@ -312,10 +312,10 @@ final class GenServerLoop<M, S> implements Loop {
         }
     }
 
-    /// What the caller of an unanswered request learns after the server has ended.
+    /// The reason that the caller of an unanswered request gets after the server has ended.
     ///
-    /// As in OTP, that is the server's reason. But a request with an id must not fail because of another one, so
-    /// its caller learns that it can try again.
+    /// As in OTP, that is the server's exit reason. But a request with an id must not fail because of another
+    /// request, so its caller gets a reason that allows a retry.
     ExitReason unanswered(Request request, ExitReason end) {
         Ref id = request.id();
         if (id != null && id.equals(currentId)) {
@@ -327,7 +327,7 @@ final class GenServerLoop<M, S> implements Loop {
         if (durable != null && durable.isStored(request)) {
             return durable.unanswered(end);
         }
-        // What a durable server has answered without storing it has changed nothing.
+        // If a durable server answered a request without storing it, the request changed nothing.
         ReplyCache.Entry entry = answers == null ? null : answers.entry(id);
         boolean mayHaveEffects = entry != null && (durable == null || entry.isOpen());
         return mayHaveEffects ? end : new ExitReason.NoProcess(self.pid.toString());
@@ -343,7 +343,7 @@ final class GenServerLoop<M, S> implements Loop {
         return request;
     }
 
-    /// Ends the server; its answer comes after `terminate`, as in OTP, whether or not that fails.
+    /// Ends the server. As in OTP, its answer is sent after `terminate`, even if that fails.
     private void stop(Step.Stop<S> stop, Object item) throws Exception {
         Optional<Step.Reply<S>> reply = stop.reply();
         try {
@@ -370,8 +370,8 @@ final class GenServerLoop<M, S> implements Loop {
         return ends ? stopping(ExitReason.normal(), last) : null;
     }
 
-    /// Ends the server in order, even if its `terminate` fails: the calls that have come meanwhile would fail with
-    /// the same reason, though they can be sent again.
+    /// Ends the server with `Normal`, even if its `terminate` fails. Otherwise the calls that arrived meanwhile
+    /// would fail with the crash, although they are safe to retry.
     private void retire(S state) throws Exception {
         try {
             terminate(ExitReason.normal(), state);
@@ -379,14 +379,14 @@ final class GenServerLoop<M, S> implements Loop {
             if (self.exitRequest().isPresent()) {
                 throw e;
             }
-            log.error("{} has ended, since it had nothing to do, and its terminate has failed", self, e);
+            log.error("{} was passivated, and its terminate has failed", self, e);
         }
         throw ExitException.told(ExitReason.normal());
     }
 
     // ---- going on as another process
 
-    /// What has come since the state was taken, and who is to get it.
+    /// The messages that arrived since the state was exported, and the successor that will get them.
     private static final class Suspension {
         final Ref id;
         final ReleasedNames names;
@@ -435,7 +435,7 @@ final class GenServerLoop<M, S> implements Loop {
             return new HandOver.Outcome.Taken(
                     new Exported(new Payload(handoff.export(state)), handoff.version(), given));
         } catch (Exception | Error e) {
-            // Whoever has asked for it says what comes of that.
+            // The supervisor that asked for the state logs the consequence.
             log.debug("{} could not export its state", self, e);
             return new HandOver.Outcome.Refused(Node.reasonOf(e));
         }
@@ -497,7 +497,7 @@ final class GenServerLoop<M, S> implements Loop {
             server.terminate(new ExitReason.Moved(successor), state);
         } catch (Exception | Error e) {
             log.error(
-                    "{} has moved to {}, and could not clean up where it was: its terminate has failed",
+                    "{} has moved to {}, but its terminate has failed on the old node",
                     self,
                     successor,
                     e);
@@ -519,7 +519,7 @@ final class GenServerLoop<M, S> implements Loop {
                     self.node.send(successor, item);
                 } catch (WireException e) {
                     log.warn(
-                            "{} has moved, and a message that came for it is lost, since it cannot be sent to {}: {}",
+                            "{} has moved, and a message for it is lost because it cannot be sent to {}: {}",
                             self,
                             successor,
                             e.getMessage());

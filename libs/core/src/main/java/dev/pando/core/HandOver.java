@@ -3,17 +3,18 @@ package dev.pando.core;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/// How a supervisor has a server of its node go on as another process. For supervisors across
-/// nodes; a server itself implements [Handoff].
+/// Lets a distributed supervisor replace a local server by another process. The server itself implements
+/// [Handoff].
+/// @hidden
 ///
-/// [#suspend] is followed by [#release] when the successor runs, or else by [#resume]. Nothing is
-/// handled in between, so nothing is handled twice. None of them waits.
+/// The supervisor calls [#suspend], and then [#release] once the successor runs, or else [#resume]. The server
+/// handles no message in between, so no message is handled twice. None of these methods blocks.
 public final class HandOver {
 
-    /// How long a process that has moved says so to those who have not heard of it.
+    /// How long a process that has moved keeps redirecting senders that still use its pid.
     static final Duration REDIRECT_PERIOD = Duration.ofSeconds(2);
 
-    /// What the runtime tells the loop of a server.
+    /// A command from the runtime to the loop of a server.
     sealed interface Order {
 
         record Suspend(Ref id, Pid asking) implements Order {}
@@ -27,17 +28,16 @@ public final class HandOver {
 
     /// Answers [#suspend].
     ///
-    /// @param id as it was given
+    /// @param id the id that was passed to [#suspend]
     public record Suspended(Pid server, Ref id, Outcome outcome) implements Notice {}
 
     public sealed interface Outcome {
 
-        /// It handles nothing more.
+        /// The state is exported, and the server handles no more messages.
         record Taken(Exported exported) implements Outcome {}
 
-        /// It goes on: `Overloaded` when calls are open that it is to answer later, and that would
-        /// be lost; the reason for which `export` failed; `NotAccepted` when it does not implement
-        /// [Handoff].
+        /// The server keeps running. The reason is `Overloaded` if it has deferred replies that would be lost,
+        /// `NotAccepted` if it does not implement [Handoff], or else the failure of `export`.
         record Refused(ExitReason reason) implements Outcome {}
     }
 
@@ -73,9 +73,8 @@ public final class HandOver {
                 : outcome;
     }
 
-    /// Makes a server handle nothing more, once it is through with what it handles at the moment,
-    /// and take its state. It releases its names in cluster-wide registries, so that its successor can claim them.
-    /// [Suspended] follows, unless the server ends.
+    /// Suspends a server after its current message, and exports its state. The server releases its names in
+    /// cluster-wide registries, so that its successor can claim them. [Suspended] follows, unless the server ends.
     ///
     /// @param id names this suspension, see [Node#newRef]
     /// @param asking gets the answer
@@ -83,20 +82,20 @@ public final class HandOver {
         node.deliverHere(server, new Order.Suspend(id, asking));
     }
 
-    /// Takes a suspension back, answered or not. Nothing happens when the server has another one.
-    /// The server claims its names again before it handles a message.
+    /// Cancels a suspension, whether it was answered or not. Does nothing if the server's suspension has another
+    /// id. The server claims its names again before it handles a message.
     public static void resume(Node node, Pid server, Ref id) {
         node.deliverHere(server, new Order.Resume(id));
     }
 
-    /// Ends a suspended server in favour of its successor. Runs its `terminate`. What has come
-    /// meanwhile, and what comes within two seconds, is passed on: calls by way of their callers,
-    /// see [ExitReason.Moved].
+    /// Ends a suspended server in favour of its successor, and runs its `terminate`. Messages that arrived
+    /// meanwhile, or arrive within 2 seconds, are forwarded. Calls are redirected through their callers, see
+    /// [ExitReason.Moved].
     public static void release(Node node, Pid server, Ref id, Pid successor) {
         node.deliverHere(server, new Order.Release(id, successor));
     }
 
-    /// Has a server take in the state of another one.
+    /// Makes a server merge the state of another copy.
     public static void merge(Node node, Pid server, Exported other) {
         node.deliverHere(server, new Order.Merge(other));
     }

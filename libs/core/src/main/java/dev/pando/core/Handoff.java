@@ -10,50 +10,50 @@ package dev.pando.core;
 /// }
 /// ```
 ///
-/// [AsIs] suits a state that can travel. If the state holds what cannot, such as a connection, implement [#export]
-/// and [#restore] yourself.
+/// Use [AsIs] if the state is serializable. If it holds something that is not, such as a connection, implement
+/// [#export] and [#restore] yourself.
 ///
-/// A child of a `DistributedSupervisor` moves when its node stops in order, or when it is told to. After a crash
-/// of the node there is no state to move.
+/// A child of a `DistributedSupervisor` moves when its node shuts down gracefully, or on request. After a crash of
+/// the node there is no state to move.
 ///
-/// The supervisor's runtime asks for the state between two messages. From then on the process handles nothing.
-/// What still arrives goes to the process that takes its place, or is handled here after all when there is none.
+/// The runtime exports the state between two messages. From then on the process handles no message. Later messages
+/// go to its successor. If the move fails, the process handles them itself.
 ///
-/// Only the state travels, and the answers to requests that have an id ([Node#callOnce]). Names, claims, links,
-/// monitors and timers do not: set them up again in [#restore]. What the timers have sent, and the process has not
-/// handled, is dropped.
+/// The move transfers only the state and the answers to requests with an id ([Node#callOnce]). Set up names,
+/// links, monitors and timers again in [#restore]. Unhandled timer messages are dropped.
 ///
 /// The process releases its names in cluster-wide registries once its state is exported, so that `restore` can claim
 /// them. If the move fails, it claims them again, with new tokens, before it handles the next message.
 ///
 /// @param <S> the state of the server
-/// @param <T> what travels of it: a record, a sealed interface or a JDK value, part of the node's [Protocols]
+/// @param <T> the exported form of the state: a record, a sealed interface or a JDK value, listed in the node's
+///     [Protocols]
 public interface Handoff<S, T> {
 
-    /// What is to go on elsewhere; the state is not used afterwards unless the move fails.
+    /// Returns the data that the successor needs. The state is not used afterwards unless the move fails.
     T export(S state) throws Exception;
 
-    /// The first state of the process that takes another one's place; called instead of [GenServer#init], under
-    /// the same rules.
+    /// Creates the first state of the successor. It is called instead of [GenServer#init], under the same rules.
     ///
-    /// @param version the [#version] of whoever has exported it
+    /// @param version the [#version] of the server that exported the state
     S restore(T exported, int version) throws Exception;
 
-    /// Takes in the state of a copy that has to stand back, after a partition in which both ran. Drops it by
-    /// default.
+    /// Merges the state of the losing copy after a partition in which two copies ran. The default drops that
+    /// state.
     ///
-    /// Runs between two messages. An exception is logged, and the state stays as it was. When links break
-    /// just then, one state can come twice: let the result be the same.
+    /// Runs between two messages. An exception is logged, and the state stays as it was. If a connection breaks
+    /// during the merge, the same state can arrive twice, so make the merge idempotent.
     default S merge(S state, T other, int version) throws Exception {
         return state;
     }
 
-    /// Goes with what is exported, for releases that differ in more than added and removed fields.
+    /// A version number that is sent with the exported state. Use it if releases differ in more than added and
+    /// removed fields.
     default int version() {
         return 1;
     }
 
-    /// A [Handoff] whose state travels as it is: a record, a sealed interface or a JDK value.
+    /// A [Handoff] whose state is serializable as it is: a record, a sealed interface or a JDK value.
     ///
     /// @param <S> the state of the server
     interface AsIs<S> extends Handoff<S, S> {

@@ -5,22 +5,22 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Wall time that never goes back and does not fall behind what was seen from others, so that an effect has a
-/// higher stamp than its cause (Kulkarni et al., "Logical Physical Clocks", 2014).
+/// A hybrid logical clock. It never goes back and never falls behind the stamps seen from other nodes, so an
+/// effect has a higher stamp than its cause (Kulkarni et al., "Logical Physical Clocks", 2014).
 ///
 /// A stamp is one `long`: milliseconds since 1970 in the upper 48 bits, a counter in the lower 16. This clock
-/// follows others only as far as they may be ahead of this node's wall clock, see [#tolerate]: else one wrong clock
-/// would lead all others astray, and with them every stamp that is stored somewhere.
+/// follows other clocks only up to a maximum skew, see [#tolerate]. Otherwise one wrong clock would push all other
+/// clocks ahead, and every stored stamp with them.
 public final class HybridClock {
 
-    /// How far ahead another clock may be unless [#tolerate] says otherwise.
+    /// The default for the maximum clock skew, see [#tolerate].
     public static final Duration TOLERANCE = Duration.ofMillis(500);
 
     private static final int COUNTER_BITS = 16;
 
     private final Clock clock;
     private final AtomicLong last = new AtomicLong();
-    /// The highest stamp that had to follow one from too far ahead.
+    /// The highest stamp that [#nextAfter] had to issue beyond the tolerated skew.
     private final AtomicLong beyond = new AtomicLong();
 
     private volatile long toleratedMillis = TOLERANCE.toMillis();
@@ -29,7 +29,7 @@ public final class HybridClock {
         this.clock = clock;
     }
 
-    /// Sets how far ahead of this node's wall clock another's may be; zero or more.
+    /// Sets how far another node's clock may be ahead of this node's wall clock; zero or more.
     public void tolerate(Duration ahead) {
         if (ahead.isNegative()) {
             throw new IllegalArgumentException("tolerated clock skew " + ahead + ": zero or more");
@@ -37,30 +37,30 @@ public final class HybridClock {
         toleratedMillis = ahead.toMillis();
     }
 
-    /// How far ahead of this node's wall clock another's may be.
+    /// How far another node's clock may be ahead of this node's wall clock.
     public Duration tolerated() {
         return Duration.ofMillis(toleratedMillis);
     }
 
-    /// The first stamp of a moment.
+    /// The lowest stamp of an instant.
     public static long stamp(Instant moment) {
         return moment.toEpochMilli() << COUNTER_BITS;
     }
 
-    /// When a stamp was given, to the millisecond.
+    /// The time of a stamp, to the millisecond.
     public static Instant moment(long stamp) {
         return Instant.ofEpochMilli(stamp >>> COUNTER_BITS);
     }
 
-    /// The next stamp; higher than all that this has given before, and than what was observed.
+    /// The next stamp. It is higher than all stamps that this clock has issued or observed.
     public long next() {
         long wall = stamp(clock.now());
         return last.updateAndGet(before -> Math.max(before + 1, wall));
     }
 
-    /// A stamp that is higher than one made elsewhere, however far ahead that is: for what comes after it in the
-    /// history of one thing. Beyond what is tolerated the stamps of other things do not move, and two things can be
-    /// given the same one.
+    /// A stamp that is higher than one from another node, however far ahead that is. Use it for the next event in
+    /// the history of one key. Beyond the tolerated skew the clock itself does not advance, so two keys can get
+    /// the same stamp.
     public long nextAfter(long stamp) {
         if (observe(stamp)) {
             return next();
@@ -69,16 +69,16 @@ public final class HybridClock {
         return stamp + 1;
     }
 
-    /// Takes note of a stamp made elsewhere, and follows it as far as is tolerated.
+    /// Advances the clock to a stamp from another node, up to the tolerated skew.
     ///
-    /// @return whether it is no further ahead than that
+    /// @return whether the stamp is within the tolerated skew
     public boolean observe(long stamp) {
         long limit = stamp(clock.now().plusMillis(toleratedMillis));
         last.accumulateAndGet(Math.min(stamp, limit), Math::max);
         return stamp <= limit;
     }
 
-    /// The last stamp given or followed: what is caused by all that this node knows is to come after it.
+    /// The last stamp issued or observed. An event caused by this node must get a higher one.
     public long last() {
         return last.get();
     }

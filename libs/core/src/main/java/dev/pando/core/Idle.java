@@ -1,4 +1,4 @@
 package dev.pando.core;
 
-/// Nothing came for as long as [Self#idleAfter] said.
+/// Notifies a server that no message arrived within the time set by [Self#idleAfter].
 public record Idle() implements Notice {}

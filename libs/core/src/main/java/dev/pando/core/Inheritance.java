@@ -1,13 +1,13 @@
 package dev.pando.core;
 
-/// What a server that implements [Handoff] has of the process whose place it takes. Lies in its mailbox before
-/// anything else.
+/// The state that a [Handoff] server inherits from its predecessor. It is the first item in the server's mailbox.
+/// @hidden
 public sealed interface Inheritance {
 
-    /// The state with which it goes on.
+    /// The exported state of the predecessor.
     record Of(Exported exported) implements Inheritance {}
 
-    /// Nothing: it starts afresh, and is told so by [StateLost].
+    /// There is no state. The server starts with `init`, and then receives [StateLost].
     ///
     /// @param reason why there is no state
     record Lost(ExitReason reason) implements Inheritance {}

@@ -1,4 +1,4 @@
 package dev.pando.core;
 
-/// A behaviour begun with [Self#launch] has finished its initialisation and serves.
+/// Reports that a behaviour started with [Self#launch] has finished `init` and handles messages.
 public record Initialized(Pid pid) implements Signal {}

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.SequencedSet;
 import java.util.concurrent.Callable;
 
-/// Mutual exclusion by key among the processes of one node. Processes queue up; the first one of a queue has
-/// its turn, the others wait for a message. So no lock of Java's is held while a body runs, and a process
-/// leaves with its end.
+/// Mutual exclusion by key among the processes of one node. The first process in the queue of a key holds the
+/// lock, and the others wait for a message. So no Java lock is held while a body runs, and a process that ends
+/// leaves the queue.
 final class KeyLocks {
 
-    /// One process's place in the queue of a key; told from others by its identity.
+    /// One process's place in the queue of a key. Compared by identity.
     private static final class Place {
         final Object key;
         final Pid pid;
@@ -25,7 +25,7 @@ final class KeyLocks {
         }
     }
 
-    /// Tells a process that its turn has come.
+    /// Notifies a process that it holds the lock now.
     private record Turn(Place place) implements Notice {}
 
     private final Node node;
@@ -56,7 +56,8 @@ final class KeyLocks {
         }
     }
 
-    /// Returns whether others are first. Of those only the very first can be this process: the rest wait.
+    /// Joins the queue, and returns whether other places are ahead. Only the head can belong to this same process,
+    /// because all other processes in the queue are blocked.
     private synchronized boolean enter(Place place) {
         SequencedSet<Place> queue = queues.computeIfAbsent(place.key, _ -> new LinkedHashSet<>());
         if (!queue.isEmpty() && queue.getFirst().pid.equals(place.pid)) {
@@ -70,7 +71,7 @@ final class KeyLocks {
     private void await(Place place, Duration timeout) {
         if (Self.receive(Turn.class, turn -> turn.place == place, timeout).isEmpty()) {
             leave(place);
-            // It may have come just now; it does not come any more.
+            // The turn may have arrived just now. It cannot arrive later.
             Self.receive(Turn.class, turn -> turn.place == place, Duration.ZERO);
             throw new ExitException(new ExitReason.Timeout(timeout), "lock of " + place.key);
         }
@@ -90,7 +91,7 @@ final class KeyLocks {
         }
     }
 
-    /// A process that is gone by now leaves the queue as it ends, and so lets the next one in.
+    /// If the process has ended meanwhile, its exit removes it from the queue and admits the next one.
     private void tell(Place next) {
         LocalProcess process = node.here(next.pid);
         if (process != null) {

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 /// @param parent linked before the body runs
 /// @param held a key that the process holds from the beginning
 /// @param telling whether the parent is sent [Initialized]
-/// @param restarts how often its supervisor has started it anew
+/// @param restarts how often its supervisor has restarted it
 /// @param root whether the node stops it when it closes
-/// @param origin who asks for it from another node
-/// @param inheritance of the process whose place it takes
+/// @param origin the requester, if that is on another node
+/// @param inheritance the state of its predecessor
 record Launch(
         Behaviour behaviour,
         @Nullable String child,
@@ -25,11 +25,11 @@ record Launch(
         @Nullable Origin origin,
         @Nullable Inheritance inheritance) {
 
-    /// Somebody on another node.
+    /// A requester on another node.
     ///
-    /// @param caller the process that asks, if it is one
-    /// @param linked whether it is linked, and the parent
-    /// @param monitor its monitor of the process
+    /// @param caller the requesting process; absent for a plain thread
+    /// @param linked whether the requester is linked to the new process as its parent
+    /// @param monitor the requester's monitor of the new process
     record Origin(Optional<Pid> caller, boolean linked, Optional<Ref> monitor) {}
 
     static Launch of(Behaviour behaviour) {
@@ -69,7 +69,8 @@ record Launch(
         return new Launch(behaviour, child, parent, name, held, true, restarts, root, origin, inheritance);
     }
 
-    /// What it is called in logs and failures: its class, or the class that a lambda was written in, and its id.
+    /// The name of the process in logs and failures: its id and its class. For a lambda, that is the enclosing
+    /// class.
     String label() {
         return child == null ? kind(behaviour) : kind(behaviour) + " '" + child + "'";
     }

@@ -1,14 +1,14 @@
 package dev.pando.core;
 
-/// A right that ends by itself unless it is renewed, and with it the process that has it: see [Node#grant].
+/// A right that expires unless it is renewed. The process that holds it exits when it expires.
 ///
-/// A process looks at its leases before each message that it handles, and at every verb of [Self]; so one whose
-/// JVM was paused for longer than the lease does not go on as if nothing had happened.
+/// A process checks its leases before each message and in every method of [Self]. So it exits if its JVM was
+/// paused for longer than the lease.
 public interface Lease {
 
-    /// Whether the right has not ended. Asked by the threads of all holders; must not block.
+    /// Whether the lease has not expired. The threads of all holders call this, so it must not block.
     boolean isValid();
 
-    /// What a holder exits with when it has ended.
+    /// The exit reason of a holder whose lease has expired.
     ExitReason over();
 }

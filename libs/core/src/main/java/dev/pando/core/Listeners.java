@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 
-/// Processes of a node that are told of changes, such as those of a registry. For registries and supervisors that keep
-/// what a node knows. Safe for all threads.
+/// The local processes that a registry or supervisor notifies of changes. Thread-safe.
+/// @hidden
 ///
 /// A name is looked up anew for each notice, so that a restarted listener goes on; a pid is forgotten when its process
 /// has ended.
@@ -15,35 +15,35 @@ public final class Listeners {
     private final Node node;
     private final Set<Address> addresses = new CopyOnWriteArraySet<>();
 
-    /// Nobody yet.
+    /// Creates an empty set.
     public Listeners(Node node) {
         this.node = node;
     }
 
-    /// Has a process told; once, however often it is added.
+    /// Adds a listener. Adding it twice has no further effect.
     ///
     /// @throws IllegalArgumentException when it is on another node
     public void add(Address listener) {
         requireNonNull(listener, "listener");
         if (listener instanceof Pid pid && !node.isHere(pid)) {
             throw new IllegalArgumentException(
-                    pid + " is not on this node; a listener is told by its own node, so listen there");
+                    pid + " is not on this node; listeners must be local, so listen on its node");
         }
         addresses.add(listener);
     }
 
-    /// Has it told no longer. A notice may still be on its way.
+    /// Removes a listener. A notice that is being sent may still arrive.
     public void remove(Address listener) {
         requireNonNull(listener, "listener");
         addresses.remove(listener);
     }
 
-    /// Whether nobody would be told.
+    /// Whether there are no listeners.
     public boolean isEmpty() {
         return addresses.isEmpty();
     }
 
-    /// Tells all. Never waits: a notice is a signal, and no bound of a mailbox holds for it.
+    /// Notifies all listeners. Never blocks, because notices bypass the bound of a mailbox.
     public void tell(Notice notice) {
         addresses.forEach(listener -> tell(listener, notice));
     }

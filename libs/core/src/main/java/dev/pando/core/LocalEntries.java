@@ -11,16 +11,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// What the registries of one node have in common: how they change, who is told, and what they can be asked.
+/// The base of the local registries: changes, listeners and queries.
 ///
-/// The entries of a key change under the lock of the key's stripe, one change at a time: an entry is granted
-/// to its process, then published, then told to the listeners; and it is taken back, then told. Three things
-/// follow. A process whose end begins in between frees the entry after it was published, since that end needs
-/// the stripe too; so no entry outlives its process. Listeners hear of the changes of a key in their order.
-/// And whoever listens first and reads afterwards misses nothing.
+/// The entries of a key change one at a time, under the lock of the key's stripe. An entry is granted to its
+/// process, then published, then reported to the listeners. A removal is also reported last. This gives three
+/// guarantees:
+/// - No entry outlives its process. An exit needs the same lock, so it frees the entry after it was published.
+/// - Listeners see the changes of a key in order.
+/// - A process that listens first and reads afterwards misses no change.
 ///
-/// Under a stripe no code of the user runs but `equals` and `hashCode` of keys, nothing is waited for, and no
-/// other stripe is taken; the locks of a process are taken there, and never the other way round.
+/// A thread that holds a stripe never waits, takes no other stripe, and runs no user code except `equals` and
+/// `hashCode` of keys. It may take the lock of a process, but never in the opposite order.
 abstract sealed class LocalEntries permits LocalRegistry, DuplicateRegistry {
 
     private static final int STRIPES = 64;
@@ -47,16 +48,16 @@ abstract sealed class LocalEntries permits LocalRegistry, DuplicateRegistry {
     /// All entries, in no order.
     abstract Stream<RegistryEntry> entries();
 
-    /// Those of one process, in no order.
+    /// The entries of one process, in no order.
     abstract Stream<RegistryEntry> entries(Pid pid);
 
-    /// Takes back this very entry; `false` when it is gone or has changed.
+    /// Removes exactly this entry; `false` if it is gone or has changed.
     abstract boolean remove(RegistryEntry entry);
 
-    /// What has become of an entry that could not be taken back; empty when it is gone.
+    /// The current version of an entry that could not be removed; empty if it is gone.
     abstract Optional<RegistryEntry> changed(RegistryEntry entry);
 
-    /// What a process was granted, here and by others.
+    /// The keys that a process holds, in this registry and in others.
     final Stream<Object> granted(Pid pid) {
         return node.held(pid).stream();
     }
@@ -73,36 +74,36 @@ abstract sealed class LocalEntries permits LocalRegistry, DuplicateRegistry {
         }
     }
 
-    /// What listeners are told.
+    /// The name of the registry in notices.
     public String name() {
         return name;
     }
 
     // ---- queries
 
-    /// The entries that fit, in the order in which they were registered. Looks at all entries, and holds up
-    /// nobody; an entry that comes, changes or goes meanwhile is seen as it was at some moment of that time.
+    /// The matching entries, in the order of their registration. Scans all entries without blocking other threads.
+    /// An entry that changes concurrently is returned as it was at some moment of the scan.
     public List<RegistryEntry> select(Predicate<? super RegistryEntry> fits) {
         requireNonNull(fits, "fits");
         return inOrder(entries().filter(fits));
     }
 
-    /// How many entries fit; looks at all of them.
+    /// How many entries match. Scans all entries.
     public int count(Predicate<? super RegistryEntry> fits) {
         requireNonNull(fits, "fits");
         return Math.toIntExact(entries().filter(fits).count());
     }
 
-    /// The keys of a process, each once, in the order in which it got them. Looks at what the process holds, in
-    /// this and other registries.
+    /// The distinct keys of a process, in the order of their registration. Scans the keys that the process holds
+    /// in all registries.
     public List<Object> keys(Pid pid) {
         return inOrder(entries(pid)).stream().map(RegistryEntry::key).distinct().toList();
     }
 
-    /// Gives up those entries of a process that fit, one by one, and never those of others; looks at what the
-    /// process holds, as [#keys] does. An entry whose value changes meanwhile is looked at again.
+    /// Removes the matching entries of a process, one by one. Scans the keys that the process holds, as [#keys]
+    /// does. If the value of an entry changes meanwhile, the entry is tested again.
     ///
-    /// @return how many were given up
+    /// @return how many were removed
     public int unregister(Pid pid, Predicate<? super RegistryEntry> fits) {
         requireNonNull(fits, "fits");
         List<RegistryEntry> own = inOrder(entries(pid));
@@ -126,11 +127,10 @@ abstract sealed class LocalEntries permits LocalRegistry, DuplicateRegistry {
 
     // ---- listeners
 
-    /// Has a process told of every change from now on, with a [RegistryNotice]. A name is looked up anew for
-    /// each notice, so that a restarted listener goes on; a pid is forgotten when its process has ended.
+    /// Sends a process a [RegistryNotice] for every later change. A name is looked up anew for each notice, so
+    /// that a restarted listener goes on; a pid is forgotten when its process has ended.
     ///
-    /// Whoever wants a copy of the registry listens first and selects then: what changes in between is in
-    /// both.
+    /// To keep a copy of the registry, call this first and then [#select]. Changes in between appear in both.
     ///
     /// @throws IllegalArgumentException when the process is on another node
     public void listen(Address listener) {
@@ -149,7 +149,7 @@ abstract sealed class LocalEntries permits LocalRegistry, DuplicateRegistry {
         return Optional.ofNullable(meta.get(key));
     }
 
-    /// Puts a value in place of the one there was, if any.
+    /// Sets a value of the registry as a whole, and replaces any previous one.
     public void putMeta(Object key, Object value) {
         meta.put(key, value);
     }
@@ -164,15 +164,14 @@ abstract sealed class LocalEntries permits LocalRegistry, DuplicateRegistry {
         return lock(key, body, Node.CALL);
     }
 
-    /// Runs a body in this process while no other process runs one under the same key. Those that wait come
-    /// in the order in which they asked, and receive other messages afterwards. A process that ends lets the
-    /// next one in at once, even where it was killed and its code still runs. The key has nothing to do with
-    /// any entry.
+    /// Runs a body in this process while it holds an exclusive lock on the key. Waiting processes get the lock in
+    /// FIFO order, and handle no messages until then. A process that ends releases the lock at once, even if it
+    /// was killed and its code still runs. The key is unrelated to the keys of entries.
     ///
-    /// @throws ExitException with `Timeout` when its turn has not come in time
+    /// @throws ExitException with `Timeout` if the process does not get the lock in time
     /// @throws IllegalStateException outside of a process, or when this process has the key already and would
     ///     wait for itself
-    /// @throws Exception what the body throws
+    /// @throws Exception if the body throws it
     public <T> T lock(Object key, Callable<T> body, Duration timeout) throws Exception {
         return locks.run(key, body, timeout);
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One process of this node: who it is, what reaches it, what it holds, and how it ends.
+/// One process of this node: its identity, its mailbox, the keys that it holds, and its exit.
 ///
 /// [ProcessExecution] has its thread and its waits. [Relations], [Holdings] and [TimerList] are made when they are
 /// needed, since there may be a million processes.
@@ -26,16 +26,16 @@ import org.slf4j.LoggerFactory;
 ///
 /// The lock is the process itself. It guards relations, holdings, timers and the steps of the end. No thread takes
 /// the lock of another process or runs user code while it holds one. An exit signal or [Down] is put into the
-/// mailbox under the lock that removes the link or monitor: once a link or monitor has been removed, nothing of it
-/// is on its way.
+/// mailbox under the lock that removes the link or monitor: once a link or monitor has been removed, it delivers
+/// no further signal.
 ///
-/// Calls need no lock: whoever ends the process fails the calls in its mailbox, and whoever has put a call there
-/// checks for the end afterwards.
+/// Calls need no lock. The thread that ends the process fails the calls in its mailbox, and a caller checks for
+/// the end after it has put its call there.
 final class LocalProcess extends ProcessExecution {
 
     private static final Logger log = LoggerFactory.getLogger(Node.class);
 
-    /// How long the log says nothing about the length of a mailbox that grows and shrinks again and again.
+    /// The minimum time between warnings about a mailbox that grows and shrinks repeatedly.
     private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /// The last warning about the length of the mailbox.
@@ -86,7 +86,7 @@ final class LocalProcess extends ProcessExecution {
         return origin != null && origin.linked() ? origin.caller().orElse(null) : null;
     }
 
-    /// What it is called in logs and failures.
+    /// The name of the process in logs and failures.
     String label() {
         return child == null ? kind() : kind() + " '" + child + "'";
     }
@@ -104,7 +104,7 @@ final class LocalProcess extends ProcessExecution {
         return root;
     }
 
-    /// Whether an exit signal from there is one from its parent.
+    /// Whether an exit signal from this pid comes from the parent.
     boolean isParent(Pid other) {
         return other.equals(parent);
     }
@@ -128,8 +128,8 @@ final class LocalProcess extends ProcessExecution {
         ScopedValue.where(Self.CURRENT, this).run(() -> node.runner().run(this, context, via));
     }
 
-    /// The process is initialised: its starter may go on. If it has been killed meanwhile, whoever ends it tells
-    /// them.
+    /// Marks the process as initialised and releases its starter. If it was killed meanwhile, the thread that ends
+    /// it notifies the starter.
     void ready() {
         ReplySlot waiting = null;
         synchronized (this) {
@@ -147,7 +147,8 @@ final class LocalProcess extends ProcessExecution {
         }
     }
 
-    /// Whether it is in `init`, or has not taken a message yet: a plain process is ready before its body runs.
+    /// Whether the process is in `init` or has not taken a message yet. The second case covers plain processes,
+    /// which count as ready before their body runs.
     synchronized boolean isStarting() {
         return !initialized || mailbox.takenCount() == 0;
     }
@@ -180,7 +181,7 @@ final class LocalProcess extends ProcessExecution {
 
     // ---- what other threads see
 
-    /// The message that it handles, or has handled last; empty for a plain process.
+    /// The current or last message of a server; empty for a plain process.
     Optional<Object> lastMessage() {
         return mailbox.taken().map(item -> unwrap(item) instanceof Request request ? request.message() : unwrap(item));
     }
@@ -206,7 +207,7 @@ final class LocalProcess extends ProcessExecution {
 
     // ---- messages from any thread
 
-    /// Puts a message of the runtime, or one for which there is room; returns whether the process was waiting.
+    /// Adds a message without checking the bound, and returns whether the process was waiting.
     boolean deliver(Object item) {
         return mailbox.put(item, this);
     }
@@ -272,7 +273,7 @@ final class LocalProcess extends ProcessExecution {
         }
         boolean idle = mailbox.withdraw(this);
         if (idle) {
-            // Nothing of it runs, and now nothing ever will.
+            // The process has no thread, and will never get one.
             cancelTimer();
         }
         if (idle || endings.isEmpty()) {
@@ -286,8 +287,8 @@ final class LocalProcess extends ProcessExecution {
         }
     }
 
-    /// Begins the end, and returns what frees the names and keys; empty when the end has begun already. Relations
-    /// can still be added until [#end]: they are told after the names and keys are free.
+    /// Begins the end, and returns the actions that free the names and keys; empty if the end has begun already.
+    /// Links and monitors can still be added until [#end]. They are notified after the names and keys are free.
     synchronized Optional<List<Runnable>> beginEnd() {
         if (ending) {
             return Optional.empty();
@@ -339,21 +340,21 @@ final class LocalProcess extends ProcessExecution {
         return relations != null && relations.removeLink(other);
     }
 
-    /// Whether it lives, and has no such link.
+    /// Whether the process is alive and not linked to the other one.
     synchronized boolean lacksLink(Pid other) {
         boolean linked = isParent(other) ? linkedToParent : relations != null && relations.hasLink(other);
         return ended == null && !linked;
     }
 
-    /// The exit signal of a link; ignored when the link is gone.
+    /// Delivers the exit signal of a link; ignored if the link is gone.
     synchronized void exitByLink(Pid from, ExitReason reason) {
         if (removeLink(from)) {
             exitSignal(from, reason);
         }
     }
 
-    /// As [#exitByLink], for a caller that can end this process itself. `true` when the process is idle and holds
-    /// nothing whose release might take time: the caller then ends it, and no thread is needed for that.
+    /// As [#exitByLink], for a caller that can end this process itself. Returns `true` if the process is idle and
+    /// holds nothing that is slow to release. The caller then ends it, so it needs no thread.
     synchronized boolean isEndedByLink(Pid from, ExitReason reason) {
         if (!removeLink(from)) {
             return false;
@@ -396,8 +397,8 @@ final class LocalProcess extends ProcessExecution {
         return ended == null && relations != null && relations.isWatching(ref);
     }
 
-    /// Removes a monitor that this process holds, and returns where its target was; empty when the monitor has
-    /// fired or was removed.
+    /// Removes a monitor that this process holds, and returns its target; empty if the monitor has fired or was
+    /// removed.
     synchronized Optional<Dest> unwatch(Ref ref) {
         return Optional.ofNullable(removeWatch(ref)).map(Relations.Watch::found);
     }
@@ -406,7 +407,7 @@ final class LocalProcess extends ProcessExecution {
         return ended == null && relations != null ? relations.removeWatch(ref) : null;
     }
 
-    /// The end of a monitored process; ignored when the monitor is gone.
+    /// Delivers the [Down] of a monitored process; ignored if the monitor is gone.
     synchronized void down(Ref ref, ExitReason reason) {
         Relations.Watch watch = removeWatch(ref);
         if (watch != null) {
@@ -414,7 +415,7 @@ final class LocalProcess extends ProcessExecution {
         }
     }
 
-    /// Ends all links and monitors between this process and those of a node that is out of reach.
+    /// Fires all links and monitors between this process and the processes of an unreachable node.
     synchronized void lose(NodeName lost, ExitReason reason) {
         if (ended != null) {
             return;
@@ -459,7 +460,7 @@ final class LocalProcess extends ProcessExecution {
         }
     }
 
-    /// Has a slot completed at the end; `false` when the process has ended.
+    /// Registers a slot that is completed when the process ends; `false` if it has ended.
     synchronized boolean addEnder(ReplySlot slot) {
         if (ended == null) {
             makeRelations().addEnder(slot);
@@ -467,7 +468,7 @@ final class LocalProcess extends ProcessExecution {
         return ended == null;
     }
 
-    /// Whether anything is under way that this server will hear of, or has to answer.
+    /// Whether this server has a deferred reply to give, or a link or monitor that may still fire.
     synchronized boolean awaitsSomething() {
         return mailbox.length() > 0
                 || awaitsIdle()
@@ -488,8 +489,8 @@ final class LocalProcess extends ProcessExecution {
 
     // ---- names and keys
 
-    /// Adds a name or, with a token, a key, and what frees it at the end before anybody is told; `false` when the
-    /// end has begun.
+    /// Records a name, or a key with its token, and the action that frees it. That action runs before links and
+    /// monitors are notified of the exit. Returns `false` if the end has begun.
     synchronized boolean hold(Object key, @Nullable Token token, @Nullable Lease lease, @Nullable Runnable free) {
         if (!ending) {
             Holdings all = holdings == null ? new Holdings() : holdings;
@@ -533,7 +534,7 @@ final class LocalProcess extends ProcessExecution {
         return ProcessTimer.own(this, delay, Traced.later(fromTimer(message)));
     }
 
-    /// Puts a message into its own mailbox again and again.
+    /// Puts a message into its own mailbox periodically.
     Self.Timer sendEvery(Duration interval, Object message) {
         return ProcessTimer.every(this, interval, fromTimer(message));
     }
@@ -543,7 +544,7 @@ final class LocalProcess extends ProcessExecution {
         return behaviour instanceof Handoff ? new TimerMessage(message) : message;
     }
 
-    /// Cancels the timers that it has set for itself; what others send it later still comes.
+    /// Cancels the timers that the process has set for itself. Timers set by other processes still fire.
     void cancelOwnTimers() {
         pendingTimers().stream().filter(ProcessTimer::isOwn).forEach(ProcessTimer::cancel);
     }

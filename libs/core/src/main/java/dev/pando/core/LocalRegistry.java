@@ -8,29 +8,29 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// Unique keys of processes on one node: each key has one holder at most.
+/// A registry on one node in which each key has at most one holder.
 ///
-/// A claim is atomic, and a key is free again before anybody is told of its holder's end. Looking up takes no
-/// lock; claiming and giving up take a short one, which keys with different hashes rarely share.
+/// A claim is atomic. A key is freed before links and monitors are notified of its holder's exit. Lookups take no
+/// lock; registering and unregistering take a short, striped lock.
 public final class LocalRegistry extends LocalEntries implements Registry {
 
     private final ConcurrentHashMap<Object, RegistryEntry> entries = new ConcurrentHashMap<>();
 
-    /// What became of a value.
+    /// The value before and after an update.
     public record Updated(Object value, Object former) {}
 
     private LocalRegistry(Node node, String name) {
         super(node, name);
     }
 
-    /// A new registry that nobody else shares.
+    /// Creates an empty registry.
     public static LocalRegistry of(Node node, String name) {
         return new LocalRegistry(node, name);
     }
 
     /// Claims a key, atomically on this node.
     ///
-    /// @return `Taken` with the holder when there is one, be it the process itself
+    /// @return `Taken` with the holder if the key is held, even by the process itself
     /// @throws IllegalArgumentException when the process is on another node
     /// @throws ExitException with `NoProcess` when the process has ended
     @Override
@@ -94,9 +94,9 @@ public final class LocalRegistry extends LocalEntries implements Registry {
         listeners.tell(new RegistryNotice.Unregistered(name, entry));
     }
 
-    /// Changes the value of a key that the process holds. Atomic: no other change is lost. The function runs
-    /// in the calling thread, without a lock, and again when another change came first, so it should do
-    /// nothing else. Listeners are not told.
+    /// Atomically changes the value of a key that the process holds. The function runs in the calling thread
+    /// without a lock. It runs again if another change comes first, so it should have no side effects. Listeners
+    /// are not notified.
     ///
     /// @return empty when the process does not hold the key
     public Optional<Updated> update(Object key, Pid pid, UnaryOperator<Object> change) {
@@ -124,7 +124,7 @@ public final class LocalRegistry extends LocalEntries implements Registry {
         }
     }
 
-    /// By identity: `equals` would ask the values, which are the user's.
+    /// Compares by identity, because `equals` would call user code in the values.
     @SuppressWarnings("ReferenceEquality")
     private boolean isCurrent(RegistryEntry entry) {
         return entries.get(entry.key()) == entry;

@@ -1,4 +1,4 @@
 package dev.pando.core;
 
-/// A process and the monitor under which whoever started it watches it.
+/// A new process, and the monitor with which its starter watches it.
 public record Monitored(Pid pid, Ref monitor) {}

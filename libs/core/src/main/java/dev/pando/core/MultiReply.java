@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// What several servers have answered to one request, in the order in which they were asked.
+/// The answers of several servers to one request, in the order in which the servers were asked.
 ///
 /// @param replies the answers
 /// @param failures why there is no answer from the others

@@ -33,14 +33,13 @@ import org.jspecify.annotations.Nullable;
 /// Several nodes may live in one JVM; they share nothing. A node works on its own. Once a cluster is attached
 /// ([Transport]), the same methods reach processes of other nodes.
 ///
-/// All methods are safe for all threads. Inside a process use [Self] instead: its waits end when the process is
-/// told to exit.
+/// All methods are thread-safe. Inside a process use [Self] instead: its waits end when the process must exit.
 public final class Node implements AutoCloseable {
 
     /// Waits without a limit.
     public static final Duration FOREVER = Duration.ofSeconds(Long.MAX_VALUE / 4_000_000_000L);
 
-    /// How long a call waits unless told otherwise.
+    /// The default timeout of a call: 5 seconds.
     public static final Duration CALL = Duration.ofSeconds(5);
 
     private final NodeName name;
@@ -75,7 +74,7 @@ public final class Node implements AutoCloseable {
         stopper = new ProcessStopper(this, distribution);
     }
 
-    /// Starts a node that speaks nothing but JDK values.
+    /// Starts a node without protocols. It can exchange only JDK values with other nodes.
     public static Node start(String name) {
         return start(name, Protocols.none());
     }
@@ -89,8 +88,7 @@ public final class Node implements AutoCloseable {
 
     /// Starts a node whose processes find the given resources.
     ///
-    /// @throws dev.pando.core.wire.WireException when a listed type cannot travel; the message
-    ///     names it
+    /// @throws dev.pando.core.wire.WireException if a listed type is not serializable; the message names it
     public static Node start(String name, Protocols protocols, Resources resources) {
         requireNonNull(name, "name");
         NodeName called = NodeName.of(name);
@@ -103,7 +101,8 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    /// Starts a node on a given binding of threads, time and chance; the node closes its scheduler.
+    /// Starts a node on a [Host], which supplies threads, time and randomness. The node closes the host's
+    /// scheduler.
     public static Node start(NodeName name, Protocols protocols, Resources resources, Host host) {
         requireNonNull(name, "name");
         requireNonNull(protocols, "protocols");
@@ -116,7 +115,8 @@ public final class Node implements AutoCloseable {
         return name;
     }
 
-    /// Tells this start of the node from others of the same name; later starts have higher numbers.
+    /// Distinguishes this start of the node from other starts under the same name. Later starts have higher
+    /// numbers.
     public long incarnation() {
         return incarnation;
     }
@@ -169,18 +169,17 @@ public final class Node implements AutoCloseable {
         return start(new BehaviourWithVia(behaviour, via));
     }
 
-    /// Starts a behaviour on a node, this one or another, and waits until it is initialised, 5
-    /// seconds at most. Nobody is its parent, and it outlives this node.
+    /// Starts a behaviour on this or another node, and waits at most 5 seconds until it is initialised. The
+    /// process has no parent, and a remote one outlives this node.
     ///
-    /// @throws ExitException with the reason when its initialisation fails; with `Timeout` or
-    ///     `NoConnection` when the other node does not say that it runs; it does not go on there
-    ///     then, once that node has noticed
-    /// @throws dev.pando.core.wire.WireException when the behaviour cannot travel and has to
+    /// @throws ExitException with the reason if the initialisation fails; with `Timeout` or `NoConnection` if the
+    ///     other node does not confirm the start. That node then ends the process as soon as it notices
+    /// @throws dev.pando.core.wire.WireException if the node is remote and the behaviour is not serializable
     public Pid spawn(NodeName on, Behaviour behaviour) {
         return spawn(on, behaviour, CALL);
     }
 
-    /// As [#spawn(NodeName, Behaviour)], waiting as long as given.
+    /// As [#spawn(NodeName, Behaviour)], with a timeout.
     public Pid spawn(NodeName on, Behaviour behaviour, Duration timeout) {
         requireNonNull(behaviour, "behaviour");
         requireNonNull(timeout, "timeout");
@@ -221,7 +220,7 @@ public final class Node implements AutoCloseable {
         signals.exit(new Pid(name, incarnation, 0), target, reason);
     }
 
-    /// Whether a process of this node lives. Of other nodes' processes only a monitor can tell.
+    /// Whether a process of this node is alive. For a process of another node, use a monitor.
     ///
     /// @throws IllegalArgumentException when the process is of another node
     public boolean isAlive(Pid pid) {
@@ -231,12 +230,12 @@ public final class Node implements AutoCloseable {
         return here(pid) != null;
     }
 
-    /// Who has the name on this node.
+    /// The process that has the name on this node.
     public Optional<Pid> whereis(Name name) {
         return Optional.ofNullable(names.get(name)).map(process -> process.pid);
     }
 
-    /// How many processes live.
+    /// The number of living processes.
     public int processCount() {
         return processes.size();
     }
@@ -250,7 +249,7 @@ public final class Node implements AutoCloseable {
                 .toList();
     }
 
-    /// What a process of this node is connected to; empty when it has ended.
+    /// The links and monitors of a process of this node; empty if it has ended.
     public Optional<ProcessRelations> relations(Pid pid) {
         return Optional.ofNullable(here(pid)).map(process -> {
             Relations.Snapshot all = process.relations();
@@ -274,12 +273,10 @@ public final class Node implements AutoCloseable {
         return crashes.all();
     }
 
-    /// The state of a server of this node, between two messages; for looking, not for working with
-    /// it.
+    /// The state of a server of this node, read between two messages. Use it for debugging only.
     ///
-    /// @throws ExitException when it does not answer in time: `Timeout`, `NoProcess`, the reason
-    ///     for which it ended, or `NotAccepted` for a plain process, which has no state that could
-    ///     be seen
+    /// @throws ExitException with `Timeout`, `NoProcess`, the server's exit reason, or `NotAccepted` for a plain
+    ///     process, which has no state
     /// @throws IllegalArgumentException when the process is of another node
     public Object state(Pid pid, Duration timeout) {
         if (!isOurs(pid)) {
@@ -288,7 +285,7 @@ public final class Node implements AutoCloseable {
         return calls.call(Self.orNull(), pid, new StateRequest(), timeout, null);
     }
 
-    /// How many killed processes still run code because they do not heed their interrupt.
+    /// How many killed processes still run code because they ignore their interrupt.
     public int leftovers() {
         return runner.leftovers();
     }
@@ -297,13 +294,12 @@ public final class Node implements AutoCloseable {
 
     /// Sends a message. Nothing happens when the process has ended or its node is out of reach.
     ///
-    /// Waits only while the queue to another node is full, or a mailbox that has a bound.
+    /// Blocks only for back-pressure: while the queue to another node or a bounded mailbox is full.
     ///
     /// @throws ExitException with `Overloaded` when a bounded mailbox of this node stays full for 5
     ///     seconds
-    /// @throws IllegalArgumentException when a local name, or a key of a registry, is held by
-    ///     nobody
-    /// @throws dev.pando.core.wire.WireException when the message cannot travel and has to
+    /// @throws IllegalArgumentException if no process holds the local name or the registry key
+    /// @throws dev.pando.core.wire.WireException if the receiver is remote and the message is not serializable
     public void send(Dest to, Object message) {
         requireNonNull(message, "message");
         if (!deliver(to, Traced.now(message))) {
@@ -311,7 +307,7 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    /// Sends a message to a server, and never complains about who is there.
+    /// Sends a message to a server. Unlike [#send], it does not throw if no process holds the name.
     public void cast(Dest to, Cast message) {
         requireNonNull(message, "message");
         deliver(to, Traced.now(message));
@@ -365,7 +361,7 @@ public final class Node implements AutoCloseable {
     public Self.Timer sendAfter(Duration delay, Dest to, Object message) {
         requireNonNull(to, "to");
         requireNonNull(message, "message");
-        // What may block, such as the queue to another node, must not do so on the thread of all timers.
+        // A send may block on the queue to another node, so it must not run on the shared timer thread.
         Object item = Traced.later(message);
         Runnable delivery = () -> spawn(() -> deliver(to, item));
         if (to instanceof Pid pid && isOurs(pid)) {
@@ -382,37 +378,35 @@ public final class Node implements AutoCloseable {
 
     /// Sends a request to a server and waits for its answer.
     ///
-    /// @throws ExitException when there is none: `Timeout` (the request may still be carried out),
-    ///     `NoProcess`, `NoConnection` (the same), `NotAccepted`, the reason for which the server
-    ///     ended, a `Crash` of `WireException` when the answer is too large or of a type that is not
-    ///     listed, or at once when the server waits, by way of others, for the calling process
-    ///     itself; the message has the chain of calls
-    /// @throws dev.pando.core.wire.WireException when the request cannot travel and has to
+    /// @throws ExitException if there is no answer. The reason is `Timeout` or `NoConnection` (the request may
+    ///     still be handled), `NoProcess`, `NotAccepted`, or the server's exit reason. It is a `Crash` of
+    ///     `WireException` if the answer is too large or not serializable. A call that would deadlock fails at
+    ///     once, and the message shows the chain of calls
+    /// @throws dev.pando.core.wire.WireException if the server is remote and the request is not serializable
     public <R> R call(Dest to, Call<R> request, Duration timeout) {
         requireNonNull(request, "request");
         return calls.call(Self.orNull(), to, request, timeout, null);
     }
 
-    /// As [#call(Dest, Call, Duration)], for a request that may be sent again when its outcome is
-    /// not known: under the same id a server that has answered it gives the same answer again, and
-    /// does not handle it a second time.
+    /// As [#call(Dest, Call, Duration)], but idempotent, so you can retry when the outcome is unknown. A server
+    /// that has answered a request with this id repeats the answer and does not handle the request again.
     ///
-    /// A server keeps its last 1,000 answers, and each older one until its caller has it or has timed out
-    /// ([AnswerRetention#RECENT]). It takes them along when it moves, see [Handoff]. They end with it unless it is
-    /// a [DurableServer]: what a request does elsewhere needs the id for an idempotency key, see [Self#requestId].
-    /// If the server has left the request open, a repeated one waits for the same answer.
+    /// A server keeps its last 1,000 answers, and each older one until its caller has received it or timed out
+    /// ([AnswerRetention#RECENT]). The answers move with the server, see [Handoff]. They are lost when it ends,
+    /// unless it is a [DurableServer]. So use the id as an idempotency key for external effects, see
+    /// [Self#requestId]. If the server has deferred its reply, a retry waits for the same reply.
     ///
     /// @param id from [#newRef] or [Ref#ofKey]
-    /// @throws ExitException also with `Overloaded` while the server keeps 100,000 answers that have not arrived,
-    ///     and with `NoProcess` if the server has ended before it came to the request
+    /// @throws ExitException also with `Overloaded` while the server keeps 100,000 unconfirmed answers, and with
+    ///     `NoProcess` if the server ended before it reached the request
     public <R> R callOnce(Ref id, Dest to, Call<R> request, Duration timeout) {
         return callOnce(id, to, request, timeout, timeout);
     }
 
-    /// As [#callOnce(Ref, Dest, Call, Duration)], for a caller that gives up later than this one try. Until then a
-    /// server does not end for having nothing to do ([Passivation]), since it knows the answer.
+    /// As [#callOnce(Ref, Dest, Call, Duration)], for a caller that may retry after this attempt. The server is
+    /// not passivated during that period, because it would forget the answer.
     ///
-    /// @param repeats how long the request may be sent again in all, from now
+    /// @param repeats how long from now the caller may still retry
     public <R> R callOnce(Ref id, Dest to, Call<R> request, Duration timeout, Duration repeats) {
         return callOnce(id, to, request, timeout, repeats, AnswerRetention.RECENT);
     }
@@ -460,12 +454,12 @@ public final class Node implements AutoCloseable {
     /// Sends a request to several servers at once and waits until all have answered, or the time is
     /// up.
     ///
-    /// A bounded mailbox of this node that is full refuses at once, since the others would wait
-    /// too; where the queue to a node is full, it is asked after the others.
+    /// A full bounded mailbox on this node refuses at once, because waiting would delay the other requests. A node
+    /// whose queue is full is asked last.
     ///
     /// @return the answers by destination, and why there is none from the others; see [#call] for
     ///     the reasons
-    /// @throws dev.pando.core.wire.WireException when the request cannot travel and has to
+    /// @throws dev.pando.core.wire.WireException if a server is remote and the request is not serializable
     public <R> MultiReply<R> multiCall(Collection<? extends Dest> to, Call<R> request, Duration timeout) {
         requireNonNull(request, "request");
         return calls.multiCall(Self.orNull(), List.copyOf(to), request, timeout);
@@ -479,7 +473,7 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    /// Where a destination is now; a [Via] that nobody holds stays what it is.
+    /// Resolves a destination now. A [Via] without a holder is returned unchanged.
     Dest resolve(Dest to) {
         return switch (to) {
             case Pid _, Name _ -> to;
@@ -496,46 +490,45 @@ public final class Node implements AutoCloseable {
         return pid.incarnation() == incarnation && pid.node().equals(name);
     }
 
-    /// A token for a claim that is made now.
+    /// A token for a new claim.
     public Token nextToken() {
         return new Token(hybridClock.next(), name, incarnation);
     }
 
-    /// A token for a claim that is made now and comes after another one of the same key.
+    /// A token for a new claim that must sort after an earlier claim of the same key.
     ///
-    /// @param stamp that of the other one
+    /// @param stamp the stamp of the earlier claim
     public Token nextTokenAfter(long stamp) {
         return new Token(hybridClock.nextAfter(stamp), name, incarnation);
     }
 
-    /// What a local process holds, in the order of its claims: see [#grant]. Empty when it has
-    /// ended.
+    /// The keys that a local process holds, in the order of its claims; see [#grant]. Empty if it has ended.
     public List<Object> held(Pid pid) {
         LocalProcess process = here(pid);
         return process == null ? List.of() : process.heldKeys();
     }
 
-    /// A reference that nobody else has.
+    /// A new reference that is unique in the cluster.
     public Ref newRef() {
         return new Ref(name, incarnation, refs.incrementAndGet());
     }
 
-    /// Lets a local process know that it holds a key – one of a registry as a [Via] – for
-    /// [Self#token], and runs `ending` at its end before anybody is told. `false` when the process
-    /// has ended already; `ending` does not run then.
+    /// Records that a local process holds a key, so that [Self#token] finds it. A registry passes its key as a
+    /// [Via]. When the process ends, `ending` runs before links and monitors are notified. Returns `false`, and
+    /// does not run `ending`, if the process has ended already.
     public boolean grant(Pid pid, Object key, Token token, Runnable ending) {
         LocalProcess process = here(pid);
         return process != null && process.hold(key, token, null, ending);
     }
 
-    /// As [#grant(Pid, Object, Token, Runnable)], for a key that is held only as long as a lease is
-    /// valid: the process exits before it handles a message after that.
+    /// As [#grant(Pid, Object, Token, Runnable)], for a key under a lease. Once the lease has expired, the process
+    /// exits before it handles another message.
     public boolean grant(Pid pid, Object key, Token token, Lease lease, Runnable ending) {
         LocalProcess process = here(pid);
         return process != null && process.hold(key, token, lease, ending);
     }
 
-    /// Takes a grant back, whose key the process has given up.
+    /// Removes a grant after the process has given up its key.
     public void revoke(Pid pid, Object key, Token token) {
         LocalProcess process = here(pid);
         if (process != null) {
@@ -555,7 +548,7 @@ public final class Node implements AutoCloseable {
         addProtocols(more);
     }
 
-    /// Whether a node can read what came with a feature; `false` when there is no session with it.
+    /// Whether another node supports a feature; `false` if there is no session with it.
     ///
     /// Ask before each message of a type that [dev.pando.core.wire.Requires] the feature. Send an older node what
     /// its own release understood.
@@ -563,15 +556,15 @@ public final class Node implements AutoCloseable {
         return peer.equals(name) || distribution.understands(peer, feature);
     }
 
-    /// The types that the node can send and read now, for tests that compare two releases of a program. What the
-    /// later release lacks, or has under another name, is lost while nodes of both run.
+    /// The types that the node can send and read now, for tests that compare two releases of a program. During a
+    /// rolling upgrade, messages are lost if the later release lacks their type or has renamed it.
     public List<WireType> types() {
         return distribution.codec().types();
     }
 
-    /// A value as bytes, for whoever keeps what it need not understand.
+    /// Serializes a value, for code that stores it without knowing its type.
     ///
-    /// @throws dev.pando.core.wire.WireException when the value cannot travel
+    /// @throws dev.pando.core.wire.WireException if the value is not serializable
     public byte[] encode(Object value) {
         return distribution.codec().encode(value);
     }
@@ -579,22 +572,22 @@ public final class Node implements AutoCloseable {
     /// As [#encode], for keys: equal ones give equal bytes, on all nodes whose releases have the same
     /// fields in them.
     ///
-    /// @throws dev.pando.core.wire.WireException when the key cannot travel, or has a set or a map in
-    ///     it, which have no order
+    /// @throws dev.pando.core.wire.WireException if the key is not serializable, or contains a set or a map, which
+    ///     have no defined order
     public byte[] encodeKey(Object key) {
         return distribution.codec().encodeKey(key);
     }
 
-    /// The value that [#encode] or [#encodeKey] has made bytes of, here or on another node.
+    /// Deserializes the result of [#encode] or [#encodeKey] from this or another node.
     ///
-    /// @throws dev.pando.core.wire.WireException when this node does not speak it
+    /// @throws dev.pando.core.wire.WireException if the type is not in this node's protocols
     public Object decode(byte[] bytes) {
         return distribution.codec().decode(Object.class, bytes);
     }
 
-    /// Connects the node to its one transport. It may take the place of another one that could not connect.
+    /// Connects the node to its transport. This may replace a transport that could not connect.
     ///
-    /// @throws IllegalStateException when it has one
+    /// @throws IllegalStateException if the node has a connected transport
     public void attach(Transport transport) {
         distribution.attach(transport);
     }
@@ -611,7 +604,7 @@ public final class Node implements AutoCloseable {
 
     // ---- the rest of the package
 
-    /// Whether the log may tell of one more message that was dropped.
+    /// Whether another dropped message may be logged now.
     boolean mayLogDropped() {
         return distribution.mayLog();
     }
@@ -659,13 +652,13 @@ public final class Node implements AutoCloseable {
         calls.lost(peer, reason);
     }
 
-    /// Whether the process is or was one of a node of this name. Those of former incarnations are
-    /// nobody: nothing about them is ever asked of another node.
+    /// Whether the process belongs to any incarnation of this node. Pids of earlier incarnations are dead, and are
+    /// never sent to another node to be resolved.
     boolean isOurs(Pid pid) {
         return pid.node().equals(name);
     }
 
-    /// All that live, in the order of their starts.
+    /// All living processes, oldest first.
     List<LocalProcess> living() {
         return processes.inOrder();
     }
@@ -711,17 +704,17 @@ public final class Node implements AutoCloseable {
         return new Payload(message);
     }
 
-    /// Whether [#close] was called. From then on only the node's own processes can start others: plain ones, until
-    /// the shutdown is over.
+    /// Whether [#close] was called. From then on, only the node's own processes can start processes: plain ones,
+    /// until the shutdown is over.
     public boolean isClosed() {
         return starter.isClosed();
     }
 
-    /// Stops what [#start] started, last first, kills what is left, and ends the timers. Waits 30
-    /// seconds at most.
+    /// Stops the processes started by [#start] in reverse order, kills the rest, and cancels all timers. Waits at
+    /// most 30 seconds.
     ///
-    /// An interrupt of the calling thread changes nothing of that, and is kept. A process that calls
-    /// this and is stopped by it exits at once, and the rest is stopped in order without it.
+    /// An interrupt does not abort the shutdown, and the interrupt flag is kept. If the caller is a process that
+    /// the shutdown stops, it exits at once and the graceful shutdown continues without it.
     @Override
     public void close() {
         starter.close(this::closeNow);
@@ -729,7 +722,7 @@ public final class Node implements AutoCloseable {
 
     private void closeNow() {
         processes.inOrder().forEach(LocalProcess::kill);
-        // A transport that parts from the others may wait for them.
+        // A transport may block while it leaves the cluster.
         boolean interrupted = Thread.interrupted();
         try {
             distribution.close();

@@ -1,6 +1,6 @@
 package dev.pando.core;
 
-/// The name of a node, `name@host`. It identifies; where the node listens is another matter.
+/// The name of a node, `name@host`. It identifies the node, and is not its network address.
 ///
 /// @param name letters, digits, `_`, `-` and `.`; 1 to 64 characters
 /// @param host a host name or address; 1 to 255 characters without `@` or blanks
@@ -37,7 +37,7 @@ public record NodeName(String name, String host) implements Comparable<NodeName>
         if (name.isEmpty() || name.length() > 64) {
             return false;
         }
-        // No stream: each pid that comes from another node passes here.
+        // A loop instead of a stream, because this runs for every pid received from another node.
         for (int i = 0; i < name.length(); i++) {
             char c = name.charAt(i);
             if (!((c < 128 && Character.isLetterOrDigit(c)) || c == '_' || c == '-' || c == '.')) {

@@ -1,5 +1,4 @@
 package dev.pando.core;
 
-/// What a part of the runtime tells its subscribers, such as the coming and going of nodes. Implemented by
-/// records.
+/// An event that the runtime sends to subscribers, such as a node joining or leaving. Implement it with a record.
 public non-sealed interface Notice extends Signal {}

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A call that is answered later, and whose answer has to pass its server's node on the way to the caller.
 ///
-/// Most [From]s address the caller directly. That does not do for a request with an id, whose later tries need the
-/// answer too, or for a call to a durable server, whose answer waits for a commit. Their `From` has the address of an
-/// open call.
+/// Most [From]s address the caller directly. That does not work for a request with an id, whose retries need the
+/// answer too, or for a call to a durable server, whose answer waits for a commit. Their `From` has the address of
+/// an open call.
 ///
 /// Thread-safe.
 final class OpenCall {
@@ -41,7 +41,7 @@ final class OpenCall {
         return outcome;
     }
 
-    /// Has a try of the request wait for the outcome, or gives it the outcome.
+    /// Makes an attempt of the request wait for the outcome, or gives it the outcome if there is one.
     void join(Request request) {
         Object given;
         synchronized (this) {
@@ -76,7 +76,7 @@ final class OpenCall {
         return first;
     }
 
-    /// Sends the outcome to those who wait.
+    /// Sends the outcome to the waiting callers.
     void release() {
         Object given = outcome;
         if (given == null) {

@@ -11,7 +11,7 @@ final class OpenCalls {
 
     private final Map<Ref, OpenCall> calls = new ConcurrentHashMap<>();
 
-    /// Calls that are never answered leave at each doubling, which costs a constant for each call.
+    /// Obsolete calls are swept whenever the table has doubled, which costs amortized constant time.
     private volatile int sweepAtSize = SWEEP_SIZE_MIN;
 
     void add(OpenCall call) {

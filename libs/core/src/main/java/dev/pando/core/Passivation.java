@@ -2,11 +2,12 @@ package dev.pando.core;
 
 import java.util.OptionalInt;
 
-/// How a supervisor ends a server of its node that has nothing to do. For supervisors across nodes; a user sets
-/// `SupervisorOptions.passivateAfter` of `pando-horde`.
+/// Lets a distributed supervisor end an idle local server. Users set `SupervisorOptions.passivateAfter` of
+/// `pando-horde`.
+/// @hidden
 ///
-/// The supervisor looks at [#handled] now and then, which does not wake the server. When the number has stayed the
-/// same for long, it [asks][#ask] the server to end. The server decides, since only it knows what is under way.
+/// The supervisor polls [#handled], which does not wake the server. When the number has not changed for long
+/// enough, it [asks][#ask] the server to end. The server decides, because only it knows whether work is pending.
 ///
 /// A server that ends runs its `terminate`, and exits with `Normal`. Calls that come after its decision fail with
 /// [ExitReason.NoProcess]: it has not handled them, so they can be sent again.
@@ -17,7 +18,7 @@ public final class Passivation {
 
     /// Answers [#ask], unless the server ends first for another reason.
     ///
-    /// @param ends whether it ends now, or has something to do
+    /// @param ends whether the server ends now. Otherwise it has pending work
     public record Answer(Pid server, boolean ends) implements Notice {}
 
     /// How many messages a server has handled; wraps. Empty when it has ended, is busy, or is no [GenServer].
@@ -28,12 +29,13 @@ public final class Passivation {
                 : OptionalInt.empty();
     }
 
-    /// Asks a server to end if it has handled nothing since. It goes on while anything is under way:
+    /// Asks a server to end if its count of handled messages is unchanged. It refuses while any of these is
+    /// pending:
     ///
     /// - a message or a timer for it, or the time that it has set by [Self#idleAfter]
     /// - a call that it answers later
     /// - a link or a monitor of its own, except for the link to its parent
-    /// - a caller that has not got its answer, and may ask again, see [Node#callOnce]
+    /// - a caller that has not received its answer and may retry, see [Node#callOnce]
     /// - its move to another node
     ///
     /// @param handled what [#handled] has returned

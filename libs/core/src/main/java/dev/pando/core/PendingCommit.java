@@ -28,7 +28,7 @@ public final class PendingCommit {
                 : Optional.empty();
     }
 
-    /// For [StateStore#delete]. A callback that deleted its own state would fence itself, and be retried.
+    /// A check for [StateStore#delete]. A callback that deleted its own state would fence itself, and be retried.
     ///
     /// @throws IllegalStateException if the calling process has a commit pending for this state
     public static void requireNone(StateStore store, String key) {

@@ -2,9 +2,8 @@ package dev.pando.core;
 
 import static java.util.Objects.requireNonNull;
 
-/// One incarnation of one process on one incarnation of one node. Never reused: after the process or its node has
-/// ended,
-/// the pid addresses nobody.
+/// The identity of one process on one incarnation of one node. Pids are never reused, so a pid addresses no
+/// process once its process or node has ended.
 public record Pid(NodeName node, long incarnation, long serial) implements Address, Comparable<Pid> {
 
     public Pid {
@@ -32,7 +31,7 @@ public record Pid(NodeName node, long incarnation, long serial) implements Addre
         }
     }
 
-    /// Within a node the serial alone tells processes apart.
+    /// Within a node, the serial alone is unique.
     @Override
     public int hashCode() {
         return Long.hashCode(serial * 0x9E37_79B9_7F4A_7C15L);

@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 /// itself. It guards `exitRequest` and `thread`.
 abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitTimer.Waiter permits LocalProcess {
 
-    /// So many messages since the last wait mean that they come in batches.
+    /// This many messages since the last wait indicate that they arrive in batches.
     private static final int BATCH = 4;
 
     /// How often a process spins to let a batch gather: a microsecond or two.
     private static final int BATCH_SPINS = 128;
 
-    /// A process yields after so many messages: they fit into a processor's cache together with what they refer
-    /// to.
+    /// A process yields after this many messages. That many fit into a processor's cache, with the objects they
+    /// refer to.
     private static final int YIELD_EVERY = 1024;
 
     final Node node;
@@ -40,15 +40,15 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
     /// body has unwound.
     private volatile @Nullable ExitReason exitRequest;
 
-    /// The leases of what it holds, each once; null when there are none, as for most processes.
+    /// The distinct leases of the process; null if there are none, as for most processes.
     private volatile @Nullable List<Lease> leases;
 
-    /// Whether the runtime has the thread at the moment, so that a wake-up needs no interrupt.
+    /// Whether the thread is running Pando's own code, so that a wake-up needs no interrupt.
     private volatile boolean inKernel;
 
     private volatile @Nullable Thread thread;
 
-    /// What the server handles before anything in its mailbox.
+    /// The message that the server handles before anything in its mailbox.
     private @Nullable Object continuation;
 
     private long idleNanos = WaitTimer.NEVER;
@@ -77,7 +77,7 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         return Launch.kind(behaviour);
     }
 
-    /// The process runs on the calling thread from now on.
+    /// Binds the process to the calling thread.
     final void runsHere() {
         inKernel = false;
         thread = Thread.currentThread();
@@ -97,7 +97,7 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
 
     // ---- the loop of a server
 
-    /// What a server handles next: its continuation, else the first item of the mailbox, else [Idle].
+    /// The next item for a server: its continuation, else the first item of the mailbox, else [Idle].
     ///
     /// `null` when there is nothing now. The process has then given up its thread, and may be running on another
     /// one already: the caller must not touch it any more.
@@ -156,7 +156,7 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         return item;
     }
 
-    /// Sets what [#takeNext] returns next.
+    /// Sets the item that [#takeNext] returns next.
     final void continueWith(Object message) {
         continuation = message;
     }
@@ -166,13 +166,13 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         idleNanos = deadlineNanos;
     }
 
-    /// Whether [Idle] is to come.
+    /// Whether an [Idle] is scheduled.
     final boolean awaitsIdle() {
         return idleNanos != WaitTimer.NEVER;
     }
 
-    /// A callback of the server begins, which may set the time for [Idle] again. What runs no callback, such as a
-    /// look at the state, leaves that time as it is.
+    /// Cancels the pending [Idle] before a callback, which may schedule it again. Items that run no callback, such
+    /// as a request for the state, leave it pending.
     final void callbackBegins() {
         if (idleNanos != WaitTimer.NEVER) {
             disarmTimer(idleNanos);
@@ -180,7 +180,7 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         }
     }
 
-    /// Gives up the thread, unless there is something to do after all.
+    /// Gives up the thread, unless an item has arrived meanwhile.
     private boolean becomeIdle() {
         inKernel = true;
         thread = null;
@@ -196,7 +196,7 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
     // between
     // the body and the park.
 
-    /// Takes the first fitting item, waiting for it.
+    /// Takes the first matching item, and waits if there is none.
     final Object take(Predicate<Object> fits) {
         return Objects.requireNonNull(takeUntil(fits, WaitTimer.NEVER));
     }
@@ -235,9 +235,10 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         return item;
     }
 
-    /// Called for each message that this process takes. One that always finds another message yields now and then.
+    /// Called for each message that this process takes. A process whose mailbox is never empty yields
+    /// periodically.
     ///
-    /// The mailbox counts: a write to this object for each message would slow down all who send to it.
+    /// The counter is in the mailbox, because writing to this object for each message would slow down all senders.
     private void took() {
         if (bound != null) {
             bound.tookOne(node);
@@ -247,8 +248,8 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         }
     }
 
-    /// Called after each message that this process has sent. One that does nothing else yields now and then, since
-    /// the receivers may be waiting for its carrier.
+    /// Called after each message that this process has sent. A process that only sends yields periodically,
+    /// because the receivers may be waiting for its carrier.
     final void sent() {
         sent++;
         if (sent % YIELD_EVERY == 0) {
@@ -258,7 +259,7 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
 
     // ---- waiting
 
-    /// The outcome of a call if it comes before the process has to park.
+    /// Spins or yields briefly for the outcome of a call, before the process has to park.
     @Nullable
     final Object outcomeInPassing(ReplySlot slot) {
         Object outcome = slot.outcome();
@@ -306,8 +307,8 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         return deadlineNanos != WaitTimer.NEVER && node.host().clock().nanos() - deadlineNanos >= 0;
     }
 
-    /// Makes parks end at the deadline. Call it before you check the condition for the park: to set a timer may
-    /// block, which would use up the permit of a wake-up that has come in between.
+    /// Makes parks end at the deadline. Call it before checking the condition of the park. Setting a timer may
+    /// block, which would consume the permit of a concurrent wake-up.
     final void armTimer(long deadlineNanos) {
         if (deadlineNanos != WaitTimer.NEVER) {
             WaitTimer set = timer;
@@ -334,7 +335,8 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         }
     }
 
-    /// Parks in the runtime: an exit wakes this without an interrupt, which costs several times as much.
+    /// Parks inside the runtime. An exit can then wake the thread without an interrupt, which would cost several
+    /// times as much.
     final void park() {
         inKernel = true;
         if (exitRequest == null) {
@@ -365,7 +367,7 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         }
     }
 
-    /// The body has returned: what the runtime still does on its thread is not interrupted any more.
+    /// Notes that the body has returned, so that the cleanup on its thread is not interrupted.
     final void finished() {
         synchronized (this) {
             thread = null;
@@ -390,7 +392,7 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         exitRequest = reason;
     }
 
-    /// Sets the leases that [#check] looks at.
+    /// Sets the leases that [#check] tests.
     final void leases(@Nullable List<Lease> held) {
         leases = held;
     }
@@ -405,7 +407,7 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         }
     }
 
-    /// Wakes the process, and interrupts it if it waits in code of its own.
+    /// Wakes the process, and interrupts it if it is blocked in user code.
     final void interrupt() {
         Thread running = thread;
         wake();
@@ -419,7 +421,7 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         return node.host();
     }
 
-    /// Makes the process check again what it waits for.
+    /// Wakes the process, so that it rechecks its wait condition.
     @Override
     public final void wake() {
         Thread running = thread;
@@ -439,7 +441,8 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         }
     }
 
-    /// Gives an idle server a thread. Only for the caller that has withdrawn its announcement from the mailbox.
+    /// Gives an idle server a thread. Only the thread that has withdrawn the server's wait announcement from the
+    /// mailbox may call this.
     private void resume() {
         node.host().scheduler().start(kind(), this);
     }

@@ -2,13 +2,13 @@ package dev.pando.core;
 
 import java.util.Optional;
 
-/// What a node knows of one of its processes without asking it.
+/// A snapshot of a process, taken without sending it a message.
 ///
-/// @param label simple name of its behaviour's class; of a lambda, the class it was written in
-/// @param parent whoever started it with a link
+/// @param label the simple name of the behaviour's class; for a lambda, the enclosing class
+/// @param parent the process that started it with a link
 /// @param waiting messages in its mailbox
-/// @param taken messages it has taken so far; of very many, the lower 32 bits
-/// @param restarts how often its supervisor has started it anew
+/// @param taken how many messages it has taken; wraps at 32 bits
+/// @param restarts how often its supervisor has restarted it
 /// @param links how many processes it is linked to
 /// @param watchers how many monitors watch it
 public record ProcessInfo(

@@ -2,11 +2,11 @@ package dev.pando.core;
 
 import java.util.List;
 
-/// What a process was started with, and whom it will hear of, see [Node#relations].
+/// The behaviour, links and monitors of a process, see [Node#relations].
 ///
 /// @param behaviour such as a [Supervisor] or a [GenServer]
 /// @param links the processes that it is linked to, with its parent if the two are linked
-/// @param monitors what it monitors
+/// @param monitors the destinations that it monitors
 /// @param watchers the processes that monitor it
 public record ProcessRelations(Behaviour behaviour, List<Pid> links, List<Dest> monitors, List<Pid> watchers) {
 

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs the bodies of a node's processes, and cleans up when a process ends: frees its names, and tells its links,
-/// monitors and callers.
+/// Runs the bodies of a node's processes, and cleans up when a process ends: frees its names, and notifies its
+/// links, monitors and callers.
 final class ProcessRunner {
 
     private static final Logger log = LoggerFactory.getLogger(Node.class);
@@ -32,10 +32,10 @@ final class ProcessRunner {
 
     // ---- the body
 
-    /// Runs a process on the calling thread: a plain one for all its life, a server until it has nothing to do.
+    /// Runs a process on the calling thread: a plain process until it ends, a server until it is idle.
     ///
-    /// @param context of the trace in which it was started; null for most, and whenever a server goes on
-    /// @param via the key that it claims first; null for most, and whenever a server goes on
+    /// @param context of the trace in which it was started; null without a trace, and when an idle server resumes
+    /// @param via the key that it claims first; null without one, and when an idle server resumes
     void run(LocalProcess process, @Nullable TraceContext context, @Nullable Via via) {
         ExitReason reason;
         try {
@@ -67,7 +67,7 @@ final class ProcessRunner {
         }
     }
 
-    /// Returns when the process is idle. Another thread may run it then: nobody may touch it here any more.
+    /// Returns when the process is idle. Another thread may run it from then on, so the caller must not touch it.
     private void serve(LocalProcess process, @Nullable TraceContext context) throws Exception {
         Loop loop = process.loop();
         if (loop == null) {
@@ -119,7 +119,7 @@ final class ProcessRunner {
         return reason;
     }
 
-    /// How many killed processes still run code because they do not heed their interrupt.
+    /// How many killed processes still run code because they ignore their interrupt.
     int leftovers() {
         return leftovers.get();
     }
@@ -136,11 +136,11 @@ final class ProcessRunner {
 
     // ---- the end
 
-    /// Frees what the process holds, closes it, and tells everybody; `false` when another thread does that
-    /// already.
+    /// Frees the keys of the process, closes it, and notifies its links, monitors and callers; `false` if another
+    /// thread is doing so.
     ///
-    /// Ends idle servers that a link makes follow it, too, one after the other. So a tree of a million ends
-    /// without a thread for each process, and without a stack as deep as the tree.
+    /// Also ends, in a loop, the idle servers that its links take down. So a tree of a million processes ends
+    /// without a thread for each, and without deep recursion.
     private boolean end(LocalProcess process, ExitReason reason) {
         Optional<List<Runnable>> endings = process.beginEnd();
         endings.ifPresent(free -> end(process, free, reason));
@@ -149,7 +149,7 @@ final class ProcessRunner {
 
     /// As `end`, for the thread that has begun the end.
     ///
-    /// @param endings free its names and keys
+    /// @param endings the actions that free its names and keys
     void end(LocalProcess process, List<Runnable> endings, ExitReason reason) {
         Deque<LocalProcess> following = new ArrayDeque<>();
         end(process, endings, reason, following);
@@ -165,7 +165,7 @@ final class ProcessRunner {
 
     private void end(LocalProcess process, List<Runnable> endings, ExitReason reason, Deque<LocalProcess> following) {
         endings.forEach(ending -> attempt(process, ending));
-        // A caller learns from a closed process that it has ended, and must not find it alive then.
+        // Remove it before closing it: a caller that has learned of the exit must not find the process alive.
         processes.remove(process.pid.serial(), process);
         Relations.Snapshot relations = process.end(reason);
         if (process.isRoot()) {
@@ -204,12 +204,12 @@ final class ProcessRunner {
         }
     }
 
-    /// One step of an end. If it fails, the others must still be told.
+    /// Runs one cleanup step. A failure must not keep the other steps from running.
     private static void attempt(LocalProcess process, Runnable step) {
         try {
             step.run();
         } catch (RuntimeException | Error e) {
-            log.error("{} has ended, and something that was to be done about it has failed", process, e);
+            log.error("{} has ended, and a step of its cleanup has failed", process, e);
         }
     }
 }

@@ -35,7 +35,7 @@ final class ProcessStarter {
 
     private volatile boolean closed;
 
-    /// The roots have stopped, and what is left is killed.
+    /// Set once the roots have stopped and the remaining processes are being killed.
     private volatile boolean stopped;
 
     ProcessStarter(Node node, ProcessTable<LocalProcess> processes, ConcurrentHashMap<Name, LocalProcess> names) {
@@ -147,7 +147,7 @@ final class ProcessStarter {
 
     // ---- making a process
 
-    /// Makes a process that can be found, linked and sent messages, and does not run yet.
+    /// Creates a process that can be found, linked and sent messages, but does not run yet.
     private LocalProcess make(Launch launch, @Nullable ReplySlot starter) {
         if (refuses(launch.behaviour())) {
             throw new IllegalStateException("node " + node.name() + " is closed");
@@ -170,8 +170,8 @@ final class ProcessStarter {
         return process;
     }
 
-    /// Makes a process known. The order matters: what its parent, and whoever finds its name, send to its pid must
-    /// arrive.
+    /// Publishes a process. The order matters: a message must arrive once the sender has the pid, from the parent
+    /// link or from the name.
     private void admit(Launch launch, LocalProcess process) {
         LocalProcess parent = launch.parent();
         if (parent != null) {
@@ -252,7 +252,7 @@ final class ProcessStarter {
                 return;
             }
             List<Pid> started = List.copyOf(roots).reversed();
-            // A process waits for others at a fraction of what it costs a platform thread.
+            // Waiting for other processes is much cheaper in a process than on a platform thread.
             ProcessBody stopping = () -> stop(started, deadline);
             closer = make(Launch.of(stopping), null);
             closed = true;

@@ -25,7 +25,7 @@ final class ProcessStopper {
         this.distribution = distribution;
     }
 
-    /// Waits take a negative timeout for zero. Here that would kill a process by mistake.
+    /// Waits treat a negative timeout as zero. Here that would kill a process by mistake.
     static Duration requireNotNegative(Duration timeout) {
         if (requireNonNull(timeout, "timeout").isNegative()) {
             throw new IllegalArgumentException("timeout " + timeout + " is negative; give zero to kill at once");

@@ -4,10 +4,10 @@ import dev.pando.core.spi.Scheduler;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// A message that a process is sent later, once or at fixed intervals. The timer belongs to that process: it is
-/// cancelled when the process ends, and nothing leads to the process or the message any more.
+/// A delayed or periodic message for a process. The timer is cancelled when that process ends, and then drops its
+/// references to the process and the message.
 ///
-/// The lock of a timer may be held when that of its process is taken, and not the other way round.
+/// Lock order: the lock of a timer comes before the lock of its process.
 final class ProcessTimer implements Self.Timer {
 
     private static final long ONCE = 0;
@@ -35,12 +35,12 @@ final class ProcessTimer implements Self.Timer {
         this.dueNanos = dueNanos;
     }
 
-    /// What a process puts into its own mailbox later.
+    /// A one-shot timer that a process sets for itself.
     static ProcessTimer own(LocalProcess process, Duration delay, Object item) {
         return new ProcessTimer(process, () -> process.deliver(item), true, ONCE, process.node.deadline(delay)).start();
     }
 
-    /// What a process puts into its own mailbox again and again.
+    /// A periodic timer that a process sets for itself.
     static ProcessTimer every(LocalProcess process, Duration interval, Object item) {
         if (interval.isNegative() || interval.isZero()) {
             throw new IllegalArgumentException("interval " + interval + "; give a time above zero");
@@ -50,7 +50,7 @@ final class ProcessTimer implements Self.Timer {
         return new ProcessTimer(process, () -> process.deliver(item), true, nanos, first).start();
     }
 
-    /// What somebody else sends a process later.
+    /// A one-shot timer that another process or thread sets.
     static ProcessTimer ofOthers(LocalProcess process, Duration delay, Runnable delivery) {
         return new ProcessTimer(process, delivery, false, ONCE, process.node.deadline(delay)).start();
     }

@@ -10,12 +10,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// What a node speaks: behaviours, and message types of plain processes. What these reach – sealed subtypes,
-/// reply types,
-/// record components – is included. Nothing else is accepted from other nodes.
+/// The types that a node can serialize: behaviours, and message types of plain processes. Their sealed subtypes,
+/// reply types and record components are included. The node accepts no other type from other nodes.
 ///
-/// @param types behaviours (their protocol is included; records among them may be started from afar) and message
-///     roots
+/// @param types behaviours and root types of messages. A behaviour includes its protocol, and other nodes may
+///     start it if it is a record
 public record Protocols(List<Class<?>> types, List<ValueCodec<?>> values) {
 
     public Protocols {
@@ -25,13 +24,13 @@ public record Protocols(List<Class<?>> types, List<ValueCodec<?>> values) {
 
     /// Lists servers, with their messages, and message types of plain processes.
     ///
-    /// A server need not be a record, if other nodes only talk to it. To be started on another node it has to be
-    /// one: starting it there, or as a child of a distributed supervisor, fails by name otherwise.
+    /// A server need not be a record if other nodes only send it messages. It must be a record to start on another
+    /// node or under a distributed supervisor. Otherwise that start fails with an error that names the class.
     public static Protocols of(Class<?>... types) {
         return new Protocols(List.of(types), List.of());
     }
 
-    /// Nothing but JDK values: for a node on its own.
+    /// No protocols, so only JDK values are serializable. Enough for a single node.
     public static Protocols none() {
         return of();
     }
@@ -42,7 +41,7 @@ public record Protocols(List<Class<?>> types, List<ValueCodec<?>> values) {
                 types, Stream.concat(values.stream(), Arrays.stream(codecs)).toList());
     }
 
-    /// A codec for the runtime's own signals and all of this.
+    /// A codec for the runtime's own signals and all listed types.
     Codec codec() {
         Codec.Builder builder = Codec.builder()
                 .roots(

@@ -35,7 +35,7 @@ public record Ref(NodeName node, long incarnation, long serial) {
         }
     }
 
-    /// Within a node the serial alone tells references apart.
+    /// Within a node, the serial alone is unique.
     @Override
     public int hashCode() {
         return Long.hashCode(serial * 0x9E37_79B9_7F4A_7C15L);

@@ -3,9 +3,9 @@ package dev.pando.core;
 /// The outcome of claiming a key.
 public sealed interface Registration {
 
-    /// The key is held now, under this token.
+    /// The process holds the key now, under this token.
     record Registered(Token token) implements Registration {}
 
-    /// Another process – or this one – held the key already.
+    /// The key was held already, possibly by the same process.
     record Taken(Pid pid) implements Registration {}
 }

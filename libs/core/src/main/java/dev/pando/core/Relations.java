@@ -14,23 +14,23 @@ import org.jspecify.annotations.Nullable;
 /// The links, monitors and open calls of one process, and the threads that wait for its end.
 ///
 /// A [LocalProcess] makes its relations when it needs them, and guards them by its lock. Most processes have none:
-/// the link to the parent is a bit of the process. Each collection here is made when it is needed, too, and begins
-/// small: as a rule it has one element.
+/// the link to the parent is a flag in the process. Each collection here is made when it is needed, too, and
+/// begins small: it usually has one element.
 final class Relations {
 
     /// A monitor that the process holds.
     ///
     /// @param given the destination as given to [Self#monitor]
-    /// @param found where that was at the time
+    /// @param found the address that the destination resolved to
     record Watch(Dest given, Dest found) {}
 
-    /// Who has to be told when the process ends.
+    /// The parties to notify when the process ends.
     ///
     /// @param watchers the processes that monitor this one
     /// @param watching the monitors that this process holds
     /// @param open calls that it has not answered yet
-    /// @param enders wait for the end
-    /// @param starter waits for the start, which will not come
+    /// @param enders the slots of threads that wait for the exit
+    /// @param starter the slot of the thread that waits for the start
     record Snapshot(
             Set<Pid> links,
             Map<Ref, Pid> watchers,
@@ -45,7 +45,7 @@ final class Relations {
     private @Nullable Set<Request> open;
     private @Nullable List<ReplySlot> enders;
 
-    /// A copy that stays as it is.
+    /// An immutable copy.
     ///
     /// @param parent of the process if the two are linked
     static Snapshot snapshot(@Nullable Relations relations, @Nullable Pid parent, @Nullable ReplySlot starter) {
@@ -152,8 +152,7 @@ final class Relations {
         return open != null && !open.isEmpty();
     }
 
-    /// Whether the process may hear of something that is under way: the answer to a call is its own to give, or a
-    /// link or monitor tells it of an end.
+    /// Whether the process has a deferred reply to give, or a link or monitor that may still fire.
     boolean awaitsSomething() {
         return hasOpen() || linkCount() > 0 || (watching != null && !watching.isEmpty());
     }

@@ -4,13 +4,13 @@ import dev.pando.core.spi.Clock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The call of a process of another node. Its answer goes to its ref, and its slot stays empty.
+/// A call from another node. Its answer is sent to its ref, so its slot stays empty.
 final class RemoteRequest extends Request {
 
     private final Ref ref;
-    /// After it nobody waits for the answer any more.
+    /// The caller stops waiting at this time.
     private final long deadlineNanos;
-    /// The processes that wait for the caller, each for the next, and the caller itself.
+    /// The chain of processes blocked on this call, with the caller last. Used to detect deadlocks.
     private final List<Pid> chain;
 
     private volatile boolean over;
@@ -38,7 +38,7 @@ final class RemoteRequest extends Request {
         super.release();
     }
 
-    /// News that the caller has given up may be late.
+    /// Also checks the deadline, because the caller's cancellation may arrive late.
     @Override
     boolean isOver(Clock clock) {
         return over || clock.nanos() - deadlineNanos >= 0;

@@ -6,17 +6,17 @@ import dev.pando.core.wire.Requires;
 import java.util.List;
 import java.util.Optional;
 
-/// What one node tells another about their processes. A frame of the transport holds exactly one.
+/// A signal between the processes of two nodes. Each frame of the transport holds exactly one.
 sealed interface RemoteSignal {
 
     record Send(Address to, Payload message) implements RemoteSignal {}
 
-    /// A message and a monitor in one: the reply, or the end of the server, or its absence, comes back under the
+    /// A call. It also acts as a monitor: the reply, the server's exit reason or `NoProcess` comes back under the
     /// ref.
     ///
     /// @param budgetNanos how long the caller waits
-    /// @param chain who waits for it, see [dev.pando.core.Request]
-    /// @param id names the request however often it is sent
+    /// @param chain the processes that are blocked on this call, see [dev.pando.core.Request]
+    /// @param id the request id, which is the same for all retries
     /// @param repeatNanos how long it may be sent again; 0 without an id, or from release 0.1
     /// @param retention see [AnswerRetention#code]
     record Request(
@@ -30,28 +30,28 @@ sealed interface RemoteSignal {
             int retention)
             implements RemoteSignal {}
 
-    /// What is read of a [Send] whose message is not spoken here.
+    /// The readable part of a [Send] whose message type is unknown to this node.
     record To(Address to) {}
 
-    /// What is read of a [Request] whose message is not spoken here.
+    /// The readable part of a [Request] whose message type is unknown to this node.
     record Asked(Ref ref, Address to) {}
 
     record Reply(Ref ref, Payload value) implements RemoteSignal {}
 
     record Failed(Ref ref, ExitReason reason) implements RemoteSignal {}
 
-    /// The caller no longer waits, or the answer went another way.
+    /// The caller no longer waits, or got its answer from another process.
     record Forget(Ref ref) implements RemoteSignal {}
 
-    /// The caller has the answer to a request that it could have sent again. Comes for each answer to such a request,
-    /// unless the caller did not wait for it any more.
+    /// A receipt: the caller has received the answer to a request with an id. Sent for each such answer, unless
+    /// the caller had stopped waiting.
     @Requires(Feature.RECEIPTS)
     record Received(Ref ref) implements RemoteSignal {}
 
-    /// Asks for a process; [Started] or [Failed] comes back under the ref.
+    /// Asks to start a process. [Started] or [Failed] comes back under the ref.
     record Start(Ref ref, Behaviour behaviour, Launch.Origin origin) implements RemoteSignal {}
 
-    /// The process serves.
+    /// The process is initialised.
     record Started(Ref ref, Pid pid, Launch.Origin origin) implements RemoteSignal {}
 
     /// Asks to stop a process, and to kill it after the timeout. A [Reply] says whether it ended in time.
@@ -64,7 +64,7 @@ sealed interface RemoteSignal {
 
     /// An exit signal.
     ///
-    /// @param linked sent by the end of a linked process, to be ignored when the link is gone
+    /// @param linked whether the exit of a linked process caused it. It is then ignored if the link is gone
     record ExitSignal(Pid from, Pid to, ExitReason reason, boolean linked) implements RemoteSignal {}
 
     record Monitor(Ref ref, Pid watcher, Address target) implements RemoteSignal {}

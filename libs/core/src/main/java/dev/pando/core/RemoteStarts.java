@@ -11,16 +11,16 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Processes that a node starts on others, and others on it.
+/// Starts processes on other nodes, and starts processes here for other nodes.
 ///
-/// The link and the monitor of who asks are made on the process's node before it runs, and on the asking node on the
-/// thread that receives from the other one, before anything the process has to say: so neither side can miss an end.
-/// A start that is given up, or whose session ends while it goes on, leaves no process behind.
+/// Neither side can miss an exit. The node of the process creates the requester's link and monitor before the
+/// process runs. The requesting node creates its half on the receiver thread, before any message of the process. A
+/// start that is abandoned, or whose session ends, leaves no process behind.
 final class RemoteStarts {
 
     private final Node node;
     private final Distribution distribution;
-    /// Starts for other nodes that go on.
+    /// The starts that are in progress for other nodes.
     private final Map<Ref, Pid> begun = new ConcurrentHashMap<>();
 
     RemoteStarts(Node node, Distribution distribution) {
@@ -67,7 +67,7 @@ final class RemoteStarts {
         return (Pid) outcome;
     }
 
-    /// A process that was asked for serves.
+    /// Completes a remote start: the requested process is initialised.
     void started(Ref ref, Pid pid, Origin origin) {
         boolean tied = tie(pid, origin);
         if (!tied || !node.calls().complete(ref, pid)) {
@@ -75,7 +75,7 @@ final class RemoteStarts {
         }
     }
 
-    /// Nobody wants the process that was asked for.
+    /// Ends a requested process whose requester no longer waits.
     private void drop(Pid pid, Origin origin) {
         origin.caller().map(node::here).ifPresent(caller -> untie(caller, pid, origin));
         node.exit(pid, ExitReason.killed());
@@ -115,8 +115,8 @@ final class RemoteStarts {
         distribution.tell(ref.node(), reason, why -> new RemoteSignal.Failed(ref, why));
     }
 
-    /// Answers who asked, on the thread of the process that has been asked for: so the answer goes before all that the
-    /// process does, and before its end.
+    /// Answers the requester on the thread of the new process. So the answer arrives before the messages and the
+    /// exit of that process.
     private final class Answer extends ReplySlot {
         private final Ref ref;
         private final Origin origin;
@@ -140,7 +140,7 @@ final class RemoteStarts {
         }
     }
 
-    /// Who asked does not wait any more.
+    /// Abandons a start whose requester no longer waits.
     void giveUp(Ref ref) {
         Pid starting = begun.remove(ref);
         if (starting != null) {
@@ -148,8 +148,8 @@ final class RemoteStarts {
         }
     }
 
-    /// The session with a node has ended. Must come before its links are fired: a process that is not there yet would
-    /// miss that.
+    /// Abandons the starts for a node whose session has ended. Call it before firing that node's links, which a
+    /// process that is still being created would miss.
     void lost(NodeName peer) {
         List.copyOf(begun.keySet()).stream()
                 .filter(ref -> ref.node().equals(peer))

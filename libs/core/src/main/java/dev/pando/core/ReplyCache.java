@@ -32,7 +32,7 @@ final class ReplyCache {
     /// How many entries outside of the windows make the cache full.
     static final int EXPIRING_MAX = 100_000;
 
-    /// A try that was sent just before its caller's deadline arrives after it.
+    /// An attempt that was sent just before its caller's deadline may arrive this much later.
     private static final long TRANSIT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /// Up to this many expiring entries, each new entry causes a sweep. Above it, each doubling does.
@@ -40,10 +40,10 @@ final class ReplyCache {
 
     private static final long FULL_SWEEP_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /// What is known of one request.
+    /// The cached state of one request.
     static final class Entry {
 
-        /// The last try. Its caller confirms the answer.
+        /// The last attempt. Its caller confirms the answer.
         Request.Repeatable request;
 
         /// The answer itself, an [OpenCall], or a [StoredAnswer.Encoded].
@@ -118,7 +118,7 @@ final class ReplyCache {
         return window.size() > max ? window.removeFirst() : null;
     }
 
-    /// Removes the entries that nobody can ask for.
+    /// Removes the entries whose requests can no longer be retried.
     void sweep(long nowNanos) {
         expiring.removeIf(entry -> {
             boolean expired = !entry.request.mayComeAgain(nowNanos - TRANSIT_NANOS);

@@ -6,20 +6,20 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A call in a mailbox, and the slot that its answer goes into: one object, since a call should cost little memory.
+/// A call in a mailbox, and the slot for its answer. Both are one object, to keep a call small.
 class Request extends ReplySlot {
 
     private final Object message;
     private final @Nullable Pid caller;
-    /// What the caller was handling when it called, if that was a call.
+    /// The call that the caller was handling when it made this one, if any.
     private final @Nullable Request cause;
     private final @Nullable Repeatable repeatable;
-    /// Given when the server keeps the return address.
+    /// Assigned when the server keeps the return address.
     private volatile @Nullable Ref ref;
     /// The server that has left it open.
     private volatile @Nullable LocalProcess keeper;
 
-    /// Names a request however often it is sent, and knows whether it may be sent again.
+    /// The id of a request, which all its retries share, and whether more retries may come.
     static final class Repeatable {
 
         private final Ref id;
@@ -58,7 +58,7 @@ class Request extends ReplySlot {
 
     /// The call of a thread of this node.
     ///
-    /// @param caller the process that it runs; null for none
+    /// @param caller the calling process; null for a plain thread
     Request(Object message, @Nullable LocalProcess caller, @Nullable Repeatable repeatable) {
         this.message = message;
         this.caller = caller == null ? null : caller.pid;
@@ -70,13 +70,13 @@ class Request extends ReplySlot {
         return message;
     }
 
-    /// Where the answer goes if it does not come from the server directly; null for most.
+    /// The address of an answer that does not come directly from the server; usually null.
     @Nullable
     Ref ref() {
         return ref;
     }
 
-    /// The processes that wait for a caller on another node, each for the next, and the caller itself.
+    /// The chain of processes blocked on a call from another node, with the caller last.
     List<Pid> remoteChain() {
         return List.of();
     }
@@ -109,7 +109,7 @@ class Request extends ReplySlot {
         return server.addOpen(this);
     }
 
-    /// It is answered or failed, or its caller does not wait any more.
+    /// Notes that the call is answered, has failed, or was abandoned by its caller.
     void release() {
         LocalProcess keeping = keeper;
         if (keeping != null) {
@@ -122,7 +122,7 @@ class Request extends ReplySlot {
         return outcome() != null;
     }
 
-    /// Whether the server would wait for itself, by way of others.
+    /// Whether this call would deadlock, because the server is in the chain of processes that wait for it.
     boolean closesCycle(Pid server, Clock clock) {
         if (cause == null && remoteChain().isEmpty()) {
             return false;
@@ -139,7 +139,7 @@ class Request extends ReplySlot {
         return cause == null || cause.isOver(clock) ? null : cause;
     }
 
-    /// The processes that wait for this answer, each for the next, the caller last.
+    /// The chain of processes blocked on this call: each waits for the next, and the caller is last.
     private List<Pid> chain(Clock clock) {
         List<Pid> chain = new ArrayList<>(remoteChain());
         Request before = causeStillWaitedFor(clock);
@@ -152,7 +152,7 @@ class Request extends ReplySlot {
         return chain;
     }
 
-    /// The processes that wait for an answer which a process, or a thread that runs none, is about to ask for.
+    /// The chain of processes that will be blocked on a call that this process or plain thread is about to make.
     static List<Pid> chain(@Nullable LocalProcess caller, Clock clock) {
         if (caller == null) {
             return List.of();

@@ -6,7 +6,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Live objects of a node that cannot travel, such as a database pool; processes get them through
+/// Live objects of a node that are not serializable, such as a database pool. Processes get them through
 /// [Self#resource].
 ///
 /// The node does not close them.
@@ -48,9 +48,8 @@ public final class Resources {
         return type.cast(found.getFirst());
     }
 
-    /// Names of all types for which [#has] is true, but `Object`, in order: what this node can tell others about
-    /// what can run
-    /// on it.
+    /// The sorted names of all types for which [#has] is true, except `Object`. The node sends them to its peers,
+    /// so they know which behaviours can run here.
     public List<String> types() {
         Set<String> names = new TreeSet<>();
         objects.forEach(object -> addTypes(object.getClass(), names));

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The process I am in. Every method throws [IllegalStateException] outside a process, and [ExitException] in a
-/// process that has been told to exit.
+/// The operations of the calling process. Every method throws [IllegalStateException] outside a process, and
+/// [ExitException] in a process that must exit.
 public final class Self {
 
     static final ScopedValue<LocalProcess> CURRENT = ScopedValue.newInstance();
@@ -24,8 +24,8 @@ public final class Self {
         return process().node;
     }
 
-    /// Takes the first message or signal of the type, waiting as long as it takes. Others stay in the mailbox, in
-    /// order.
+    /// Takes the first message or signal of the type, and waits without a timeout. Other messages stay in the
+    /// mailbox, in order.
     public static <T> T receive(Class<T> type) {
         requireNonNull(type, "type");
         return type.cast(unwrap(process().take(item -> isMessage(item) && type.isInstance(unwrap(item)))));
@@ -36,7 +36,7 @@ public final class Self {
         return receive(type, _ -> true, timeout);
     }
 
-    /// Takes the first message of the type that fits.
+    /// Takes the first message of the type that matches the predicate.
     public static <T> Optional<T> receive(Class<T> type, Predicate<? super T> fits, Duration timeout) {
         requireNonNull(type, "type");
         requireNonNull(fits, "fits");
@@ -47,7 +47,7 @@ public final class Self {
         return Optional.ofNullable(item).map(found -> type.cast(unwrap(found)));
     }
 
-    /// What the runtime puts into the mailbox of a server for itself is not received, whatever the type asked for.
+    /// The runtime's internal items are never received, whatever type is requested.
     private static boolean isMessage(Object item) {
         return !(unwrap(item) instanceof Request
                 || item instanceof StopRequest
@@ -92,16 +92,17 @@ public final class Self {
         return process().sendAfter(delay, message);
     }
 
-    /// Sends a message later, as [Node#send] does, to whoever the destination means then; nothing happens when
-    /// nobody is there. Goes on when this process has ended, unless the message is for this process.
+    /// Sends a message after a delay, as [Node#send] does. The destination is resolved when the timer fires, and
+    /// the message is dropped if there is no receiver. The timer outlives this process, unless the message is for
+    /// this process.
     public static Timer sendAfter(Duration delay, Dest to, Object message) {
         LocalProcess self = process();
         return self.pid.equals(to) ? self.sendAfter(delay, message) : self.node.sendAfter(delay, to, message);
     }
 
     /// Puts a message into this process's own mailbox at fixed intervals, until the timer is cancelled or the
-    /// process ends. The first one comes after one interval. Intervals during which the process or the machine
-    /// slept are left out.
+    /// process ends. The first one comes after one interval. Ticks that were missed while the JVM or the machine
+    /// was paused are skipped.
     ///
     /// A server handles a [Notice] in [GenServer#handleInfo], so the timer needs no message in its protocol:
     ///
@@ -127,9 +128,9 @@ public final class Self {
         return process().sendEvery(interval, message);
     }
 
-    /// Has a message of the server's own protocol handled next, before anything that waits in the mailbox: for
-    /// work that shall follow `init`, or another callback, without holding up whoever waits for that. The last one
-    /// given counts.
+    /// Makes the server handle a message of its own protocol next, before anything in the mailbox, like OTP's
+    /// `handle_continue`. Use it for work that follows `init` or another callback and should not block their
+    /// caller. If called several times, the last message counts.
     public static void continueWith(Cast message) {
         requireNonNull(message, "message");
         process().continueWith(Traced.later(message));
@@ -148,10 +149,10 @@ public final class Self {
         return self.node.calls().multiCall(self, List.copyOf(to), request, timeout);
     }
 
-    /// A message that is on its way by [#sendAfter] or [#sendEvery].
+    /// A timer set by [#sendAfter] or [#sendEvery].
     @FunctionalInterface
     public interface Timer {
-        /// Withdraws it; `false` when it has been put already.
+        /// Cancels the timer; `false` if it has fired already.
         boolean cancel();
     }
 
@@ -177,16 +178,16 @@ public final class Self {
         return process().node.spawn(on, behaviour);
     }
 
-    /// Starts a behaviour on a node, this one or another, linked and with this process for its parent before it
-    /// runs, and waits until it is initialised, 5 seconds at most.
+    /// Starts a behaviour on this or another node, and waits at most 5 seconds until it is initialised. This
+    /// process is linked as its parent before it runs.
     ///
     /// @throws ExitException as [Node#spawn(NodeName, Behaviour)]; there is no link then
-    /// @throws dev.pando.core.wire.WireException when the behaviour cannot travel and has to
+    /// @throws dev.pando.core.wire.WireException if the node is remote and the behaviour is not serializable
     public static Pid spawnLink(NodeName on, Behaviour behaviour) {
         return spawnLink(on, behaviour, Node.CALL);
     }
 
-    /// As [#spawnLink(NodeName, Behaviour)], waiting as long as given.
+    /// As [#spawnLink(NodeName, Behaviour)], with a timeout.
     public static Pid spawnLink(NodeName on, Behaviour behaviour, Duration timeout) {
         requireNonNull(behaviour, "behaviour");
         requireNonNull(timeout, "timeout");
@@ -199,7 +200,7 @@ public final class Self {
         return spawnMonitor(on, behaviour, Node.CALL);
     }
 
-    /// As [#spawnMonitor(NodeName, Behaviour)], waiting as long as given.
+    /// As [#spawnMonitor(NodeName, Behaviour)], with a timeout.
     public static Monitored spawnMonitor(NodeName on, Behaviour behaviour, Duration timeout) {
         requireNonNull(behaviour, "behaviour");
         requireNonNull(timeout, "timeout");
@@ -238,16 +239,15 @@ public final class Self {
         return startLink(new BehaviourWithVia(behaviour, via));
     }
 
-    /// Starts a behaviour as [#startLink(Behaviour)] without waiting: [Initialized] follows when it serves, or the
-    /// exit signal of the link when it fails.
+    /// As [#startLink(Behaviour)], but does not wait. This process receives [Initialized] after `init`, or the
+    /// link's exit signal if `init` fails.
     public static Pid launch(Behaviour behaviour) {
         return launch(behaviour, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /// As [#launch(Behaviour)], under a name, and with a key it already holds.
     ///
-    /// @param inheritance what there is of a process that has been there before it; only for a server that
-    ///     implements [Handoff]
+    /// @param inheritance the state of its predecessor; only for a server that implements [Handoff]
     public static Pid launch(
             Behaviour behaviour, Optional<Name> name, Optional<Held> held, Optional<Inheritance> inheritance) {
         LocalProcess self = process();
@@ -271,25 +271,26 @@ public final class Self {
         self.node.signals().link(self, other);
     }
 
-    /// Removes the link. No exit signal of it arrives after this returns; an [Exit] may already lie in the
-    /// mailbox.
+    /// Removes the link. It delivers no exit signal after this returns, but an [Exit] may be in the mailbox
+    /// already.
     public static void unlink(Pid other) {
         LocalProcess self = process();
         self.node.signals().unlink(self, other);
     }
 
-    /// Removes the [Exit] of a process that is not linked any more, should it lie in the mailbox.
+    /// Removes the [Exit] of an unlinked process from the mailbox, if it is there.
     static void dropExit(Pid from) {
         process().mailbox.poll(item -> item instanceof Exit exit && exit.from().equals(from));
     }
 
-    /// Asks for one [Down] when the process ends; at once when there is none. Each call is a monitor of its own.
+    /// Monitors a process. One [Down] arrives when it ends, or at once if it does not exist. Each call creates a
+    /// separate monitor.
     public static Ref monitor(Dest target) {
         LocalProcess self = process();
         return self.node.signals().monitor(self, target);
     }
 
-    /// Ends a monitor and removes its [Down] should it lie in the mailbox.
+    /// Ends a monitor, and removes its [Down] from the mailbox if it is there.
     public static void demonitor(Ref ref) {
         requireNonNull(ref, "ref");
         LocalProcess self = process();
@@ -316,7 +317,7 @@ public final class Self {
         self.check();
     }
 
-    /// Lets a long computation end when the process has been told to.
+    /// Throws if this process must exit. Call it regularly in a long computation.
     public static void checkpoint() {
         process();
     }
@@ -350,21 +351,21 @@ public final class Self {
         return self.node.calls().from(self, current);
     }
 
-    /// What names the request that is being handled, however often it is sent: an idempotency key for its effects
-    /// elsewhere. Empty when it was sent by [#call] or [#cast].
+    /// The id of the current request, which is the same for all retries. Use it as an idempotency key for external
+    /// effects. Empty if the request was sent by [#call] or [#cast].
     public static Optional<Ref> requestId() {
         Request current = process().current();
         return current == null ? Optional.empty() : Optional.ofNullable(current.id());
     }
 
-    /// The token under which this process, a supervised child, holds its own id; grows with each new claim of it.
+    /// The token under which this supervised child holds its id. Each new claim of the id has a higher token.
     ///
-    /// @throws java.util.NoSuchElementException when it was started without one, or the id is another
+    /// @throws java.util.NoSuchElementException if the process was started without a token, or has another id
     public static Token token(Object id) {
         return process().token(requireNonNull(id, "id"));
     }
 
-    /// The token under which this process holds a key of a registry; grows with each new claim of the key.
+    /// The token under which this process holds a registry key. Each new claim of the key has a higher token.
     ///
     /// @throws java.util.NoSuchElementException when it does not hold the key
     public static Token token(Registry registry, Object key) {

@@ -1,4 +1,4 @@
 package dev.pando.core;
 
-/// What a process is told outside its own protocol; arrives in the mailbox like a message.
+/// A message from the runtime, outside the protocol of the process. It arrives in the mailbox like any other.
 public sealed interface Signal permits Down, Exit, Initialized, Notice {}

@@ -28,15 +28,14 @@ final class Signals {
         } else if (!distribution.send(other.node(), new RemoteSignal.Link(self.pid, other), false)) {
             exitByLink(other, self.pid, new ExitReason.NoConnection(other.node()));
         } else if (self.lacksLink(other)) {
-            // Broken by the end of one session before it was sent in the next.
+            // The end of one session broke the link before the link request went out in the next session.
             distribution.send(other.node(), new RemoteSignal.Unlink(self.pid, other), false);
         }
-        // A kill in between has told the links of that moment only.
+        // A concurrent kill has notified only the links that existed at that moment.
         self.endedFor().ifPresent(reason -> exitByLink(self.pid, other, reason));
     }
 
-    /// Adds the half of a link that a process of this node has. If there is no such process, the other one gets
-    /// its exit.
+    /// Adds the local half of a link. If the local process does not exist, the other process gets an exit signal.
     void acceptLink(Pid from, Pid to) {
         LocalProcess process = node.here(to);
         if (process == null || !process.addLink(from)) {
@@ -53,7 +52,7 @@ final class Signals {
         }
     }
 
-    /// Removes the half of a link that a process of this node has.
+    /// Removes the local half of a link.
     void acceptUnlink(Pid from, Pid to) {
         LocalProcess process = node.here(to);
         if (process != null) {
@@ -121,7 +120,8 @@ final class Signals {
         if (!distribution.send(there, new RemoteSignal.Monitor(ref, watcher.pid, target), false)) {
             down(ref, watcher.pid, new ExitReason.NoConnection(there));
         } else if (!watcher.isWatching(ref)) {
-            // Fired by the end of one session before it was sent in the next, or the watcher was killed.
+            // The watcher was killed, or the end of one session fired the monitor before its request went out in
+            // the next session.
             distribution.send(there, new RemoteSignal.Demonitor(ref, target), false);
         }
     }
@@ -130,7 +130,7 @@ final class Signals {
         self.unwatch(ref).ifPresent(target -> removeWatcher(ref, target));
     }
 
-    /// Removes a monitor from the process that it is for.
+    /// Removes a monitor from the monitored process.
     void removeWatcher(Ref ref, Dest target) {
         switch (target) {
             case Pid pid when node.isOurs(pid) -> removeWatcher(ref, node.here(pid));
@@ -148,7 +148,7 @@ final class Signals {
         }
     }
 
-    /// Tells a process, of any node, that the one it monitors has ended.
+    /// Sends a [Down] to a watcher on any node.
     void down(Ref ref, Pid watcher, ExitReason reason) {
         if (!node.isOurs(watcher)) {
             distribution.tell(watcher.node(), reason, why -> new RemoteSignal.Ended(ref, watcher, why));

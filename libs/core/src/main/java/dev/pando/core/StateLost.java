@@ -1,7 +1,7 @@
 package dev.pando.core;
 
-/// Tells a server that implements [Handoff] that it starts afresh although there has been one before it: the first
-/// thing it handles.
+/// Notifies a [Handoff] server that the state of its predecessor is lost, so it has started with `init`. It is the
+/// first signal that the server handles.
 ///
 /// @param reason why there is no state
 public record StateLost(ExitReason reason) implements Notice {}

@@ -16,11 +16,11 @@ import java.util.Optional;
 /// ```
 ///
 /// @param key of the state
-/// @param detail what the store says, for people
+/// @param detail the store's error message
 @Requires(Feature.DURABLE_STATE)
 public record StateNotStored(String key, Outcome outcome, String detail) {
 
-    /// What became of the request.
+    /// Whether the request took effect.
     @Requires(Feature.DURABLE_STATE)
     public enum Outcome {
         /// The store does not answer, and nothing was done.
@@ -37,7 +37,7 @@ public record StateNotStored(String key, Outcome outcome, String detail) {
         REFUSED
     }
 
-    /// This reason, if it is the one that a call or a process has ended with.
+    /// Extracts this value from an exit reason, if the reason holds one.
     public static Optional<StateNotStored> in(ExitReason reason) {
         return reason instanceof ExitReason.Other(Payload(StateNotStored why)) ? Optional.of(why) : Optional.empty();
     }

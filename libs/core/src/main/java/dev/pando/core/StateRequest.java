@@ -1,4 +1,4 @@
 package dev.pando.core;
 
-/// Asks a server or supervisor for its state; the runtime's own request, answered by the loop.
+/// An internal request for the state of a server or supervisor. The loop answers it.
 record StateRequest() implements Call<Object> {}

@@ -6,8 +6,8 @@ import java.util.Optional;
 
 /// Where durable servers keep their states. `SqlStateStore` of `pando-sql` implements it for production.
 ///
-/// A state has one writer: whoever has opened it with the highest token. All methods block the calling thread,
-/// and many processes call them at the same time.
+/// A state has one writer: the process that opened it with the highest fencing token. All methods block the
+/// calling thread, and many processes call them concurrently.
 public interface StateStore {
 
     /// Reads what is stored under a key. From then on the store refuses changes under lower tokens.
@@ -15,8 +15,8 @@ public interface StateStore {
     /// @throws StateStoreException if the store does not answer in time
     Opening open(String key, Token token, Duration timeout);
 
-    /// Stores a change, all of it or nothing, and returns when a crash cannot lose it. The same change can come
-    /// again when the outcome of the first try is not known.
+    /// Stores a change atomically, and returns once it is durable. The write must be idempotent: the server
+    /// repeats it if the outcome of the first attempt is unknown.
     ///
     /// @return `false` if the state was opened with a higher token meanwhile, and nothing was stored
     /// @throws StateStoreException if the store does not answer in time, or refuses the change
@@ -87,14 +87,14 @@ public interface StateStore {
         record Refused(Token highest) implements Opening {}
     }
 
-    /// What takes the place of the stored state.
+    /// A new state that replaces the stored one.
     ///
-    /// @param answers that are stored besides those that are there
+    /// @param answers the answers to store in addition to the existing ones
     /// @param forgotten the ids of answers that are not needed any more
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
     record Change(byte[] state, List<Answer> answers, List<String> forgotten) {}
 
-    /// The answer to a request. It takes the place of another one with the same id.
+    /// The answer to a request. It replaces a stored answer with the same id.
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
     record Answer(String id, byte[] content) {}
 }

@@ -9,8 +9,8 @@ public final class StateStoreException extends RuntimeException {
 
     private final boolean temporary;
 
-    /// @param temporary whether the same change can succeed later, or may have been stored already. Otherwise the
-    ///     store refuses it for good
+    /// @param temporary whether the same change may succeed later, or may have been stored already. Otherwise the
+    ///     refusal is permanent
     public StateStoreException(String message, boolean temporary, @Nullable Throwable cause) {
         super(message, cause);
         this.temporary = temporary;

@@ -2,22 +2,22 @@ package dev.pando.core;
 
 import java.util.Optional;
 
-/// What a server does next. Made by the static methods, which are meant to be imported statically.
+/// The result of a callback: the next state, and an optional reply or stop. Import the factory methods statically.
 public sealed interface Step<S> {
 
-    /// Answers the call at hand and goes on.
+    /// Answers the current call and continues.
     ///
     /// @param value null only for a `Call<Void>`
     static <R, S> Step<S> reply(Call<R> request, R value, S state) {
         return answer(request, value, state);
     }
 
-    /// Answers a `Call<Void>` and goes on. The caller gets `null`.
+    /// Answers a `Call<Void>` and continues. The caller gets `null`.
     static <S> Step<S> reply(Call<Void> request, S state) {
         return new Reply<>(request, NoValue.INSTANCE, state);
     }
 
-    /// Goes on. A call at hand stays open, and may be answered later through [Self#from].
+    /// Continues without a reply. The current call stays open, and may be answered later through [Self#from].
     static <S> Step<S> noReply(S state) {
         return new NoReply<>(state);
     }
@@ -27,7 +27,7 @@ public sealed interface Step<S> {
         return new Stop<>(reason, state, Optional.empty());
     }
 
-    /// Answers the call at hand and ends the server.
+    /// Answers the current call and ends the server.
     static <R, S> Step<S> stop(Call<R> request, R value, ExitReason reason, S state) {
         return new Stop<>(reason, state, Optional.of(answer(request, value, state)));
     }

@@ -1,4 +1,5 @@
 package dev.pando.core;
 
-/// Asks a server or supervisor to stop in order, whoever asks and whether or not it traps exits.
+/// Asks a server or supervisor to shut down gracefully. It works from any sender, and whether or not the receiver
+/// traps exits.
 record StopRequest(ExitReason reason) {}

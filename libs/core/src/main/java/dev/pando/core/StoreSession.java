@@ -9,7 +9,8 @@ import java.util.function.BooleanSupplier;
 
 /// One durable server's access to its [StateStore], under the fencing token with which it has opened its state.
 ///
-/// Each method is one try. It returns why the store is unavailable, or ends the server if another try cannot help.
+/// Each method makes one attempt. It returns why the store is unavailable, or ends the server if a retry cannot
+/// help.
 final class StoreSession {
 
     /// A session, and what was stored when it began.

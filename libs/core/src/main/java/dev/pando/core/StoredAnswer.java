@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/// What a [DurableServer] has answered to a request with an id, as it is stored. Release 0.2 reads and writes the
-/// first three fields.
+/// The stored form of a [DurableServer]'s answer to a request with an id. Release 0.2 reads and writes the first
+/// three fields.
 ///
 /// @param answer empty while the request is open
 /// @param address of the [From] of an open request
@@ -47,14 +47,14 @@ record StoredAnswer(
                 node.host().clock().now().toEpochMilli()));
     }
 
-    /// All but the answer, whose type this build may not know any more.
+    /// All fields except the answer, whose type this build may no longer know.
     @Requires(Feature.ANSWER_RETENTION)
     record Header(Ref request, Optional<Ref> address, int retention, long repeatMillis, long storedAtMillis) {
 
         /// The request as the next process of the server knows it.
         ///
-        /// The caller's time counts anew from now, which needs no synchronized clocks. The wall clock only
-        /// ends it for a server that never runs that long.
+        /// The caller's retry period restarts now, so no synchronized clocks are needed. The wall clock only
+        /// expires the entry of a server that never runs for a whole period.
         Request.Repeatable inherited(Node node) {
             long ageMillis = storedAtMillis == 0 ? 0 : node.host().clock().now().toEpochMilli() - storedAtMillis;
             long leftMillis = repeatMillis - Math.max(0, ageMillis - CLOCK_SKEW_MAX.toMillis());

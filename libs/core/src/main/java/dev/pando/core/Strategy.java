@@ -1,6 +1,6 @@
 package dev.pando.core;
 
-/// What a supervisor restarts when one child fails.
+/// Which children a supervisor restarts when one child fails.
 public enum Strategy {
     /// That child only.
     ONE_FOR_ONE,

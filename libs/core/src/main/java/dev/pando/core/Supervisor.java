@@ -25,17 +25,18 @@ import java.util.Set;
 /// child whose `init` exits with `Normal` has nothing to do and is left alone, as with OTP's `ignore`.
 ///
 /// If more than `restarts` restarts fall within `period`, the supervisor stops all children and exits with
-/// `Shutdown`. Its own supervisor then decides. A restart that fails is tried again, and counts again. The strategy
-/// then applies to the child that did not start: `ONE_FOR_ALL` stops and starts all children once more.
+/// `Shutdown`. The failure thus escalates to its own supervisor. A restart that fails is tried again, and counts
+/// again. The strategy then applies to the child that did not start: `ONE_FOR_ALL` stops and starts all children
+/// once more.
 ///
-/// A running supervisor answers the calls of its [Message]s, from any node.
+/// A running supervisor answers its [Message]s, from any node.
 public record Supervisor(Strategy strategy, List<ChildSpec> children, int restarts, Duration period, BackOff backOff)
         implements Behaviour {
 
-    /// What a running supervisor can be asked.
+    /// The requests that a supervisor accepts.
     public sealed interface Message {}
 
-    /// Adds a child and starts it. Its place is after all others.
+    /// Adds a child at the end of the start order, and starts it.
     public record StartChild(ChildSpec spec) implements Message, Call<ChildStart> {
 
         public StartChild {
@@ -72,7 +73,7 @@ public record Supervisor(Strategy strategy, List<ChildSpec> children, int restar
 
     public record CountChildren() implements Message, Call<ChildCount> {}
 
-    /// What became of a request to start a child.
+    /// The outcome of a request to start a child.
     public sealed interface ChildStart {
         record Running(Pid pid) implements ChildStart {}
 
@@ -93,7 +94,7 @@ public record Supervisor(Strategy strategy, List<ChildSpec> children, int restar
         record Failed(ExitReason reason) implements ChildStart {}
     }
 
-    /// What became of a request to terminate or delete a child.
+    /// The outcome of a request to terminate or delete a child.
     public enum ChildChange {
         DONE,
         NOT_FOUND,
@@ -103,7 +104,7 @@ public record Supervisor(Strategy strategy, List<ChildSpec> children, int restar
         RESTARTING
     }
 
-    /// How a child stands.
+    /// The status of a child.
     ///
     /// @param pid absent while the child does not run
     /// @param restarting whether it waits to be restarted
@@ -137,14 +138,14 @@ public record Supervisor(Strategy strategy, List<ChildSpec> children, int restar
         return new Supervisor(strategy, List.of(children), 3, Duration.ofSeconds(5), BackOff.NONE);
     }
 
-    /// As [#of(Strategy, ChildSpec...)], for parts of a program that know how they are supervised.
+    /// As [#of(Strategy, ChildSpec...)], for components that supply their own child spec.
     ///
     /// ```java
     /// Supervisor tree = Supervisor.of(
     ///         Strategy.REST_FOR_ONE, cluster, workers, ChildSpec.of("counter", new Counter()));
     /// ```
     ///
-    /// `REST_FOR_ONE` suits them: what comes after the cluster needs it, and is restarted with it.
+    /// `REST_FOR_ONE` usually fits: the children after the cluster depend on it, and are restarted with it.
     public static Supervisor of(Strategy strategy, Supervisable... children) {
         return of(strategy, Arrays.stream(children).map(Supervisable::childSpec).toArray(ChildSpec[]::new));
     }

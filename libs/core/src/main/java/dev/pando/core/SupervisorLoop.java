@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /// Runs a [Supervisor] as the body of a process.
 ///
-/// Top down: start, serve, the end of a child and what follows for its group, requests, stop.
+/// The sections below cover the start, the message loop, restarts, requests and the shutdown.
 final class SupervisorLoop implements Loop {
 
     private static final Logger log = LoggerFactory.getLogger(Supervisor.class);
@@ -26,7 +26,7 @@ final class SupervisorLoop implements Loop {
     private final LocalProcess self;
     private final List<Child> children = new ArrayList<>();
     private final Deque<Long> restarts = new ArrayDeque<>();
-    /// In a row, before the last one.
+    /// Consecutive failures before the last one.
     private int failures = -1;
     private long startedNanos;
 
@@ -44,7 +44,7 @@ final class SupervisorLoop implements Loop {
         }
     }
 
-    /// The time has come to start the children of a group that wait for it.
+    /// Triggers the restart of the waiting children of a group.
     ///
     /// @param failed the child that did not start in the last attempt; null before the first attempt
     private record Again(List<Child> group, @Nullable Child failed) {}
@@ -161,7 +161,8 @@ final class SupervisorLoop implements Loop {
         return group;
     }
 
-    /// Arranges another attempt. Without a back-off it follows at once, but requests that wait come first.
+    /// Schedules another attempt. Without a back-off it follows at once, after the requests that are in the
+    /// mailbox.
     private void schedule(Again again) {
         if (supervisor.backOff().isNone()) {
             self.deliver(again);
@@ -173,7 +174,7 @@ final class SupervisorLoop implements Loop {
         failures = ranLongEnough ? 0 : failures + 1;
         Duration delay = supervisor.backOff().delay(failures);
         long jitter = self.node.host().entropy().random().nextLong(Node.nanos(delay) / 4 + 1);
-        // What it waits is no time that it has run for.
+        // The delay does not count as run time of the child.
         startedNanos = now + Node.nanos(delay) + jitter;
         Self.sendAfter(delay.plusNanos(jitter), again);
     }
@@ -330,7 +331,7 @@ final class SupervisorLoop implements Loop {
         throw new ExitException(reason);
     }
 
-    /// Stops children, last started first, each within the time it may take.
+    /// Stops children in reverse start order, each within its shutdown timeout.
     private void stop(List<Child> stopped) {
         for (Child child : stopped.reversed()) {
             Pid pid = child.pid;

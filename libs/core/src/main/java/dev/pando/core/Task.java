@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Gatherer;
 
-/// Computes something in a process of its own while the process that started it goes on.
+/// An asynchronous computation that runs in its own process.
 ///
 /// ```java
 /// node.spawn(() -> {
@@ -27,9 +27,9 @@ import java.util.stream.Gatherer;
 /// | stop it | [#cancel] | `shutdown` |
 /// | map a stream with bounded concurrency | [#mapConcurrent] | `async_stream` |
 ///
-/// Only the process that started a task can do these; others get an [IllegalStateException]. A task keeps its
-/// outcome, so asking again gives the same one. Once the owner has that outcome, nothing of the task is left in
-/// its mailbox.
+/// Only the process that started a task can await or cancel it; others get an [IllegalStateException]. A task
+/// keeps its outcome, so you can ask for it again. Once the owner has the outcome, no message of the task is left
+/// in its mailbox.
 public final class Task<T> {
 
     /// How a task has ended.
@@ -70,7 +70,7 @@ public final class Task<T> {
 
     private Task(Pid pid, TaskBody<T> computation, boolean linked) {
         this.pid = pid;
-        // Not Self.pid(), which throws in a process that was told to exit: the task runs already.
+        // Self.pid() would throw if the owner must exit, although the task is running already.
         this.owner = Self.CURRENT.get().pid;
         this.computation = computation;
         this.linked = linked;
@@ -108,8 +108,8 @@ public final class Task<T> {
         return task;
     }
 
-    /// Starts a computation under a dynamic supervisor, which stops it when it stops itself. When it fails, only
-    /// its outcome says so.
+    /// Starts a computation under a dynamic supervisor, which stops it on shutdown. A failure appears only in the
+    /// outcome, and does not end this process.
     ///
     /// @throws ExitException when the supervisor cannot start it
     public static <T> Task<T> supervised(Dest supervisor, Callable<T> body) {
@@ -119,7 +119,7 @@ public final class Task<T> {
         try {
             start = Self.call(supervisor, new DynamicSupervisor.StartChild(spec));
         } catch (RuntimeException e) {
-            // The supervisor may start it yet.
+            // The supervisor may still start it.
             computation.abandon();
             throw e;
         }
@@ -290,7 +290,7 @@ public final class Task<T> {
         return outcome();
     }
 
-    /// The outcome of a task that has one. Nothing more of the task reaches the owner.
+    /// Returns the outcome of a finished task. The owner receives no further signal from the task.
     Outcome<T> collect() {
         unlink();
         return outcome();

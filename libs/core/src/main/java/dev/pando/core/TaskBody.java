@@ -7,11 +7,11 @@ import dev.pando.core.spi.Scheduler;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/// What the process of a [Task] runs, and the slot in which its owner finds the outcome: a [Value], or the reason for
-/// which the process has ended without one. What comes when the owner has given up is dropped.
+/// The body of a [Task]'s process, and the slot for its outcome: a [Value] or an exit reason. An outcome that
+/// arrives after the owner has given up is dropped.
 ///
-/// The slot is among the relations of the process before that runs (see [LocalProcess]): so the owner gets the true
-/// reason, whatever ends the process and however early.
+/// The slot is registered with the process before that runs (see [LocalProcess]). So the owner gets the true exit
+/// reason, however early the process ends.
 final class TaskBody<T> extends ReplySlot implements ProcessBody {
 
     /// The result of a task.

@@ -1,10 +1,10 @@
 package dev.pando.core;
 
-/// A message from a timer of the server that finds it in its mailbox. Only for servers that may move: the process that
-/// takes their place sets its own timers, so what theirs have sent is not passed on to it.
+/// Wraps a message from a server's own timer. Only servers that may move use it: the successor sets its own
+/// timers, so these messages are not forwarded.
 record TimerMessage(Object message) {
 
-    /// What an item of a mailbox is to its process.
+    /// The message inside a mailbox item.
     static Object unwrap(Object item) {
         Object sent = item instanceof Traced traced ? traced.item() : item;
         return sent instanceof TimerMessage(Object message) ? message : sent;

@@ -44,9 +44,9 @@ public interface TimerStore {
     List<Claimed> claim(
             String application, long holder, SequencedMap<String, Integer> receivers, Instant now, Instant leaseEnd);
 
-    /// Records what became of claimed timers. It ignores a timer that has another request id by now. It also ignores
-    /// one that has another holder, unless that timer is [Settlement.Delivered]. So it can be repeated after a
-    /// failure.
+    /// Records the outcomes of claimed timers. It ignores a timer that has another request id by now. It also
+    /// ignores one that has another holder, unless that timer is [Settlement.Delivered]. So it can be repeated
+    /// after a failure.
     ///
     /// @return the settlements to repeat later, because another transaction has locked their timers
     List<Settlement> settle(String application, long holder, List<Settlement> settlements);
@@ -76,7 +76,7 @@ public interface TimerStore {
     /// The unsuccessful attempts to deliver a timer.
     ///
     /// @param attempts all of them
-    /// @param failures those for which the timer or its receiver is to blame
+    /// @param failures the attempts that failed because of the timer or its receiver
     /// @param unreadableSince since when each attempt has failed because a node did not know the request
     record Retries(int attempts, int failures, Optional<Instant> unreadableSince) {
 
@@ -99,7 +99,7 @@ public interface TimerStore {
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
     record NextRun(Instant due, byte[] requestId) {}
 
-    /// What became of a claimed timer.
+    /// The outcome of a claimed timer.
     sealed interface Settlement {
 
         Timer timer();

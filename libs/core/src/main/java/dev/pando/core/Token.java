@@ -2,12 +2,11 @@ package dev.pando.core;
 
 import java.util.HexFormat;
 
-/// Stamps a claim of a key. Totally ordered, and later claims have higher tokens, also across full restarts of a
-/// cluster
-/// as long as wall clocks do not step back behind the last claim.
+/// Identifies a claim of a key. Tokens are totally ordered, and later claims have higher tokens. That also holds
+/// across a restart of the whole cluster, unless wall clocks step back behind the last claim.
 ///
-/// In available mode a token orders effects; a sink that keeps the highest token per key can refuse the effects
-/// of a former holder. Only tokens granted by a majority fence.
+/// With an available registry or supervisor, a token orders effects: a sink that keeps the highest token per key
+/// can refuse the effects of a former holder. Only a token granted by a majority is a true fencing token.
 ///
 /// @param stamp hybrid clock, see [HybridClock]
 public record Token(long stamp, NodeName node, long incarnation) implements Comparable<Token> {
@@ -41,7 +40,7 @@ public record Token(long stamp, NodeName node, long incarnation) implements Comp
         return byNode != 0 ? byNode : Long.compare(incarnation, other.incarnation);
     }
 
-    /// Sorts as text the way it compares, for tokens of one node and for stamps of equal length.
+    /// The text sorts like the token itself, for tokens of one node with stamps of equal length.
     @Override
     public String toString() {
         return HexFormat.of().toHexDigits(stamp) + "/" + node + "/" + Long.toString(incarnation, INCARNATION_RADIX);

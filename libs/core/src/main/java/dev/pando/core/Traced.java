@@ -8,17 +8,17 @@ import dev.pando.core.wire.Requires;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A message, or a [Request], with the context of the trace that it belongs to. Everything else is in mailboxes and on
-/// the wire as it is.
+/// A message or a [Request] with its trace context. Messages without a context are not wrapped, in mailboxes or on
+/// the wire.
 record Traced(TraceContext context, Object item) {
 
-    /// As it goes to another node.
+    /// The wire form.
     ///
     /// @param context as [TraceContext#fields] writes it
     @Requires(Feature.TRACES)
     record Sent(Map<String, String> context, Payload message) {}
 
-    /// The context that a message takes along when it is sent now.
+    /// The trace context for a message that is sent now.
     static @Nullable TraceContext contextOf(Object message) {
         TraceContext context = Tracing.here();
         return context == null || isInternal(message) ? null : context;
@@ -39,8 +39,8 @@ record Traced(TraceContext context, Object item) {
         return context == null ? item : new Traced(context, item);
     }
 
-    /// What the parts of Pando tell each other is in no trace. Otherwise each request that registers a name, say, would
-    /// show how all nodes replicate it.
+    /// Pando's internal messages are not traced. Otherwise each request that registers a name, say, would show its
+    /// replication to all nodes.
     private static boolean isInternal(Object message) {
         String type = message.getClass().getName();
         return type.startsWith("dev.pando.") && type.contains(".internal.");
@@ -55,7 +55,7 @@ record Traced(TraceContext context, Object item) {
         return with(tracing == null ? null : tracing.read(fields), message.value());
     }
 
-    /// What it is to another node.
+    /// Converts this into its wire form.
     ///
     /// @param understood whether that node understands traces
     Object sent(boolean understood) {

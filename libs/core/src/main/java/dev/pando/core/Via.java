@@ -2,7 +2,8 @@ package dev.pando.core;
 
 import static java.util.Objects.requireNonNull;
 
-/// Whoever holds a key of a registry at the time of use. Does not travel, since each node asks its own registry.
+/// A destination that resolves to the current holder of a registry key. It is not serializable, because each node
+/// has its own registry object.
 public record Via(Registry registry, Object key) implements Dest {
 
     public Via {

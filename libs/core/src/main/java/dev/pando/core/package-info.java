@@ -3,7 +3,7 @@
 /// Start here: [dev.pando.core.Node] runs processes, [dev.pando.core.GenServer] is a process with a state, and
 /// [dev.pando.core.Supervisor] restarts those that fail. Inside a process use [dev.pando.core.Self].
 ///
-/// What a process does
+/// Behaviours
 /// - `GenServer` handles one message after the other, and answers with a `Step`.
 /// - `DurableServer` is a `GenServer` whose state survives a crash. `Durability` says how it is stored in a
 ///   `StateStore`, and `StateNotStored` why a call has failed. `PendingCommit` adds effects to its transaction.
@@ -13,22 +13,23 @@
 ///   say how they restart it.
 /// - `Application` runs a supervision tree as a program.
 ///
-/// What processes say to each other
+/// Messages and signals
 /// - `Call` has an answer, `Cast` has none. `From` is the address of an answer that comes later.
 /// - A `Signal` comes from the runtime: `Exit` of a linked process, `Down` of a monitored one, or a `Notice`.
 /// - `ExitReason` says why a process has ended, `ExitException` why a call has failed.
 ///
-/// Whom a message is for
+/// Destinations
 /// - A `Dest` is a `Pid`, a `Name` on this node, a `RemoteName`, or a `Via`, the key of a registry.
-/// - `LocalRegistry` has one process for each key, `DuplicateRegistry` any number. `Token` tells a later holder of
-///   a key from an earlier one, and a `Lease` limits how long it is held.
+/// - `LocalRegistry` has one process for each key, `DuplicateRegistry` any number. A `Token` orders the holders of
+///   a key, and a `Lease` limits how long a key is held.
 ///
-/// What a node is given
-/// - `Protocols` lists the types that travel to other nodes, `Resources` what processes find with `Self.resource`.
+/// Configuration of a node
+/// - `Protocols` lists the serializable types, and `Resources` the objects that processes get with
+///   `Self.resource`.
 ///
-/// For parts of Pando that span nodes
-/// - `Handoff` moves the state of a server to another process, `HandOver` does it, `Passivation` ends a server that has
-///   nothing to do, `Listeners` tells of changes, and `HybridClock` orders events of several nodes.
+/// Moving between nodes
+/// - `Handoff` keeps the state of a server that moves. `HandOver`, `Passivation`, `Listeners` and `HybridClock`
+///   serve Pando's other modules.
 ///
 /// How it works: `ProcessStarter` makes a `LocalProcess`, which has a `Mailbox`. `ProcessRunner` runs its body and
 /// cleans up at its end, and `ProcessStopper` stops it on request.

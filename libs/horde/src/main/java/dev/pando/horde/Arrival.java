@@ -9,7 +9,7 @@ public record Arrival(Instant time, Cause cause) {
 
     /// Why a node owns a child.
     public enum Cause {
-        /// Somebody asked for the child, and it ran nowhere.
+        /// A caller asked for the child, and it was not running.
         STARTED,
         /// Its former node was lost, or stopped and had not handed it over.
         TAKEN_OVER,
@@ -17,7 +17,7 @@ public record Arrival(Instant time, Cause cause) {
         DRAINED,
         /// [DistributedSupervisor#move] was called.
         MOVED,
-        /// The placement has another node for it than before, see [Redistribution].
+        /// The placement now prefers another node, see [Redistribution].
         REDISTRIBUTED
     }
 }

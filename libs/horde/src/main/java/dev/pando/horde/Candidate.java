@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /// A node that can run a child, as the asking node knows it at the moment.
 ///
-/// @param labels what the node says of itself, such as its region: see
+/// @param labels the node's labels, such as its region; see
 ///     [dev.pando.cluster.ClusterConfig#label(String, String)]
 /// @param children how many children of the same supervisor the node owns, including those that are starting
 public record Candidate(NodeName node, SortedMap<String, String> labels, int children) {

@@ -2,7 +2,8 @@ package dev.pando.horde;
 
 import dev.pando.core.Notice;
 
-/// What a [DistributedSupervisor] sends to listeners when a child changes, see [DistributedSupervisor#listen].
+/// A change of a child, which a [DistributedSupervisor] sends to its listeners. See
+/// [DistributedSupervisor#listen].
 ///
 /// The notices of one child come in the order in which the listener's node learned of the changes. Changes within
 /// a few milliseconds can reach other nodes as one.
@@ -17,6 +18,6 @@ public sealed interface ChildNotice extends Notice {
     /// The child is new, or its state, its owner or its process has changed.
     record Changed(String supervisor, Child child) implements ChildNotice {}
 
-    /// The child has ended for good, or was terminated.
+    /// The child has ended permanently, or was terminated.
     record Gone(String supervisor, Child child) implements ChildNotice {}
 }

@@ -12,9 +12,9 @@ import java.util.function.BinaryOperator;
 /// HordeRegistry carts = HordeRegistry.of(cluster, "carts", ConflictPolicy.keepNewest());
 /// ```
 ///
-/// Every node decides for itself, maybe more than once, and all have to decide alike. So give all nodes the same
-/// policy, and let it depend on the two claims alone. The process that loses the name is notified once, by its own
-/// node.
+/// Each node evaluates the policy on its own, possibly several times, and all must reach the same result. So give
+/// all nodes the same policy, and let it depend only on the two claims. The process that loses the name is
+/// notified once, by its own node.
 @FunctionalInterface
 public interface ConflictPolicy {
 
@@ -25,8 +25,8 @@ public interface ConflictPolicy {
     RegistryEntry keep(RegistryEntry older, RegistryEntry newer);
 
     /// Combines the values of both claims. It is called on the node of the process that keeps the name. If the two
-    /// claims meet again before the other process was notified, it is called again. So merging the same value twice
-    /// must change nothing.
+    /// claims meet again before the other process was notified, it is called again. So the merge must be
+    /// idempotent.
     ///
     /// @return the new value of the name
     default Object merge(RegistryEntry kept, RegistryEntry lost) {
@@ -45,7 +45,7 @@ public interface ConflictPolicy {
 
     /// Keeps the older claim and combines the values of both.
     ///
-    /// @param values must give the same result in any order, and when a value comes twice
+    /// @param values must be commutative and idempotent
     static ConflictPolicy merging(BinaryOperator<Object> values) {
         return new MergingPolicy(values);
     }

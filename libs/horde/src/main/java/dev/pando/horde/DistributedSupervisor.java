@@ -41,7 +41,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs each child once in the cluster, and starts it on another node when its own is lost.
+/// Runs each child once in the cluster, and fails it over to another node when its own node is lost.
 ///
 /// ```java
 /// DistributedSupervisor carts = DistributedSupervisor.of(cluster, "carts", Placement.consistentHash());
@@ -54,23 +54,23 @@ import org.slf4j.LoggerFactory;
 ///
 /// **Every node** that runs the supervisor has the records of all children. While a child's node lives, that node
 /// alone decides about the child. When the node is lost, the [Placement] chooses another one, which takes the
-/// child over and starts it afresh. A node that is stopped in order hands its children over, with their state if
-/// they implement [dev.pando.core.Handoff].
+/// child over and starts it with `init`. A node that shuts down gracefully hands its children over, with their
+/// state if they implement [dev.pando.core.Handoff].
 ///
-/// **During a partition** each side starts the children of the other side, so there are two copies. When the
-/// sides meet, one copy stays: the one that was never taken over, or else the older one. The other copy ends with
-/// `NameConflict`. So a child is unique after convergence, not at every moment. What must not happen twice needs
-/// an idempotency key where it happens. If the copy that stays is a [dev.pando.core.DurableServer], it is restarted to
-/// read what the other one has stored.
+/// **During a partition** each side starts the children of the other side, so there are two copies (split-brain).
+/// When the partition heals, one copy stays: the one that was never taken over, or else the older one. The other
+/// copy ends with `NameConflict`. So a child is unique after convergence, not at every moment. Protect effects
+/// that must not happen twice with an idempotency key. If the surviving copy is a [dev.pando.core.DurableServer],
+/// it is restarted to read the state that the other copy stored.
 ///
 /// **With a [Quorum]**, a node that sees too few voters stops its children. Until it sees enough of them again,
 /// it finds no children, and refuses with `NoQuorum` to start or terminate any. Then it starts those that no
 /// other node has taken over.
 ///
-/// The other nodes take over from a node that has crashed or was cut off only after the quorum's margin. They
-/// take over at once from a node that was stopped in order or was started again. So two copies of a child run
-/// only until the cut is detected. There is one exception: two nodes that do not see each other, while both see
-/// the majority, may start the same child. One copy stays when they meet.
+/// The majority takes over from a crashed or partitioned node only after the quorum's margin. It takes over at
+/// once from a node that shut down gracefully or was restarted. So two copies of a child run only until the
+/// partition is detected. There is one exception: two nodes that both see the majority, but not each other, may
+/// start the same child. One copy stays when they reconnect.
 ///
 /// **Names.** A child that registers a name while it starts, in a [HordeRegistry] or a `GlobalRegistry`, gets the name
 /// back after a move, a failover or a partition. `register` waits while the holder has exited, is unreachable, or is
@@ -125,12 +125,12 @@ public final class DistributedSupervisor implements Supervisable {
         }
     }
 
-    /// Makes a supervisor. Start it with its [#childSpec]. Supervisors of the same name on all nodes of a cluster
-    /// are one, and must have the same placement.
+    /// Makes a supervisor. Start it with its [#childSpec]. The supervisors of the same name on all nodes form one
+    /// distributed supervisor, and must have the same placement.
     ///
-    /// A new release of your program may change the placement. While nodes of both releases run, a child that
-    /// several nodes ask for at once can run twice for a moment, until one copy stays as after a partition. A
-    /// child whose node is lost may wait until somebody asks for it.
+    /// A new release of your program may change the placement. During the rolling upgrade, a child that several
+    /// nodes ask for at once can run twice for a moment, until one copy stays as after a partition. A child whose
+    /// node is lost may wait until a caller asks for it.
     ///
     /// @throws IllegalArgumentException when the margin of a [Quorum] is too short for the failure timeout
     public static DistributedSupervisor of(Cluster cluster, String name, Placement placement) {
@@ -163,9 +163,9 @@ public final class DistributedSupervisor implements Supervisable {
         return ChildSpec.of(server.value(), behaviour());
     }
 
-    /// The drain is started last and so stops first, while the server can still hand over the children. If one of
-    /// them fails, this supervisor fails, too: what the user's tree has started after it may have to be restarted
-    /// as well.
+    /// The drain process starts last and so stops first, while the server can still hand over the children. If
+    /// either process fails, this supervisor fails too, because later children of the user's tree may need a
+    /// restart.
     private Supervisor behaviour() {
         return Supervisor.of(
                         Strategy.ONE_FOR_ALL,
@@ -200,7 +200,7 @@ public final class DistributedSupervisor implements Supervisable {
         return startOrGet(spec, Node.CALL);
     }
 
-    /// As [#startOrGet(ChildSpec)], with another limit for the waiting time.
+    /// As [#startOrGet(ChildSpec)], with a timeout.
     public Start startOrGet(ChildSpec spec, Duration timeout) {
         Optional<Pid> known = lookup(spec.id()).filter(pid -> !directory.mayEnd(pid));
         if (known.isPresent()) {
@@ -251,11 +251,11 @@ public final class DistributedSupervisor implements Supervisable {
         return directory.owner(id).orElse(node.name());
     }
 
-    /// Moves a child to another node. It keeps its state if its behaviour is a [dev.pando.core.Handoff].
-    /// Otherwise it is stopped, and started afresh. It stays there until the placement is asked again.
+    /// Moves a child to another node. It keeps its state if its behaviour is a [dev.pando.core.Handoff]. Otherwise
+    /// it is stopped, and started with `init`. It stays there until the placement is asked again.
     ///
-    /// @return `false` if there is no such child, or if the node does not take it in time. Then it goes on where
-    ///     it was.
+    /// @return `false` if there is no such child, or if the node does not accept it in time. The child then stays
+    ///     where it was.
     /// @throws ExitException if the child's node does not answer in time
     public boolean move(String id, NodeName to, Duration timeout) {
         long deadline = node.host().clock().nanos() + timeout.toNanos();
@@ -273,8 +273,8 @@ public final class DistributedSupervisor implements Supervisable {
         }
     }
 
-    /// Whether the reason that a child's `terminate` gets means that the child goes on on another node: after
-    /// [#move], [#redistribute] or [#drain], which includes a graceful shutdown of its node.
+    /// Whether an exit reason passed to a child's `terminate` means that the child continues on another node. That
+    /// is the case after [#move], [#redistribute] and [#drain], and in a graceful shutdown of its node.
     ///
     /// The reason is `Moved` for a [dev.pando.core.Handoff] that keeps its state, and otherwise a shutdown with the
     /// value `"moved"`. [#terminate] stops a child with a plain `Shutdown`.
@@ -310,13 +310,13 @@ public final class DistributedSupervisor implements Supervisable {
         return replies.replies().values().stream().mapToInt(Integer::intValue).sum();
     }
 
-    /// Hands the children of this node over to other nodes, and takes no more until [#undrain] or a restart of the
-    /// supervisor on this node. For a node that is about to stop: its children then move ahead of that.
+    /// Hands the children of this node over to other nodes, and accepts no more until [#undrain] or a restart of
+    /// the supervisor on this node. Call it before stopping a node, to move its children in advance.
     ///
     /// A temporary child stays, unless it is a [dev.pando.core.Handoff].
     ///
     /// @return how many children are left on this node
-    /// @throws ExitException with `Timeout` if that takes longer. The children move on all the same.
+    /// @throws ExitException with `Timeout` if the drain takes longer. The children keep moving.
     public int drain(Duration timeout) {
         return node.call(server, new SupervisorProtocol.Leave(), timeout);
     }
@@ -348,7 +348,7 @@ public final class DistributedSupervisor implements Supervisable {
         } catch (ExitException e) {
             if (!(e.reason() instanceof ExitReason.NoProcess)) {
                 log.warn(
-                        "{} stops, and has not handed all children of supervisor '{}' over: {}",
+                        "{} stops before it has handed over all children of supervisor '{}': {}",
                         node,
                         directory.supervisor(),
                         e.reason().describe());
@@ -387,8 +387,8 @@ public final class DistributedSupervisor implements Supervisable {
         listeners.remove(listener);
     }
 
-    /// An id that no other child has or will have, for a child that nobody has to find by name. Keep it: after a
-    /// `Timeout`, another start with the same id does not start the child twice.
+    /// A unique id, for a child that needs no well-known name. Keep it for retries: after a `Timeout`, another
+    /// start with the same id does not start the child twice.
     public String newId() {
         return node.newRef().toString();
     }
@@ -432,7 +432,7 @@ public final class DistributedSupervisor implements Supervisable {
         return children;
     }
 
-    /// The children in figures, as a node knows them.
+    /// The numbers of children by state, as a node knows them.
     ///
     /// @throws ExitException if the node does not answer in time
     public SupervisorStatus statusOf(NodeName asked, Duration timeout) {

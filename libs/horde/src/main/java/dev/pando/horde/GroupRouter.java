@@ -25,8 +25,8 @@ import java.util.function.Predicate;
 /// It uses consistent hashing over the members that this node knows. So when a member joins or leaves, only the
 /// keys of that member move. Any number of threads can use a router at once.
 ///
-/// Two nodes can send one key to different members while a member joins or leaves, and during a partition. What
-/// must be done by one process per key belongs to a child of a [DistributedSupervisor], see [Router].
+/// Two nodes can send one key to different members while a member joins or leaves, and during a partition. If
+/// exactly one process must handle a key, use a child of a [DistributedSupervisor], see [Router].
 ///
 /// @param <K> the type of the keys. Their text is hashed, so equal keys must have equal texts on all nodes.
 public final class GroupRouter<K> {
@@ -43,7 +43,7 @@ public final class GroupRouter<K> {
         this.retry = retry;
     }
 
-    /// A router to the members of one group. One try takes at most 5 seconds.
+    /// A router to the members of one group. One attempt takes at most 5 seconds.
     ///
     /// @param node the node of the groups
     public static <K> GroupRouter<K> byHash(Node node, Groups groups, Object group) {
@@ -51,7 +51,7 @@ public final class GroupRouter<K> {
     }
 
     /// A router to the members of the group that a key belongs to, such as the group of its region. Members of
-    /// other groups never get the request, and it fails while the group is empty. One try takes at most 5
+    /// other groups never get the request, and it fails while the group is empty. One attempt takes at most 5
     /// seconds.
     ///
     /// @param node the node of the groups
@@ -60,32 +60,30 @@ public final class GroupRouter<K> {
         return new GroupRouter<>(node, groups, groupOf, Retry.on(node));
     }
 
-    /// With another limit for one try. If a member does not answer within it, that member is asked again, or the
-    /// one that has replaced it.
+    /// Sets the timeout of one attempt. After it, the router retries with the same member or its replacement.
     public GroupRouter<K> attempt(Duration attempt) {
         return new GroupRouter<>(node, groups, groupOf, retry.each(attempt));
     }
 
-    /// Also tries again after these reasons, for members that can fail without the request being at fault.
+    /// Also retries after these reasons. Use it for members that can fail although the request is valid.
     public GroupRouter<K> alsoAfter(Predicate<ExitReason> reasons) {
         return new GroupRouter<>(node, groups, groupOf, retry.alsoAfter(reasons));
     }
 
-    /// The member for a key, as this node knows the group. Looks at all members, but never sends a message or
-    /// waits.
+    /// The member for a key, as this node knows the group. Scans all members, but never sends a message or waits.
     public Optional<Pid> lookup(K key) {
         return ConsistentHash.heaviest(String.valueOf(key), groups.members(groupOf.apply(key)));
     }
 
-    /// Sends a request to the member for a key, and waits for its answer. If the member is gone or does not
-    /// answer in time, this tries again with the member that the key has then.
+    /// Sends a request to the member for a key, and waits for its answer. If the member is gone or does not answer
+    /// in time, the router retries with the key's current member.
     ///
-    /// All tries of a request have the same id, see [dev.pando.core.Self#requestId]. A member that has handled it
-    /// does not handle it twice. A member that has replaced it does not know of that.
+    /// All attempts of a request have the same id, see [dev.pando.core.Self#requestId]. So one member never
+    /// handles it twice, but a replacement member may handle it again.
     ///
-    /// @throws ExitException with the reason of the last try, such as `NoProcess` while the group is empty. That
-    ///     is when the time is up, or at once if trying again would not help, as after a crash of the member.
-    ///     With `Killed` if the calling thread is interrupted.
+    /// @throws ExitException with the reason of the last attempt, such as `NoProcess` while the group is empty. It
+    ///     is thrown at the timeout, or at once if a retry cannot help, as after a crash of the member. The reason
+    ///     is `Killed` if the calling thread is interrupted.
     /// @throws dev.pando.core.wire.WireException if the request cannot be sent
     public <R> R call(K key, Call<R> request, Duration timeout) {
         return retry.call(node.newRef(), AnswerRetention.UNTIL_RECEIVED, _ -> member(key), request, timeout);

@@ -76,7 +76,7 @@ public final class HordeDuplicateRegistry extends ReplicatedEntries {
     }
 
     /// Calls the action with the entries of a key, in the calling thread. Does nothing if there are none. A slow
-    /// action holds up no other caller.
+    /// action blocks no other caller.
     public void dispatch(Object key, Consumer<? super List<RegistryEntry>> action) {
         List<RegistryEntry> found = lookup(key);
         if (!found.isEmpty()) {
@@ -84,7 +84,7 @@ public final class HordeDuplicateRegistry extends ReplicatedEntries {
         }
     }
 
-    /// The number of entries. Looks at all keys.
+    /// The number of entries. Scans all keys.
     public int count() {
         return names.count();
     }

@@ -29,7 +29,7 @@ import java.util.function.UnaryOperator;
 /// state to the winner and to stop, then it is killed. Use `GlobalRegistry` where a key must never have two
 /// holders.
 ///
-/// The names of a node that cannot be reached are not found until it is back. No name of a living process is lost.
+/// The names of an unreachable node are hidden until it is back. No name of a living process is lost.
 ///
 /// Keys and values are sent to other nodes. So they have to be JDK values, or records that the node lists in its
 /// [dev.pando.core.Protocols].

@@ -33,7 +33,7 @@ public interface Placement {
     /// As [#place(String, List)], for placements that choose another node for each start. The supervisor calls this
     /// method.
     ///
-    /// @param draw differs from one start of the child to the next, and is the same on every node
+    /// @param draw a pseudo-random number that differs for each start of the child, and is the same on every node
     default Optional<NodeName> place(String id, long draw, List<Candidate> candidates) {
         return place(id, candidates);
     }
@@ -90,7 +90,7 @@ public interface Placement {
         return only(label, _ -> value);
     }
 
-    /// As the shorter form, with a value for each child's id.
+    /// As the shorter overload, but computes the label's value from the child's id.
     default Placement only(String label, Function<String, String> valueOfId) {
         return new LabelPlacement(this, label, valueOfId, LabelPlacement.Otherwise.NOWHERE);
     }
@@ -100,7 +100,7 @@ public interface Placement {
         return preferring(label, _ -> value);
     }
 
-    /// As the shorter form, with a value for each child's id.
+    /// As the shorter overload, but computes the label's value from the child's id.
     default Placement preferring(String label, Function<String, String> valueOfId) {
         return new LabelPlacement(this, label, valueOfId, LabelPlacement.Otherwise.ANYWHERE);
     }

@@ -16,15 +16,16 @@ import java.util.TreeSet;
 /// ```
 ///
 /// Every configured voter counts, even one that cannot be reached or has never joined. So at most one side of a
-/// partition has a majority. Choose an odd number: of 4 voters 3 are needed, as of 5, and a cut in the middle would
-/// stop everything.
+/// partition has a majority. Choose an odd number: 4 voters need 3, just as 5 do, and an even split would stop all
+/// children.
 ///
-/// The majority takes over the children of a missing node only after the margin. By then that node has stopped them
-/// itself: it notices the cut within 7 seconds, and gives its children the grace period to stop. The default margin
-/// of 10 seconds leaves 3 seconds for that. A child's own [dev.pando.core.ChildSpec#shutdown] can only shorten this
-/// time.
+/// The majority takes over the children of a missing node only after the margin. By then that node has stopped
+/// them itself: it detects the partition within 7 seconds, and gives its children the grace period to stop. The
+/// default margin of 10 seconds leaves 3 seconds for that. A child's own [dev.pando.core.ChildSpec#shutdown] can
+/// only shorten this time.
 ///
-/// Nodes with a longer [ClusterConfig#failureTimeout(Duration)] notice a cut later, and need [#forFailureTimeout].
+/// Nodes with a longer [ClusterConfig#failureTimeout(Duration)] detect a partition later, and need
+/// [#forFailureTimeout].
 ///
 /// @param voters in order of their names
 /// @param margin how long a node must be missing before others take over its children
@@ -44,11 +45,11 @@ public record Quorum(List<NodeName> voters, Duration margin, Duration grace) {
             throw new IllegalArgumentException("voters " + voters + ": name each once");
         }
         if (grace.isNegative()) {
-            throw new IllegalArgumentException("a grace of " + grace + ": it cannot be less than nothing");
+            throw new IllegalArgumentException("a grace of " + grace + ": it must not be negative");
         }
         if (margin.compareTo(grace.plus(DETECTION_TIME)) < 0) {
             throw new IllegalArgumentException("a margin of " + margin + " with a grace of " + grace
-                    + ": a node may notice a cut after " + DETECTION_TIME + " only, so the margin must be at least "
+                    + ": a node may need " + DETECTION_TIME + " to detect a partition, so the margin must be at least "
                     + grace.plus(DETECTION_TIME));
         }
         voters = List.copyOf(sorted);
@@ -58,17 +59,17 @@ public record Quorum(List<NodeName> voters, Duration margin, Duration grace) {
         return new Quorum(Arrays.asList(voters), MARGIN, GRACE);
     }
 
-    /// With another time before others take over.
+    /// Sets how long the majority waits before a failover.
     public Quorum margin(Duration longer) {
         return new Quorum(voters, longer, grace);
     }
 
-    /// With another time for children to stop. A longer one needs a longer margin.
+    /// Sets how long children may take to stop. A longer grace period needs a longer margin.
     public Quorum grace(Duration other) {
         return new Quorum(voters, margin, other);
     }
 
-    /// With a margin that is long enough for nodes with this [ClusterConfig#failureTimeout(Duration)].
+    /// Sets a margin that is long enough for nodes with this [ClusterConfig#failureTimeout(Duration)].
     ///
     /// The margin of each node has to fit the longest timeout in the cluster. So raise the margin on all nodes
     /// first, and the timeout afterwards.

@@ -11,7 +11,7 @@ public sealed interface Redistribution {
         return new Passive();
     }
 
-    /// Children move by themselves.
+    /// Children move automatically when the members change.
     ///
     /// @param perSecond how many may leave a node each second; 1 or more
     /// @param settle how long the cluster must have had the same members before children move

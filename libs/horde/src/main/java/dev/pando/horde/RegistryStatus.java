@@ -7,8 +7,8 @@ import java.time.Duration;
 /// @param servers how many nodes run the registry and can be reached, including this one
 /// @param names how many names can be found
 /// @param own how many of these are held by processes of this node
-/// @param kept how many names are kept of nodes that cannot be reached; they are dropped after a minute
-/// @param marks how many tombstones there are of names that were given up, for nodes that have not heard of it
+/// @param kept how many names of unreachable nodes are kept; they are dropped after a minute
+/// @param marks how many tombstones of unregistered names are kept for nodes that have not seen the removal
 /// @param behind how many servers have not confirmed the last change of this node's names yet
 /// @param conflicts how many processes of this node have lost a name to others since the server's start
 /// @param repairs how often this node had to ask for changes that it had missed, since the server's start. Anything

@@ -12,24 +12,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// What [HordeRegistry] and [HordeDuplicateRegistry] have in common: queries, listeners, and values that belong
-/// to the registry itself.
+/// The base of [HordeRegistry] and [HordeDuplicateRegistry]: queries, listeners, and values of the registry
+/// itself.
 ///
-/// Reads return what this node knows, without a message and without waiting. The node of a process decides on its
-/// entries. When a change returns to its caller, the caller's node knows it.
+/// Reads use the local replica and never block. The node of a process decides on its entries. When a change
+/// returns to its caller, the caller's node knows it.
 public abstract sealed class ReplicatedEntries implements Supervisable permits HordeRegistry, HordeDuplicateRegistry {
 
     ReplicatedEntries() {}
 
-    /// What this node knows of the registry.
+    /// This node's replica of the registry.
     abstract ReplicatedNames names();
 
     final void start() {
         names().start();
     }
 
-    /// Runs the registry on this node. Put it after the cluster in a supervision tree. Registries of
-    /// the same name on all nodes of a cluster are one.
+    /// Runs the registry on this node. Put it after the cluster in a supervision tree. The registries of the same
+    /// name on all nodes form one replicated registry.
     ///
     /// When the registry is stopped or fails, the names of this node's processes are kept for its next start.
     @Override
@@ -42,25 +42,25 @@ public abstract sealed class ReplicatedEntries implements Supervisable permits H
         return names().name();
     }
 
-    /// The entries that match, ordered by their tokens. Looks at all entries and holds up nobody. An entry that
-    /// changes at the same time is returned as it was at some moment of the search.
+    /// The entries that match, ordered by their tokens. Scans all entries without blocking other threads. An entry
+    /// that changes at the same time is returned as it was at some moment of the search.
     public List<RegistryEntry> select(Predicate<? super RegistryEntry> fits) {
         return names().select(fits);
     }
 
-    /// How many entries match. Looks at all entries.
+    /// How many entries match. Scans all entries.
     public int count(Predicate<? super RegistryEntry> fits) {
         return names().count(fits);
     }
 
-    /// The keys of a process, each once, ordered by their tokens. Looks at all entries, or for a process of this
-    /// node only at what that process holds, in any registry.
+    /// The distinct keys of a process, ordered by their tokens. Scans all entries for a remote process, and only
+    /// its own keys for a local one.
     public List<Object> keys(Pid pid) {
         return names().keys(pid);
     }
 
     /// Removes the matching entries of a process, one by one. If the value of an entry changes meanwhile, the
-    /// entry is tested again. Looks at as many entries as [#keys] does.
+    /// entry is tested again. Scans as many entries as [#keys] does.
     ///
     /// @return how many were removed
     /// @throws ExitException as [#unregister(Object, Pid)] does. Some entries may have been removed then.
@@ -83,7 +83,7 @@ public abstract sealed class ReplicatedEntries implements Supervisable permits H
     /// process has ended.
     ///
     /// The notices of one key come in the order of its changes. When a conflict passes a key to another process,
-    /// the notice of its end comes first. When a process ends, that notice comes soon after its `Down`, never
+    /// the notice for the loser comes first. When a process ends, that notice comes soon after its `Down`, never
     /// before.
     ///
     /// To keep a copy of the registry, call this first and [#select] then. Changes in between are in both.
@@ -119,7 +119,7 @@ public abstract sealed class ReplicatedEntries implements Supervisable permits H
         names().deleteMeta(key);
     }
 
-    /// Figures on the health of the registry, from this node's server.
+    /// The health figures of the registry, from this node's server.
     public RegistryStatus status() {
         return names().status();
     }

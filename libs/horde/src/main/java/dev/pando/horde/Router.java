@@ -25,13 +25,13 @@ import java.util.function.Predicate;
 /// int sum = carts.call("ada", new Counter.Next(), Duration.ofSeconds(10));
 /// ```
 ///
-/// A router retries until the caller's time is up: while the process moves, fails over, has just ended or is
-/// paused, while its `init` exits with `Normal` because its name is taken, and while the store of a
-/// [dev.pando.core.DurableServer] is unavailable. Any number of threads can use it at once.
+/// A router retries until the caller's timeout. It does so while the process moves, fails over, has just ended or
+/// is paused. It also retries if `init` exits with `Normal` because the name is taken, and while the store of a
+/// [dev.pando.core.DurableServer] is unavailable. A router is thread-safe.
 ///
-/// **A request is handled once while its worker lives.** All tries of a request have the same id, and the worker keeps
-/// its answer until the caller has it. That also holds after a move ([dev.pando.core.Handoff]) and with passivation
-/// ([SupervisorOptions#passivateAfter(java.time.Duration)]).
+/// **A request is handled once while its worker lives.** All attempts of a request have the same id, and the
+/// worker keeps its answer until the caller has it. That also holds after a move ([dev.pando.core.Handoff]) and
+/// with passivation ([SupervisorOptions#passivateAfter(java.time.Duration)]).
 ///
 /// **Can a request run twice?** A durable server applies it once in any case. Another worker handles it again if that
 /// worker is killed or its node crashes before the answer arrives. To make an effect happen once even then, store
@@ -54,7 +54,7 @@ public final class Router<K> {
         this.retry = retry;
     }
 
-    /// A router to the children of a supervisor. One try takes at most 5 seconds.
+    /// A router to the children of a supervisor. One attempt takes at most 5 seconds.
     ///
     /// @param specOf makes the spec of a key's child. Equal keys must have equal ids, and different keys
     ///     different ones.
@@ -68,28 +68,28 @@ public final class Router<K> {
                 new CastQueues<>(node, supervisor.casts()));
     }
 
-    /// A router to processes that something else starts and finds. One try takes at most 5 seconds.
+    /// A router to processes that your own function starts and finds. One attempt takes at most 5 seconds.
     ///
-    /// @param startOrGet returns the process of a key within the time. If it throws an [ExitException], it is
-    ///     called again for the same reasons for which a call is tried again.
+    /// @param startOrGet returns the process of a key within the given time. If it throws an [ExitException], the
+    ///     router retries for the same reasons as for a call.
     public static <K> Router<K> to(Node node, BiFunction<K, Duration, Pid> startOrGet) {
         return new Router<>(node, startOrGet, Retry.on(node), new CastQueues<>(node, new CastQueues.Active()));
     }
 
-    /// With another limit for one try. A worker that does not answer within it is asked again.
+    /// Sets the timeout of one attempt. After it, the router retries.
     public Router<K> attempt(Duration attempt) {
         return new Router<>(node, startOrGet, retry.each(attempt), casts);
     }
 
-    /// Also tries again after these reasons, for workers that can fail without the request being at fault.
+    /// Also retries after these reasons. Use it for workers that can fail although the request is valid.
     public Router<K> alsoAfter(Predicate<ExitReason> reasons) {
         return new Router<>(node, startOrGet, retry.alsoAfter(reasons), casts);
     }
 
     /// Sends a request to the process of a key, and waits for its answer.
     ///
-    /// @throws ExitException when the time is up, with the reason of the last try, or of an earlier one whose
-    ///     outcome is unknown. At once if another try cannot help: `NotAccepted`, a crash of the worker in this
+    /// @throws ExitException when the time is up, with the reason of the last attempt, or of an earlier one whose
+    ///     outcome is unknown. At once if a retry cannot help: `NotAccepted`, a crash of the worker in this
     ///     request, a state that the store refuses, or a failed start. With `Killed` if the calling thread is
     ///     interrupted.
     /// @throws dev.pando.core.wire.WireException if the request or the spec cannot be sent

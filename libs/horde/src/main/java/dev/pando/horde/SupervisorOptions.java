@@ -15,14 +15,14 @@ import java.time.Duration;
 /// @param takeOvers decides whether a child of a lost node may be started on another one
 /// @param restarts how often one child may crash within `period`. After one more crash it is paused, in state
 ///     [ChildState#CRASHED], and then starts again on demand.
-/// @param backOff how long a failed child waits in state [ChildState#PENDING] before it is started again; counted for
-///     each child apart
+/// @param backOff how long a failed child waits in state [ChildState#PENDING] before it is started again; each
+///     child has its own back-off
 /// @param redistribution whether running children move when nodes join or leave
-/// @param handOver how long the move of one child may take once the child is suspended. After that it goes on where
-///     it was. When a node stops, `drain` limits this instead.
+/// @param handOver how long the move of one child may take once the child is suspended. After that it resumes on
+///     its old node. When a node stops, `drain` limits this instead.
 /// @param drain how long a stopping node hands over its children before it stops the rest; 0 to hand over none
-/// @param passivateAfter how long a child may have nothing to do before it is ended; 0 to let it live. Each node
-///     decides that for its own children, so nodes may differ here.
+/// @param passivateAfter how long a child may be idle before it is passivated; 0 for never. Each node decides that
+///     for its own children, so nodes may differ here.
 public record SupervisorOptions(
         Placement placement,
         TakeOvers takeOvers,
@@ -48,7 +48,7 @@ public record SupervisorOptions(
         }
     }
 
-    /// Options that let children live when they have nothing to do.
+    /// Options without passivation.
     public SupervisorOptions(
             Placement placement,
             TakeOvers takeOvers,
@@ -123,9 +123,9 @@ public record SupervisorOptions(
                 placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter);
     }
 
-    /// Ends a child that has had nothing to do for this long, and at most a quarter longer. All nodes forget it. The
-    /// next request through [Router], or the next [DistributedSupervisor#startOrGet], starts it again. So memory
-    /// depends on the children that are at work, not on all that there ever were.
+    /// Passivates a child that has been idle for this long, or at most a quarter longer. The child ends, and all
+    /// nodes forget it. The next request through [Router], or the next [DistributedSupervisor#startOrGet], starts
+    /// it again. So memory use depends only on the active children.
     ///
     /// ```java
     /// SupervisorOptions options = SupervisorOptions.of(Placement.consistentHash())
@@ -134,20 +134,19 @@ public record SupervisorOptions(
     /// Router<String> router = Router.byKey(carts, customer -> ChildSpec.of(customer, new Counter()));
     /// ```
     ///
-    /// **The state ends with the child**, also if it implements [dev.pando.core.Handoff]: store what has to
-    /// stay, at the latest in `terminate`, and load it in `init`. The reason of the end is `Normal`. It is no
-    /// failure, and the supervisor does not start the child again, whatever its [dev.pando.core.Restart] says.
+    /// **The state ends with the child**, even if it implements [dev.pando.core.Handoff]. Store the state in
+    /// `terminate` at the latest, and load it in `init`. The exit reason is `Normal`. The supervisor does not
+    /// restart the child, whatever its [dev.pando.core.Restart] says.
     ///
-    /// **Only a [dev.pando.core.GenServer] is ended, and only while nothing is under way for it:** no message,
-    /// no timer or [dev.pando.core.Self#idleAfter], no call that it answers later, no link or monitor of its
-    /// own, no move and no merge. Nor does it end while the answer to a request through
-    /// [Router] has not arrived, and the caller may ask again. Callers on nodes of Pando 0.1 do not
-    /// say whether it has: their requests keep the child until their timeouts are over.
+    /// **Only a [dev.pando.core.GenServer] without pending work is passivated.** Pending work is a message, a
+    /// timer, a [dev.pando.core.Self#idleAfter], a deferred reply, a link or monitor of its own, a move or a
+    /// merge. The child also stays while a [Router] has not received an answer and may retry. Callers on nodes of
+    /// Pando 0.1 send no receipts, so their requests keep the child alive until they time out.
     ///
-    /// Whoever keeps the pid of a child gets `NoProcess` for a call after its end, and a cast is lost. Names
-    /// and groups do not have the child any more.
+    /// After passivation, a call to the child's old pid fails with `NoProcess`, and a cast is lost. The child is
+    /// removed from registries and groups.
     ///
-    /// Nodes of Pando 0.1 take part in this, and remember each end for 10 minutes. If millions of
+    /// Nodes of Pando 0.1 support this, but keep the tombstone of each child for 10 minutes. If millions of
     /// children end, switch passivation on once all nodes have a later release.
     public SupervisorOptions passivateAfter(Duration passivateAfter) {
         return new SupervisorOptions(

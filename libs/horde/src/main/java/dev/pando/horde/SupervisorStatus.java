@@ -1,6 +1,6 @@
 package dev.pando.horde;
 
-/// The children of a [DistributedSupervisor] in figures, as one node knows them.
+/// The numbers of children of a [DistributedSupervisor] by state, as one node knows them.
 ///
 /// @param nodes how many nodes run the supervisor, including this one
 /// @param running children that handle messages, on any node

@@ -17,7 +17,7 @@
 /// - [Quorum]: the nodes of which a majority must be reachable for children to run
 /// - [TakeOvers], [Redistribution]: when children change nodes
 /// - [Child], [ChildState], [SupervisorStatus]: what a node knows of the children
-/// - [ChildNotice]: what listeners are sent when a child changes
+/// - [ChildNotice]: the notice that listeners get when a child changes
 ///
 /// Routers:
 /// - [Router]: sends requests to the child of a key, and starts it if needed

@@ -73,7 +73,7 @@ public final class Holdings {
                 .toList();
     }
 
-    /// What frees the names and keys at the end of the process.
+    /// The actions that free the names and keys when the process ends.
     public List<Runnable> endings() {
         List<Runnable> endings = new ArrayList<>();
         for (Holding holding : all.values()) {

@@ -8,7 +8,7 @@ public final class LogText {
     private static final int TEXT_MAX = 500;
     private static final int MILLIS = 1000;
 
-    /// `20 ms`, `1.5 s`, `30 s`: an operator need not read `PT1.5S`.
+    /// Formats a duration as `20 ms`, `1.5 s` or `30 s`, which is easier to read than `PT1.5S`.
     public static String time(Duration time) {
         long seconds = time.toSeconds();
         int millis = time.toMillisPart();
@@ -29,7 +29,7 @@ public final class LogText {
         }
     }
 
-    /// The same on one line.
+    /// As [#text], on one line.
     public static String line(Object value) {
         return text(value).replaceAll("\\p{Cntrl}+", " ");
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// `last` one and then links the former last cell to it. Between the two steps the chain has a gap, which the
 /// consumer reads as "empty".
 ///
-/// A consumer that is about to wait appends a [WaitMarker] and announces what is to be woken. Only the producer
+/// A consumer that is about to wait appends a [WaitMarker] and announces the waiter to wake. Only the producer
 /// that replaces a marker as the last cell looks for an announcement. So a message to a busy consumer costs one
 /// atomic step. The consumer reads `last` after its announcement, and a producer reads the announcement after it
 /// has changed `last`: one of them always sees the other.
@@ -186,7 +186,7 @@ public final class Mailbox extends ProducerEnd.Padded {
     /// Announces that the consumer is about to wait. Call it after a `take` or `poll` that found nothing. Once it
     /// has returned `true`, another thread may be the consumer already.
     ///
-    /// @param waiter what the next producer has to wake
+    /// @param waiter the waiter that the next producer must wake
     /// @return `false` when there is a new item, or about to be one: the consumer must look again
     @SuppressWarnings("ReferenceEquality") // a cell is itself
     public boolean await(Object waiter) {
@@ -234,7 +234,7 @@ public final class Mailbox extends ProducerEnd.Padded {
                 // Null while a producer is between its two steps; there is nothing in between that could block it.
                 next = cell.next;
             } while (next == null);
-            // The consumer has left this cell behind: what it has not taken begins at `first`.
+            // The consumer has unlinked this cell, so continue at `first`.
             cell = next == cell ? (Cell) FIRST.getAcquire(this) : next;
         }
     }

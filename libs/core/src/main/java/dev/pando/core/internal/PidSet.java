@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A set of pids in one array, for a supervisor that has a million of them.
 ///
-/// Open addressing with linear probing, two thirds full at most; what follows a removed pid moves up (Knuth, volume 3,
-/// 6.4, algorithm R). The hashes lie beside the pids: a million pids are in no cache, and only the one that is looked
-/// for is read.
+/// Uses open addressing with linear probing and a load factor of at most 2/3. A removal shifts later entries back
+/// (Knuth, volume 3, 6.4, algorithm R). The hashes are stored beside the pids, so a probe reads only the matching
+/// pid and avoids cache misses.
 public final class PidSet {
 
     private static final int LENGTH_MIN = 4;
@@ -59,7 +59,7 @@ public final class PidSet {
         return size;
     }
 
-    /// All of them, in no order.
+    /// All pids, in no order.
     public Set<Pid> copy() {
         Set<Pid> all = LinkedHashSet.newLinkedHashSet(size);
         for (Pid pid : pids) {
@@ -70,7 +70,7 @@ public final class PidSet {
         return all;
     }
 
-    /// Where the pid is, or would be.
+    /// The index of the pid, or the index at which it would be inserted.
     private int find(Pid pid, int hash) {
         int slot = first(hash);
         while (pids[slot] != null && !(hashes[slot] == hash && pid.equals(pids[slot]))) {
@@ -79,7 +79,7 @@ public final class PidSet {
         return slot;
     }
 
-    /// Where a pid of this hash goes that is not there.
+    /// The free index for a new pid with this hash.
     private int gap(int hash) {
         int slot = first(hash);
         while (pids[slot] != null) {

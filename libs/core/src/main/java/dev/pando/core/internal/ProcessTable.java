@@ -9,10 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The living processes of a node by the serials of their pids.
 ///
-/// Serials are given out one after the other, so a page holds the processes of 64 neighbouring ones in an array, and
-/// a process costs little more than its place in it. Pages are found by hashing. Nothing locks but the making of a
-/// page. When the table is full it is made anew without the pages that are empty; those are marked as dropped first,
-/// so that nobody puts a process into one.
+/// Serials are consecutive, so a page holds 64 neighbouring processes in an array, and a process costs little more
+/// than one array element. Pages are found by hashing. Only the creation of a page takes a lock. A full table is
+/// rebuilt without its empty pages. Those are marked as dropped first, so that no thread adds a process to one.
 ///
 /// @param <P> a process
 public final class ProcessTable<P> {
@@ -32,7 +31,7 @@ public final class ProcessTable<P> {
             this.number = number;
         }
 
-        /// Makes sure that the page stays for a process that is about to be put; `false` when it is dropped.
+        /// Pins the page for a process that is about to be added; `false` if the page is dropped.
         boolean enter() {
             return count.getAndUpdate(before -> before == DROPPED ? DROPPED : before + 1) != DROPPED;
         }
@@ -97,7 +96,8 @@ public final class ProcessTable<P> {
         return page;
     }
 
-    /// Whoever still reads the former table finds the pages of the new one there, and some that are empty.
+    /// Rebuilds the table. A thread that still reads the old table finds the same pages there, plus some empty
+    /// ones.
     private void rebuild() {
         List<Page<P>> kept = new ArrayList<>();
         for (Page<P> page : all()) {
@@ -111,7 +111,7 @@ public final class ProcessTable<P> {
         pages = table;
     }
 
-    /// So long that as many pages as there are can be added before it is full.
+    /// A table length with room for twice the current number of pages.
     private static int length(int count) {
         return Math.max(LENGTH_MIN, Integer.highestOneBit(Math.max(1, 4 * count - 1)) << 1);
     }
@@ -136,7 +136,7 @@ public final class ProcessTable<P> {
         return all;
     }
 
-    /// How many there are; counted on demand.
+    /// The number of processes, counted on demand.
     public int size() {
         return all().stream().mapToInt(page -> Math.max(0, page.count.get())).sum();
     }

@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The fields of a [Mailbox] that producers write, padded against those that its consumer writes.
 ///
-/// Without the padding both would write to the same cache line, which would travel from core to core with each message.
-/// HotSpot lays out the fields of a superclass before those of its subclasses and leaves no holes in a row of `int`, so
-/// the padding lies in between (as in the queues of JCTools).
+/// Without the padding both would write to the same cache line, which would bounce between cores with each
+/// message. HotSpot lays out the fields of a superclass before those of its subclasses and leaves no holes in a
+/// row of `int`, so the padding lies in between (as in the queues of JCTools).
 abstract sealed class ProducerEnd permits ProducerEnd.Padded {
 
     private static final VarHandle LAST;
@@ -73,13 +73,13 @@ abstract sealed class ProducerEnd permits ProducerEnd.Padded {
         return last == end && LAST.compareAndSet(this, end, marker);
     }
 
-    /// Returns what the consumer has announced, if it waits, and withdraws it: only one producer wakes the consumer.
+    /// Returns and withdraws the announced waiter, if there is one. So only one producer wakes the consumer.
     final @Nullable Object takeWaiter() {
         Object waiter = waiting;
         return waiter != null && withdraw(waiter) ? waiter : null;
     }
 
-    /// Announces what producers have to wake.
+    /// Announces the waiter that a producer must wake.
     final void announce(Object waiter) {
         waiting = waiter;
     }
@@ -89,7 +89,7 @@ abstract sealed class ProducerEnd permits ProducerEnd.Padded {
         return WAITING.compareAndSet(this, waiter, null);
     }
 
-    /// Whether this has been announced, and nobody has woken it yet.
+    /// Whether this waiter is announced and has not been woken yet.
     @SuppressWarnings("ReferenceEquality") // a waiter is itself
     public final boolean isAnnounced(Object waiter) {
         return waiting == waiter;

@@ -9,7 +9,7 @@ public final class RemoteCall extends ReplySlot {
     public final NodeName there;
     /// The address of the answer.
     public final Ref ref;
-    /// Whether the server is to hear that the answer has come.
+    /// Whether the server expects a receipt for the answer.
     public final boolean confirmed;
     /// Whether the request was not sent because the queue to its node was full.
     private boolean crowded;

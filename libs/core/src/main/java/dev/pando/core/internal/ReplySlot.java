@@ -6,8 +6,8 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
-/// Holds an outcome for the thread that waits for it: of a call, a start, a task or an end.
-/// The first outcome counts, later ones are dropped.
+/// Holds the outcome of a call, a start, a task or a stop for the waiting thread. The first outcome counts, and
+/// later ones are dropped.
 public class ReplySlot {
 
     private static final VarHandle OUTCOME;
@@ -35,7 +35,8 @@ public class ReplySlot {
     /// Makes the calling thread the one that waits, instead of the thread that made the slot.
     public void awaitHere() {
         waiter = Thread.currentThread();
-        // Whoever gives the outcome reads the waiter afterwards: one of the two sees the other.
+        // The completing thread reads the waiter after it writes the outcome, so one of the two threads sees the
+        // other's write.
         VarHandle.fullFence();
     }
 
@@ -48,12 +49,12 @@ public class ReplySlot {
         return first;
     }
 
-    /// Gives the outcome before anybody waits.
+    /// Sets a failure before any thread waits.
     public void fail(ExitReason reason) {
         outcome = new Failure(reason);
     }
 
-    /// Gives up waiting; `false` when there is an outcome all the same.
+    /// Gives up waiting; `false` if an outcome has arrived already.
     public boolean abandon() {
         return OUTCOME.compareAndSet(this, null, this);
     }

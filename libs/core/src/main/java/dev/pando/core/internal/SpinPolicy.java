@@ -32,7 +32,7 @@ public final class SpinPolicy {
 
     /// The state for the next wait.
     ///
-    /// @param came whether the process got what it waits for before it parked
+    /// @param came whether the wait ended before the process had to park
     public static short after(boolean came, short state) {
         if (came) {
             return FRESH;

@@ -20,10 +20,10 @@ public final class WaitTimer {
     /// The process that waits.
     public interface Waiter {
 
-        /// Has the time, and the timers.
+        /// Supplies the clock and the timers.
         Host host();
 
-        /// Ends the wait, maybe for no reason.
+        /// Wakes the process. The wake-up may be spurious.
         void wake();
     }
 
@@ -37,7 +37,7 @@ public final class WaitTimer {
         this.process = process;
     }
 
-    /// Wakes the process at the deadline, and maybe earlier for no reason.
+    /// Wakes the process at the deadline. Earlier, spurious wake-ups are possible.
     public void arm(long deadlineNanos) {
         wakeNanos.set(deadlineNanos);
         long set = setNanos;

@@ -1,4 +1,4 @@
-/// What a process is made of, without its node. No API: it may change with each release.
+/// The data structures of a process. No API: they may change with each release.
 ///
 /// - Its messages wait in a `Mailbox`. `ProducerEnd` is the part of it that senders write, and `SpinPolicy` says
 ///   whether the process spins before it parks.
@@ -6,7 +6,7 @@
 ///   that of a call to another node. `WaitTimer` ends a wait at its deadline.
 /// - `Holdings` are its names and keys, and a `PidSet` the processes that it is linked to.
 /// - A node finds its processes in a `ProcessTable`, and keeps the last crashes in a `CrashHistory`.
-/// - `LogText` formats what is logged.
+/// - `LogText` formats values for the log.
 @NullMarked
 package dev.pando.core.internal;
 

@@ -2,7 +2,7 @@ package dev.pando.core.spi;
 
 import org.jspecify.annotations.Nullable;
 
-/// Holds what [Tracing#bind] was given: fields of an interface are final.
+/// Holds the argument of [Tracing#bind], because an interface cannot have a mutable field.
 final class BoundTracing {
 
     static volatile @Nullable Tracing tracing;

@@ -4,7 +4,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
 import org.jspecify.annotations.Nullable;
 
-/// The JDK's carriers of virtual threads, also where [JdkThreads] is not open.
+/// The JDK's pool of carrier threads. It is accessible even if [JdkThreads] is not open.
 final class CarrierPool implements SpareCarriers.Pool {
 
     private final ForkJoinPool pool;
@@ -13,7 +13,7 @@ final class CarrierPool implements SpareCarriers.Pool {
         this.pool = pool;
     }
 
-    /// None before the first carrier has been started. A carrier knows its pool.
+    /// Finds the pool through one of its carriers; empty before the first carrier has started.
     static @Nullable CarrierPool find() {
         ThreadGroup all = Thread.currentThread().getThreadGroup();
         while (all.getParent() != null) {
@@ -24,7 +24,7 @@ final class CarrierPool implements SpareCarriers.Pool {
         for (Thread thread : threads) {
             if (thread instanceof ForkJoinWorkerThread carrier && isCarrier(thread)) {
                 CarrierPool pool = new CarrierPool(carrier.getPool());
-                // Loads what it takes, which might wait for others once all carriers are taken.
+                // Loads the classes now. Once all carriers are busy, class loading might block.
                 pool.wake();
                 return pool;
             }
@@ -57,14 +57,14 @@ final class CarrierPool implements SpareCarriers.Pool {
         grow(pool, carriers);
     }
 
-    /// Also for the [SocketPoller], which may change it at the same time.
+    /// Changes the parallelism. The [SocketPoller] may call this concurrently.
     static synchronized void grow(ForkJoinPool pool, int carriers) {
         pool.setParallelism(Math.max(1, pool.getParallelism() + carriers));
     }
 
-    /// The JDK wakes or starts a carrier only when a task comes to a queue that was empty. Where some wait in each of
-    /// the queues already, a pool that may have more carriers therefore stays as it is, whatever comes. A thread of
-    /// the pool's own kind has a queue of its own, which is empty.
+    /// Makes the pool wake or start a carrier. The JDK does that only when a task is added to an empty queue, so a
+    /// pool with work in all queues never grows. This method submits a task from a new worker thread, whose own
+    /// queue is empty.
     @Override
     public void wake() {
         new Waker(pool).start();
@@ -75,7 +75,7 @@ final class CarrierPool implements SpareCarriers.Pool {
         Thread.ofVirtual().name("pando-pulse").start(body);
     }
 
-    /// Not one of the pool's carriers: it runs no tasks, and nobody takes the one that it puts into its queue.
+    /// A worker thread that is not a carrier. It runs no tasks, and no carrier takes the task that it submits.
     private static final class Waker extends ForkJoinWorkerThread {
 
         Waker(ForkJoinPool pool) {

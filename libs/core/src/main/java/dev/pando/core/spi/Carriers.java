@@ -8,23 +8,27 @@ import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.Nullable;
 
-/// The JDK's carriers of virtual threads, on which processes stay with those they talk to.
+/// A scheduler on the JDK's carrier threads that keeps communicating processes on the same carrier.
 ///
-/// The JDK wakes one more carrier whenever a virtual thread makes another one ready. That takes longer than most calls,
-/// and then the two talk from processor to processor. As a scheduler of processes this puts whoever is made ready
-/// behind its waker and wakes nobody, as the BEAM does. In return somebody has to look, while it is [#watch]ed, whether
-/// one [#waits] there for too long, and to wake a carrier that helps.
+/// **Problem.** The JDK wakes another carrier whenever one virtual thread unparks another. That takes longer than
+/// most calls, and the two threads then communicate across processors.
+///
+/// **Approach.** This scheduler queues the unparked thread on the current carrier and wakes no other, as the BEAM
+/// does.
+///
+/// **Invariant.** It does so only while it is [#watch]ed: a guard thread polls [#waits], and wakes another carrier
+/// if a thread has been queued for too long.
 ///
 /// See `docs/internals/adr/0024-processes-stay-together.md`.
 final class Carriers implements Executor {
 
-    /// None where the JDK does not let us.
+    /// Null if the JDK's internals are not accessible.
     static final @Nullable Carriers OF_JVM = JdkThreads.areOpen() ? new Carriers(JdkThreads.scheduler()) : null;
 
-    /// The queue of one carrier: it takes from it in order, and others take from it when they have nothing to do.
+    /// The run queue of one carrier. The carrier takes from it in FIFO order, and idle carriers steal from it.
     private static final class Queue {
 
-        /// Far enough from what other carriers write, on either side, for no cache line to be shared.
+        /// Padding on both sides, against false sharing with other carriers.
         private static final int APART = 16;
 
         final ForkJoinWorkerThread carrier;
@@ -35,12 +39,12 @@ final class Carriers implements Executor {
             this.carrier = carrier;
         }
 
-        /// For its carrier alone.
+        /// Only the carrier of this queue may call this.
         void count() {
             put.setOpaque(APART, put.getPlain(APART) + 1);
         }
 
-        /// Whether one waits that was there at the last look: more wait than have been put there since.
+        /// Whether a thread from the last check is still queued: more threads wait than were added since.
         boolean waits() {
             long now = put.getOpaque(APART);
             long since = now - putBefore;
@@ -49,8 +53,8 @@ final class Carriers implements Executor {
         }
     }
 
-    /// One step of a thread. Nobody waits for its end, so it is never marked as done, which would be one more atomic
-    /// operation.
+    /// One run of a virtual thread until it parks. No thread joins it, so it is never marked as done, which saves
+    /// an atomic operation.
     private static final class Step extends ForkJoinTask<Void> {
 
         private static final long serialVersionUID = 1;
@@ -79,12 +83,12 @@ final class Carriers implements Executor {
     private final ForkJoinPool pool;
     private final boolean mayWait;
 
-    /// By the number of the carrier in the pool.
+    /// Indexed by the carrier's number in the pool.
     private volatile @Nullable Queue[] queues = new Queue[0];
 
     private volatile boolean watched;
 
-    /// Where the [SocketPoller] waits for its turn.
+    /// The queue in which the [SocketPoller] waits for its turn.
     private volatile @Nullable ForkJoinWorkerThread staying;
 
     private Carriers(ForkJoinPool pool) {
@@ -92,12 +96,12 @@ final class Carriers implements Executor {
         this.mayWait = MinRunnable.suffices(pool.getParallelism());
     }
 
-    /// Whether one of them may wait for sockets, and all other threads still get to run. See [MinRunnable].
+    /// Whether one carrier may block on sockets without starving the other threads. See [MinRunnable].
     boolean mayWait() {
         return mayWait;
     }
 
-    /// Called with a thread that can go on, by whoever made it so.
+    /// Schedules a virtual thread that has become runnable. The thread that unparked it calls this.
     @Override
     public void execute(Runnable step) {
         if (watched && JdkThreads.carrier() instanceof ForkJoinWorkerThread carrier && pool.equals(carrier.getPool())) {
@@ -108,7 +112,7 @@ final class Carriers implements Executor {
         }
     }
 
-    /// Puts a step of the poller, which has the calling carrier, behind those that wait for it.
+    /// Queues the next step of the poller on the calling carrier, behind the threads that wait there.
     void stay(Runnable step) {
         if (Thread.currentThread() instanceof ForkJoinWorkerThread carrier) {
             queue(carrier).count();
@@ -117,7 +121,7 @@ final class Carriers implements Executor {
         var _ = pool.lazySubmit(new Step(step));
     }
 
-    /// The poller has its turn.
+    /// Notes that the poller has left the queue and is running.
     void left() {
         staying = null;
     }
@@ -142,23 +146,23 @@ final class Carriers implements Executor {
         return queue;
     }
 
-    /// Whether nobody waits for the carrier of the calling thread.
+    /// Whether the queue of the calling thread's carrier is empty.
     boolean isFree() {
         return JdkThreads.carrier() instanceof ForkJoinWorkerThread carrier && carrier.getQueuedTaskCount() == 0;
     }
 
-    /// As [#isFree], but for the poller, which needs it for moments only.
+    /// As [#isFree], but ignores the poller, which runs only briefly.
     boolean isFreeButForPoller() {
         return JdkThreads.carrier() instanceof ForkJoinWorkerThread carrier
                 && carrier.getQueuedTaskCount() == (carrier.equals(staying) ? 1 : 0);
     }
 
-    /// How many wait for a carrier that none of the carriers has made ready.
+    /// How many queued threads were submitted from outside the carriers.
     int visitors() {
         return pool.getQueuedSubmissionCount();
     }
 
-    /// Says whether somebody looks after those that wait. If not, a carrier is woken for each, as the JDK does.
+    /// Sets whether a guard thread watches the queues. If not, each unpark wakes a carrier, as in the JDK.
     void watch(boolean begins) {
         if (watched != begins) {
             watched = begins;
@@ -169,7 +173,7 @@ final class Carriers implements Executor {
         return watched;
     }
 
-    /// Whether anybody has waited for a carrier since the last time this was asked. For one thread.
+    /// Whether a thread has stayed queued since the last call. Only one thread may call this.
     boolean waits() {
         boolean waits = false;
         for (Queue queue : queues) {

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A platform thread that runs while this JVM has a [Host].
 ///
-/// What it runs looks after virtual threads, so it must not wait for one: it takes no lock that a virtual thread may
-/// hold while that one has no carrier. A logger can have such a lock.
+/// Its body monitors virtual threads, so it must never wait for one. It must not take a lock that an unmounted
+/// virtual thread may hold, such as that of a logger.
 final class GuardThread {
 
     private final String name;
@@ -21,7 +21,7 @@ final class GuardThread {
         this.body = body;
     }
 
-    /// For one host more.
+    /// Registers one more host.
     synchronized void enter() {
         hosts++;
         if (thread == null) {
@@ -43,7 +43,8 @@ final class GuardThread {
         }
     }
 
-    /// The thread asks before it ends, so the next host either keeps it or starts another one.
+    /// Whether any host is left. The thread calls this before it ends, so the next host either keeps it or starts
+    /// a new one.
     synchronized boolean isNeeded() {
         if (hosts == 0) {
             thread = null;
@@ -51,19 +52,19 @@ final class GuardThread {
         return hosts > 0;
     }
 
-    /// As [#isNeeded], for a thread that goes on in any case.
+    /// As [#isNeeded], but the thread keeps running whatever the answer is.
     synchronized boolean isWanted() {
         return hosts > 0;
     }
 
-    /// For the thread itself. Returns early after [#wake].
+    /// Parks the guard thread for a time. Returns early after [#wake].
     void pause(long nanos) {
         LockSupport.parkNanos(nanos);
-        // Whoever interrupts all threads does not mean this one.
+        // Ignore interrupts: code that interrupts all threads does not mean this one.
         Thread.interrupted();
     }
 
-    /// For the thread itself. Returns after [#wake], or for no reason.
+    /// Parks the guard thread until [#wake]. May return spuriously.
     void sleep() {
         LockSupport.park();
         Thread.interrupted();

@@ -1,10 +1,10 @@
 package dev.pando.core.spi;
 
-/// Threads, time and chance of one node, and the end of its machine: everything a node takes from the machine it
-/// runs on, but the network.
+/// Everything that a node takes from its machine except the network: threads, time, randomness and the shutdown
+/// hook.
 public record Host(Scheduler scheduler, Clock clock, Entropy entropy, Shutdown shutdown) {
 
-    /// A host whose machine tells nobody of its end.
+    /// A host without a shutdown hook.
     public Host(Scheduler scheduler, Clock clock, Entropy entropy) {
         this(scheduler, clock, entropy, Shutdown.untold());
     }

@@ -9,10 +9,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What the JDK can do with virtual threads and has no public way to: give them a scheduler.
+/// Gives virtual threads a custom scheduler, for which the JDK has no public API.
+/// @hidden
 ///
-/// It is open where the JVM was started with `--add-opens java.base/java.lang=ALL-UNNAMED`, and is of the shape that a
-/// JDK 25 has. Elsewhere [#areOpen] says so, and everything else throws [IllegalStateException].
+/// This works on a JDK with the internals of JDK 25 that was started with
+/// `--add-opens java.base/java.lang=ALL-UNNAMED`. Otherwise [#areOpen] returns `false`, and all other methods
+/// throw [IllegalStateException].
 public final class JdkThreads {
 
     /// `Thread.NO_INHERIT_THREAD_LOCALS`.
@@ -62,8 +64,9 @@ public final class JdkThreads {
         return NEW_THREAD != null && CARRIER != null && SCHEDULER != null;
     }
 
-    /// A virtual thread that inherits nothing, not started yet. Its scheduler is called with a step of it whenever it
-    /// can go on, by whoever made it so, and runs the step on a platform thread; it must neither block nor throw.
+    /// Creates an unstarted virtual thread that inherits no thread-locals. Whenever it becomes runnable, the
+    /// unparking thread passes it to the scheduler, which must run it on a platform thread. The scheduler must
+    /// neither block nor throw.
     public static Thread newThread(Executor scheduler, String name, Runnable body) {
         try {
             return (Thread) open(NEW_THREAD).invokeExact(scheduler, name, INHERITS_NOTHING, body);
@@ -72,7 +75,7 @@ public final class JdkThreads {
         }
     }
 
-    /// The platform thread that runs the calling thread: itself, unless it is a virtual one.
+    /// The carrier of the calling thread, or the thread itself if it is a platform thread.
     static Thread carrier() {
         try {
             return (Thread) open(CARRIER).invokeExact();
@@ -81,7 +84,7 @@ public final class JdkThreads {
         }
     }
 
-    /// What runs the JDK's own virtual threads.
+    /// The JDK's default scheduler of virtual threads.
     static ForkJoinPool scheduler() {
         try {
             return (ForkJoinPool) (Executor) open(SCHEDULER).invokeExact();

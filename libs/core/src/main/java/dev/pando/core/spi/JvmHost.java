@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// Binds the seams to the JVM.
+/// The production [Host]: implements its interfaces with the JVM.
 final class JvmHost implements Scheduler {
 
     /// An action that has neither fired nor been withdrawn, in the order in which they fire.
@@ -30,10 +30,11 @@ final class JvmHost implements Scheduler {
     /// About half a microsecond, which is what a short answer from another carrier takes.
     private static final int SPINS_MAX = 50;
 
-    /// None where it would be in vain: whoever answers waits for the carrier of who looks.
+    /// Zero if spinning is useless, because the answering process would wait for the spinner's carrier.
     private static final int SPINS = carriers() > 1 && Carriers.OF_JVM == null ? SPINS_MAX : 0;
 
-    /// Of whoever made the host. Whoever happens to start a process, or to wake a server, leaves it nothing.
+    /// The class loader of the thread that created the host. Processes inherit nothing from the thread that starts
+    /// or wakes them.
     private final @Nullable ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
 
     private final ScheduledThreadPoolExecutor timers;
@@ -131,7 +132,7 @@ final class JvmHost implements Scheduler {
         }
     }
 
-    /// Whoever removes an action decides what becomes of it.
+    /// Removes an action. Only the thread that succeeds may fire or cancel it.
     private boolean withdraw(Pending pending, Future<?> alarm) {
         boolean withdrawn = actions.remove(pending);
         if (withdrawn) {
@@ -140,8 +141,8 @@ final class JvmHost implements Scheduler {
         return withdrawn;
     }
 
-    /// Runs whatever is due, in order; alarms alone go off in any order when their deadlines are close. Begins anew
-    /// after each, since an action may come that is due before those that are known.
+    /// Runs all due actions in order, since JDK timers with close deadlines may fire in any order. Rechecks after
+    /// each action, because an earlier one may have been added.
     private void fire() {
         long now = System.nanoTime();
         for (Pending next = first(); next != null && next.deadlineNanos - now <= 0; next = first()) {
@@ -179,9 +180,8 @@ final class JvmHost implements Scheduler {
 
     private record JvmShutdown() implements Shutdown {
 
-        /// The JVM hands each signal to a new thread of such a name, which begins the shutdown or finds it begun,
-        /// and waits until the JVM halts. So they can be counted; without the JDK's internals there is no other
-        /// way.
+        /// For each signal the JVM starts a thread with such a name, which blocks until the JVM halts. Counting
+        /// these threads is the only way to count signals without JDK internals.
         private static final List<String> SIGNALS = List.of("SIGTERM handler", "SIGINT handler", "SIGHUP handler");
 
         @Override
@@ -199,7 +199,7 @@ final class JvmHost implements Scheduler {
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);
             } catch (IllegalStateException _) {
-                // it runs already
+                // The hook is running already.
             }
         }
 

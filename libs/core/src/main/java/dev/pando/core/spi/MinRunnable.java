@@ -1,21 +1,21 @@
 package dev.pando.core.spi;
 
-/// How many carriers of virtual threads the JDK keeps from being blocked all at once.
+/// The minimum number of carriers that the JDK keeps runnable while others are blocked.
 ///
-/// A virtual thread that reads a file, or what another program writes, blocks its carrier. The JDK does without such a
-/// carrier as long as more than this many count as running, and starts another one for each after that. The one on
-/// which the [SocketPoller] waits counts as running. So there have to be two: with one, two such reads would leave no
-/// carrier to any other virtual thread until something comes from a socket.
+/// A virtual thread that reads a file or a pipe blocks its carrier. The JDK starts a replacement only when no more
+/// than this minimum count as running. The carrier on which the [SocketPoller] waits counts as running, so the
+/// minimum must be 2. With 1, two blocking reads would starve all other virtual threads until a socket becomes
+/// ready.
 ///
-/// By the JDK's own choice it is half the number of processors.
+/// The JDK's default is half the number of processors.
 public final class MinRunnable {
 
     private static final String PROPERTY = "jdk.virtualThreadScheduler.minRunnable";
     private static final String PARALLELISM = "jdk.virtualThreadScheduler.parallelism";
     private static final int NEEDED = 2;
 
-    /// Has the JDK keep as many as are needed, on fewer than four processors as well. What the user has set stays.
-    /// For the first line of a program: the JDK looks once, before the first virtual thread.
+    /// Raises the minimum to 2 on machines with fewer than four processors, unless the user has set it. Call this
+    /// first in `main`: the JDK reads the setting once, before it starts the first virtual thread.
     public static void ensure() {
         if (System.getProperty(PROPERTY) == null) {
             int carriers = Integer.getInteger(PARALLELISM, Runtime.getRuntime().availableProcessors());
@@ -23,7 +23,7 @@ public final class MinRunnable {
         }
     }
 
-    /// Whether a carrier may wait without the JDK's knowledge.
+    /// Whether a carrier may block without the JDK's knowledge.
     ///
     /// @param parallelism of the pool of carriers, as the JDK has made it
     static boolean suffices(int parallelism) {

@@ -2,38 +2,38 @@ package dev.pando.core.spi;
 
 /// Runs processes and parks them; the only place of the runtime where threads start.
 ///
-/// All methods may be called by any process of the runtime. The production binding runs each process on a virtual
-/// thread, a server on a new one each time it has been idle; a simulator lets exactly one of them run at a time and
-/// draws the next one from a seed.
+/// Any process may call these methods. In production each process runs on a virtual thread, and a server gets a
+/// new one after each idle period. A simulator runs exactly one process at a time, and chooses the next one from a
+/// seed.
 public interface Scheduler extends AutoCloseable {
 
     /// Starts a body on a thread of its own; the body runs later, never inside this call. The thread inherits nothing
     /// from the one that starts it.
     Thread start(String name, Runnable body);
 
-    /// Parks the calling thread until unparked; may return for no reason, so callers loop. Clears nothing, throws
-    /// nothing.
+    /// Parks the calling thread until it is unparked. May return spuriously, so callers loop. Never throws, and
+    /// keeps the interrupt flag.
     void park();
 
     /// As [#park], but returns at the latest when [Clock#nanos] reaches the deadline.
     void parkUntil(long deadlineNanos);
 
-    /// Lets others that are ready run before the calling process goes on; a hint, which may do nothing.
+    /// Yields to other runnable processes. This is a hint, and may do nothing.
     void giveWay();
 
-    /// Whether nobody waits for the processor that the caller has, so that whoever it waits for may run beside it;
-    /// `false` where only one runs at a time.
+    /// Whether no other thread waits for the caller's carrier, so that spinning delays no process; `false` in a
+    /// simulation.
     default boolean isAlone() {
         return false;
     }
 
-    /// How often a process may look, with a [#spin] in between, for what another one is doing at the same time, before
-    /// it gives way; 0 where only one runs at a time.
+    /// How often a process may poll, with a [#spin] in between, before it yields; 0 if only one process runs at a
+    /// time.
     default int looks() {
         return 0;
     }
 
-    /// Lets a moment pass without letting others run; a hint, which may do nothing.
+    /// Busy-waits briefly without yielding. This is a hint, and may do nothing.
     default void spin() {}
 
     /// Gives the thread its one permit; happens-before the return of the park it ends. Ignored when the thread
@@ -43,11 +43,11 @@ public interface Scheduler extends AutoCloseable {
     /// Interrupts a process that may be blocked outside the runtime (a socket, a lock).
     void interrupt(Thread thread);
 
-    /// Fires once at the deadline on a kernel thread; the action must not block and must not read `Self`. Ties
-    /// fire in order of creation.
+    /// Fires once at the deadline on a thread of the runtime; the action must not block and must not read `Self`.
+    /// Ties fire in order of creation.
     Timer at(long deadlineNanos, Runnable action);
 
-    /// Drops all timers. Threads already started are the business of whoever started them.
+    /// Cancels all timers. Does not stop the threads that were started.
     @Override
     void close();
 

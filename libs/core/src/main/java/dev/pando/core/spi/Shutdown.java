@@ -2,37 +2,37 @@ package dev.pando.core.spi;
 
 import java.util.Optional;
 
-/// The end of the machine that a node runs on: who is told of it, and how it is brought about.
+/// The shutdown of the machine that a node runs on: its hooks, and how to halt it.
 ///
-/// The production binding is the shutdown of the JVM, which SIGTERM, SIGINT, SIGHUP or `System.exit` begins. A
-/// simulated machine is never told.
+/// In production this is the shutdown of the JVM, which begins on SIGTERM, SIGINT, SIGHUP or `System.exit`. A
+/// simulated machine never runs its hooks.
 public interface Shutdown {
 
-    /// The end of a machine that tells nobody of it.
+    /// A shutdown that runs no hooks.
     static Shutdown untold() {
         return new Untold();
     }
 
-    /// Has a task run once, on a thread of its own, when the machine is told to end. The machine waits until it
-    /// returns; other tasks run at the same time.
+    /// Registers a task that runs once, on its own thread, when the shutdown begins. The machine waits until it
+    /// returns. Tasks run concurrently.
     ///
-    /// @return how to withdraw it; empty when the machine is ending already, and the task will not run
+    /// @return the handle to withdraw it; empty if the shutdown has begun, so that the task will not run
     Optional<Hook> hook(Runnable task);
 
-    /// How many signals have told the machine to end: 0 while none has, and while it ends from within.
+    /// How many termination signals the machine has received. It stays 0 after `System.exit`.
     int signals();
 
     /// Ends the machine now, with this exit code, whatever still runs.
     void halt(int code);
 
-    /// A task that waits for the end.
+    /// A registered shutdown task.
     @FunctionalInterface
     interface Hook {
-        /// Makes it not run; nothing happens when it runs already.
+        /// Unregisters the task; does nothing if it is running already.
         void withdraw();
     }
 
-    /// Has nobody to tell, and nothing to halt.
+    /// Runs no hooks and halts nothing.
     record Untold() implements Shutdown {
         @Override
         public Optional<Hook> hook(Runnable task) {

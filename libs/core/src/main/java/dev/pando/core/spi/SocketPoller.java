@@ -14,24 +14,25 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Waits for sockets where processes run: a carrier that has nothing else to do waits for them itself.
+/// Polls sockets on the carriers that run processes: an idle carrier waits for the sockets itself.
+/// @hidden
 ///
-/// Whoever waits for a socket on a virtual thread of the JDK is woken by way of one or two others, and a platform
-/// thread that reads has to wake a carrier for whoever gets the message. Here the carrier that the socket wakes runs
-/// the reader next, and then those whom the reader has made ready, as a scheduler of the BEAM does. While others wait
-/// for the carrier, it looks at the sockets between them.
+/// The JDK wakes a virtual thread that waits for a socket through one or two other threads. A platform thread that
+/// reads must also wake a carrier for the receiver. Here the carrier that the socket wakes runs the reader, and
+/// then the processes that the reader unparks, like a BEAM scheduler. A busy carrier polls the sockets between
+/// processes.
 ///
-/// There is one for all sockets of a JVM. While there are any, there is one carrier more, since one of them may always
-/// be waiting. See `docs/internals/adr/0025-carriers-wait-for-sockets.md`.
+/// One poller serves all sockets of a JVM. While it has sockets, the pool has one extra carrier, because one may
+/// always be blocked. See `docs/internals/adr/0025-carriers-wait-for-sockets.md`.
 public final class SocketPoller {
 
     private static final Logger log = LoggerFactory.getLogger(SocketPoller.class);
 
-    /// None where the JDK does not let us.
+    /// Null if the JDK's internals are not accessible.
     private static final @Nullable SocketPoller OF_JVM =
             Carriers.OF_JVM == null || !Carriers.OF_JVM.mayWait() ? null : new SocketPoller(Carriers.OF_JVM);
 
-    /// How often it looks at the sockets while others wait for its carrier.
+    /// How often the poller checks the sockets while processes wait for its carrier.
     private static final long POLL_INTERVAL = TimeUnit.MICROSECONDS.toNanos(50);
 
     private static final long RETRY_INTERVAL = TimeUnit.MILLISECONDS.toNanos(10);
@@ -41,7 +42,7 @@ public final class SocketPoller {
     private final Runnable step = this::poll;
     private long lastLook;
 
-    /// Changed with the lock only.
+    /// Guarded by the lock.
     private volatile int watches;
 
     private boolean running;
@@ -55,17 +56,18 @@ public final class SocketPoller {
         }
     }
 
-    /// The one of this JVM; none unless [JdkThreads#areOpen] and there are carriers enough, see [MinRunnable].
+    /// The poller of this JVM. There is none unless [JdkThreads#areOpen] and there are enough carriers, see
+    /// [MinRunnable].
     public static Optional<SocketPoller> ofJvm() {
         return Optional.ofNullable(OF_JVM);
     }
 
-    /// A virtual thread that has its turn among the processes, not started yet. It inherits nothing.
+    /// Creates an unstarted virtual thread that is scheduled like a process. It inherits no thread-locals.
     public Thread newThread(String name, Runnable body) {
         return JdkThreads.newThread(carriers, name, body);
     }
 
-    /// Begins to look after a channel, which does not block from now on.
+    /// Registers a channel, and makes it non-blocking.
     ///
     /// @throws IOException when the channel is closed
     public Watch watch(SelectableChannel channel) throws IOException {
@@ -89,7 +91,7 @@ public final class SocketPoller {
         selector.wakeup();
     }
 
-    /// Whatever happens here, there is a next time: without it no socket would ever be heard again.
+    /// Polls once. The next poll must follow whatever fails here, or all sockets would hang.
     private void poll() {
         carriers.left();
         boolean over = false;
@@ -97,7 +99,7 @@ public final class SocketPoller {
             look();
             over = watches == 0 && isOver();
         } catch (IOException | RuntimeException | Error e) {
-            log.error("cannot wait for the sockets of this JVM, and tries again in a moment", e);
+            log.error("cannot poll the sockets of this JVM; retrying", e);
             LockSupport.parkNanos(RETRY_INTERVAL);
         }
         if (!over) {
@@ -131,7 +133,7 @@ public final class SocketPoller {
         if (watches > 0) {
             return false;
         }
-        // A closed channel is given back to the system by the next look.
+        // The selector releases a closed channel only in its next select.
         selector.selectNow();
         running = false;
         carriers.grow(-1);
@@ -146,7 +148,7 @@ public final class SocketPoller {
         ((Watch) key.attachment()).tell(key, false);
     }
 
-    /// What is known of one channel. One thread may wait for input and one for room, of whatever kind they are.
+    /// The state of one channel. One thread may wait to read and one to write; each may be virtual or not.
     public final class Watch implements AutoCloseable {
 
         private final Side input;
@@ -159,11 +161,11 @@ public final class SocketPoller {
             key.attach(this);
         }
 
-        /// Waits until something can be read, the end included, or the watch is closed. May return for no reason. An
-        /// interrupt does not end it, and is not lost.
+        /// Waits until the channel is readable or at its end, or the watch is closed. May return spuriously. An
+        /// interrupt does not end the wait, and its flag is kept.
         ///
-        /// @param nanos how long at most; 0 is for as long as it takes
-        /// @return `false` when the time is over
+        /// @param nanos the timeout; 0 for none
+        /// @return `false` on a timeout
         public boolean awaitInput(long nanos) {
             return input.await(nanos);
         }
@@ -173,7 +175,7 @@ public final class SocketPoller {
             room.await(0);
         }
 
-        /// To be called when the channel has been closed: lets go whoever waits.
+        /// Releases the waiting threads. Call it after closing the channel.
         @Override
         public void close() {
             synchronized (this) {
@@ -197,7 +199,7 @@ public final class SocketPoller {
             try {
                 ready = key.readyOps();
             } catch (CancelledKeyException e) {
-                // Closed right now; whoever waits is told by that.
+                // The channel was closed concurrently, and the close wakes the waiting thread.
                 return;
             }
             if ((ready & SelectionKey.OP_READ) != 0) {
@@ -208,8 +210,8 @@ public final class SocketPoller {
             }
         }
 
-        /// One direction. The selector says again and again that it is ready until somebody has read or written, so it
-        /// is asked no more when that would keep a carrier busy.
+        /// One direction of a channel. The selector keeps reporting it as ready until a thread reads or writes, so
+        /// the interest is cleared when that would keep a carrier busy.
         private final class Side {
 
             private final SelectionKey key;
@@ -254,7 +256,7 @@ public final class SocketPoller {
                     key.interestOpsOr(operation);
                     selector.wakeup();
                 } catch (CancelledKeyException e) {
-                    // The channel is closed, and so will be the watch.
+                    // The channel is closed, and the watch is about to be closed.
                 }
             }
 
@@ -267,7 +269,8 @@ public final class SocketPoller {
                 }
             }
 
-            /// Whoever begins to wait meanwhile either sees that nobody asks, or is seen.
+            /// Clears the interest. A thread that begins to wait concurrently either sees it cleared, or is seen
+            /// here.
             private void rest() {
                 try {
                     key.interestOpsAnd(~operation);

@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Adds carriers of virtual threads while handlers compute on all of them.
+/// Adds carrier threads while all of them are occupied by CPU-bound handlers.
 ///
-/// A handler that computes keeps its carrier until it returns. With one on each carrier nothing else would run: no
-/// heartbeat, so that the other nodes take this one for dead, no renewal of a lease, no timer. So a platform thread
-/// starts a virtual thread ten times a second. When that has not run after 100 ms, it adds carriers. They share the
-/// processors by the operating system's time slices, and are taken back once they are idle.
+/// A CPU-bound handler keeps its carrier until it returns. With one on each carrier, no timer, lease renewal or
+/// heartbeat would run, and other nodes would declare this one dead. So a platform thread starts a virtual probe
+/// thread ten times a second, and adds carriers if a probe has not run after 100 ms. The operating system
+/// time-slices them, and they are removed once they are idle.
 ///
 /// See `docs/internals/adr/0023-room-for-what-comes-from-outside.md`.
 final class SpareCarriers {
@@ -25,13 +25,13 @@ final class SpareCarriers {
         /// How many of them run.
         int active();
 
-        /// How many there are: also idle ones, and blocked ones, which the JDK does not count as running.
+        /// The number of carriers, including idle ones and blocked ones, which the JDK does not count as running.
         int threads();
 
         /// Changes how many may run at the same time.
         void grow(int carriers);
 
-        /// Has a carrier more look for work, if one more may run.
+        /// Wakes one more carrier, if the parallelism allows it.
         void wake();
 
         /// Starts a virtual thread.
@@ -40,14 +40,14 @@ final class SpareCarriers {
 
     static final GuardThread OF_JVM = new GuardThread("pando-carriers", SpareCarriers::watch);
 
-    /// The operating system gives each of so many threads a turn within a fraction of a second.
+    /// With this many threads, the operating system still runs each within a fraction of a second.
     static final int SPARE_MAX = 64;
 
-    /// After so many looks the virtual thread should have run. These are looks and no time, since a machine that was
-    /// stopped has kept nobody waiting.
+    /// The probe should have run after this many checks. Counting checks instead of time ignores pauses of the
+    /// whole machine.
     static final int MISSED_PROBES_MAX = 2;
 
-    /// After so many answers in time, idle carriers are taken back.
+    /// Idle spare carriers are removed after this many timely probes.
     static final int TIMELY_PROBES_TO_SHRINK = 10;
 
     private static final long PROBE_INTERVAL = TimeUnit.MILLISECONDS.toNanos(50);
@@ -78,7 +78,7 @@ final class SpareCarriers {
                     carriers.look();
                 }
             } catch (OutOfMemoryError | RejectedExecutionException e) {
-                // No thread could be started. There is a next look.
+                // No thread could be started. The next check tries again.
             }
             OF_JVM.pause(PROBE_INTERVAL);
         }
@@ -87,7 +87,7 @@ final class SpareCarriers {
         }
     }
 
-    /// None as long as no virtual thread has been started.
+    /// Empty until the first virtual thread has started.
     private static @Nullable SpareCarriers find() {
         CarrierPool pool = CarrierPool.find();
         return pool == null
@@ -120,7 +120,8 @@ final class SpareCarriers {
     private void add() {
         // The JDK starts a thread only while there are fewer than may run, and blocked ones count.
         int blocked = Math.max(0, pool.threads() - pool.parallelism());
-        // A few at a time: handlers that all began at once, and compute for as long, would all end at once, too.
+        // Add only a few at a time. Otherwise handlers of equal length that began together would all finish late,
+        // at once.
         int more = 1 + (processors + spare) / 2;
         int added = Math.min(blocked + more, SPARE_MAX - spare);
         if (added > 0) {

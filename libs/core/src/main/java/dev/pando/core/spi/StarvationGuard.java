@@ -10,16 +10,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps processes that are busy with each other from shutting out all else.
+/// Keeps busy processes from starving timers, sockets and new processes.
 ///
-/// A carrier of virtual threads runs what its own threads have made ready. It looks for what comes from outside –
-/// threads that are started, or woken by a timer, a socket or a platform thread – only when nothing of that is left,
-/// and with two processes on each carrier that always wake each other that is never.
+/// **Problem.** A carrier empties its local queue before it takes external work: threads that are new, or were
+/// woken by a timer, a socket or a platform thread. Two processes that wake each other keep that queue full, so
+/// external work starves.
 ///
-/// So while processes wake each other, a thread looks every few milliseconds whether a virtual thread that *it* wakes
-/// gets to run. When it does not, it calls a *recess*: whom a process wakes is put aside, and who gives way too, so
-/// that the carriers soon run out of work of their own and turn to what waits outside. When that is done, or has had
-/// its time, those put aside go on. While all processes are idle the thread sleeps.
+/// **Detection.** While processes are busy, a platform thread unparks a virtual probe every few milliseconds. No
+/// answer within [#PROBE_TIMEOUT] means starvation. The thread sleeps while all processes are idle.
+///
+/// **Remedy.** The guard calls a *recess*. For at most [#RECESS_MAX], wake-ups and yields are deferred, so the
+/// local queues run empty and the carriers take external work.
+///
+/// **Invariant.** Each deferred thread is unparked when the recess ends.
 ///
 /// There is one for all hosts of a JVM, since they share the carriers. See
 /// `docs/internals/adr/0023-room-for-what-comes-from-outside.md`.
@@ -32,29 +35,29 @@ final class StarvationGuard {
     private static final @Nullable Carriers CARRIERS = Carriers.OF_JVM;
 
     private static final long CHECK_INTERVAL = TimeUnit.MILLISECONDS.toNanos(10);
-    /// While processes are busy on [Carriers].
+    /// The interval while processes are busy on [Carriers].
     private static final long BUSY_CHECK_INTERVAL = TimeUnit.MILLISECONDS.toNanos(4);
-    /// After somebody was found waiting, and after a recess, since it will most likely happen again.
+    /// The interval after a thread was found waiting and after a recess, because that will probably happen again.
     private static final long SHORT_CHECK_INTERVAL = TimeUnit.MILLISECONDS.toNanos(1);
-    /// So many looks are short then.
+    /// How many checks use the short interval then.
     private static final int SHORT_PAUSES = 100;
-    /// The thread sleeps after so many looks that found nothing. It takes two to see that somebody waits.
+    /// The guard sleeps after this many checks without activity. Detecting a waiting thread takes two checks.
     private static final int IDLE_CHECKS_MAX = 3;
 
     private static final long PROBE_TIMEOUT = TimeUnit.MICROSECONDS.toNanos(500);
     private static final long RECESS_MAX = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long POLL_INTERVAL = TimeUnit.MICROSECONDS.toNanos(20);
 
-    /// Whether a process has made another one ready since the last look. Read by each, and written by few.
+    /// Whether a process has woken another one since the last check. Read on every wake-up, and rarely written.
     private volatile boolean busy;
 
-    /// Whether the thread has to be woken by whoever sets [#busy].
+    /// Whether the thread that sets [#busy] must wake the guard.
     private volatile boolean asleep;
 
     private volatile boolean recess;
     private final ConcurrentLinkedQueue<Thread> aside = new ConcurrentLinkedQueue<>();
 
-    /// How many short looks are left. For the guard's thread.
+    /// How many short intervals are left. Only the guard's thread uses this.
     private int alert;
 
     private volatile boolean answered;
@@ -75,12 +78,12 @@ final class StarvationGuard {
     private void putAside(Thread process) {
         aside.add(process);
         if (!recess) {
-            // It may be over for whoever lets them go on, too: one more for one more.
+            // The recess may have ended concurrently and missed this thread, so release one deferred thread.
             goOn(1);
         }
     }
 
-    /// Lets those run that wait for the caller's carrier, and in a recess all others.
+    /// Yields to the threads that wait for the caller's carrier. During a recess, yields to all threads.
     @SuppressWarnings("ThreadPriorityCheck") // a virtual thread goes behind those that wait for its carrier
     void giveWay() {
         note();
@@ -121,7 +124,7 @@ final class StarvationGuard {
                 sleepWhileIdle();
             }
             thread.pause(pause);
-            // Who is still aside may be parked on a carrier that it blocks, and others wait for it.
+            // Release all deferred threads. One of them may be pinned to a carrier that others wait for.
             goOn(Integer.MAX_VALUE);
             boolean wasBusy = busy;
             busy = false;
@@ -149,8 +152,8 @@ final class StarvationGuard {
         probe.interrupt();
     }
 
-    /// Has a carrier more look around for work if somebody waits behind one that does not end. Returns when to look
-    /// again.
+    /// Wakes another carrier if a thread is queued behind a long-running one. Returns the time until the next
+    /// check.
     private long help(Thread probe, boolean busy) {
         if (CARRIERS == null) {
             return CHECK_INTERVAL;
@@ -167,7 +170,7 @@ final class StarvationGuard {
         return busy ? BUSY_CHECK_INTERVAL : CHECK_INTERVAL;
     }
 
-    /// What the probe does.
+    /// The body of the probe.
     private void answer() {
         while (!Thread.currentThread().isInterrupted()) {
             LockSupport.park();
@@ -183,7 +186,7 @@ final class StarvationGuard {
         return !answered;
     }
 
-    /// Whether there is anybody but the probe to hold a recess for.
+    /// Whether any thread besides the probe would benefit from a recess.
     private static boolean isAwaited() {
         return CARRIERS == null || CARRIERS.visitors() > 1;
     }
@@ -195,8 +198,8 @@ final class StarvationGuard {
         }
     }
 
-    /// Until the probe has run and nobody else waits for a carrier, or for as long as may be: processes that compute
-    /// need no recess, and get none.
+    /// Holds a recess until the probe has run and no other thread waits for a carrier, or until the time limit.
+    /// CPU-bound processes are not affected.
     void callRecess() {
         VirtualThreadSchedulerMXBean carriers = Objects.requireNonNull(Outside.BEAN);
         long start = System.nanoTime();
@@ -212,7 +215,7 @@ final class StarvationGuard {
         }
     }
 
-    /// Each carrier gets some of those put aside, as work of its own.
+    /// Spreads the deferred threads over the local queues of the carriers.
     private void shareOut() {
         int carriers = Runtime.getRuntime().availableProcessors();
         int share = aside.size() / carriers + 1;
@@ -231,11 +234,11 @@ final class StarvationGuard {
         }
     }
 
-    /// The JVM's scheduler of virtual threads. Loaded with the first recess, since it takes a while.
+    /// The JVM's scheduler of virtual threads. It is loaded at the first recess, because loading is slow.
     private static final class Outside {
         static final @Nullable VirtualThreadSchedulerMXBean BEAN = find();
 
-        /// None where the JVM was put together without the module that has it.
+        /// Empty if the JVM lacks the management module.
         private static @Nullable VirtualThreadSchedulerMXBean find() {
             try {
                 return ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);

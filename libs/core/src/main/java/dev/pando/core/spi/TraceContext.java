@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// A place in a distributed trace, which messages take along. See [Tracing].
+/// A position in a distributed trace, which is propagated with messages. See [Tracing].
 public interface TraceContext {
 
     /// The context as text, for another node.
@@ -12,7 +12,7 @@ public interface TraceContext {
 
     /// The context for a message that a timer sends; `null` if it is to belong to no trace.
     ///
-    /// A server may set its timer anew each time that it fires. Such a timer must not prolong a trace for ever.
+    /// A server may set its timer again each time that it fires. Such a timer must not prolong a trace for ever.
     @Nullable
     TraceContext later();
 
@@ -22,7 +22,7 @@ public interface TraceContext {
     /// @param send gets the context that the request takes along
     <R> R call(Class<?> message, Function<TraceContext, R> send);
 
-    /// Has a server handle a message that came in this context.
+    /// Runs a server's handler for a message that arrived in this context.
     ///
     /// @param server the type of the server
     /// @param message the type of the message
@@ -30,6 +30,6 @@ public interface TraceContext {
     <X extends Throwable> void handle(Class<?> server, Class<?> message, boolean answered, Tracing.Work<X> work)
             throws X;
 
-    /// Does something in this context, such as the beginning of a process that was started in it.
+    /// Runs work in this context, such as the start of a process.
     <X extends Throwable> void run(Tracing.Work<X> work) throws X;
 }

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Connects the messages of all nodes in this JVM to distributed traces. `pando-opentelemetry` implements it.
 ///
-/// A message takes the context of the thread that sends it along, and its server handles it in that context. Messages
-/// of threads without a context are sent as if nothing were bound, so Pando continues traces and never begins one.
+/// A message carries the context of the sending thread, and the server handles it in that context. A message from
+/// a thread without a context is not traced, so Pando continues traces and never starts one.
 public interface Tracing {
 
-    /// Binds an implementation for all nodes of this JVM, in place of the one before it.
+    /// Binds an implementation for all nodes of this JVM, and replaces the previous one.
     static void bind(Tracing tracing) {
         BoundTracing.tracing = tracing;
     }
@@ -23,22 +23,22 @@ public interface Tracing {
         BoundTracing.tracing = null;
     }
 
-    /// What is bound; `null` by default.
+    /// The bound implementation; `null` by default.
     static @Nullable Tracing bound() {
         return BoundTracing.tracing;
     }
 
-    /// The context of the calling thread; `null` if it works for no trace, or nothing is bound.
+    /// The context of the calling thread; `null` if it has no trace, or no implementation is bound.
     static @Nullable TraceContext here() {
         Tracing tracing = BoundTracing.tracing;
         return tracing == null ? null : tracing.current();
     }
 
-    /// Does in one go what several callers have asked for.
+    /// Traces one batch that serves several callers.
     ///
-    /// @param name what is done, in a few words that are always the same
-    /// @param items what they have asked for
-    /// @param contextOf in which context an item was asked for, as [#here] gave it
+    /// @param name a short, constant name of the operation
+    /// @param items the requests in the batch
+    /// @param contextOf gives the context of a request, as [#here] returned it
     static <T, X extends Throwable> void together(
             String name, Collection<T> items, Function<T, @Nullable TraceContext> contextOf, Work<X> work) throws X {
         Tracing tracing = BoundTracing.tracing;
@@ -56,7 +56,7 @@ public interface Tracing {
         tracing.together(name, contexts, work);
     }
 
-    /// The context of the calling thread; `null` if it works for no trace.
+    /// The context of the calling thread; `null` if it has no trace.
     @Nullable
     TraceContext current();
 
@@ -64,12 +64,12 @@ public interface Tracing {
     @Nullable
     TraceContext read(Map<String, String> fields);
 
-    /// Does in one go what was asked for in these contexts; there may be none.
+    /// Traces one batch for requests from these contexts. The list may be empty.
     <X extends Throwable> void together(String name, List<TraceContext> contexts, Work<X> work) throws X;
 
-    /// What is done in a context.
+    /// Work that runs in a context.
     ///
-    /// @param <X> what it throws
+    /// @param <X> the exception that it throws
     @FunctionalInterface
     interface Work<X extends Throwable> {
 

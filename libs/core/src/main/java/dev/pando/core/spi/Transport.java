@@ -3,55 +3,55 @@ package dev.pando.core.spi;
 import dev.pando.core.wire.Feature;
 import java.util.Set;
 
-/// Carries signals to other nodes: in order per pair of processes, at most once, nothing lost while a session lives.
+/// Carries signals to other nodes. Delivery is at-most-once and ordered per pair of processes. No signal is lost
+/// while a session lasts.
 ///
 /// A signal is opaque bytes here: the core encodes it in the thread of the sender and decodes it at the receiver.
 public interface Transport {
 
-    /// A running node, told from a former start of the same name by its incarnation.
+    /// A running node. Its incarnation distinguishes it from earlier starts under the same name.
     record Peer(String node, long incarnation) {}
 
-    /// Called once, before anything else: the node's one door for new sessions.
+    /// Called once, before all other methods, with the callback for new sessions.
     void open(Inbound node);
 
     /// The largest signal this transport takes.
     int signalBytesMax();
 
-    /// Called when the node is given another transport. One that could not connect detaches for good, and returns
-    /// `true`.
+    /// Called when the node is given another transport. A transport that could not connect detaches permanently
+    /// and returns `true`.
     default boolean detach() {
         return false;
     }
 
-    /// Called when the node has closed and no process of it is left: parts from the others, unless that was done
-    /// before.
+    /// Leaves the cluster, unless that is done already. Called when the node has closed and all its processes have
+    /// ended.
     default void close() {}
 
-    /// The way to a peer, from the beginning of a session to its end. What one session has taken never arrives in
-    /// another.
+    /// One session with a peer. A signal that one session has accepted never arrives in another session.
     interface Session {
 
-        /// Hands over a signal of at most [#signalBytesMax] bytes, behind all that were taken before it.
+        /// Queues a signal of at most [#signalBytesMax] bytes, behind all earlier ones.
         ///
         /// With `mayBlock`, the calling process waits while the queue to the peer is full, and may be ended
         /// meanwhile. Without it, the signal bypasses the bound: exits, downs and replies must never wait.
         ///
-        /// @return `true` when the session took the signal: it arrives, or [Receiver#down] is told; `false`
-        ///     when the session is over, and nothing was sent
+        /// @return `true` if the session accepted the signal: then it arrives, or [Receiver#down] is called.
+        ///     `false` if the session is over and nothing was sent
         boolean send(byte[] signal, boolean mayBlock);
 
-        /// As a patient [#send], which waits for room until `Clock.nanos` reaches a deadline and no longer.
+        /// As a blocking [#send], but waits for room only until `Clock.nanos` reaches the deadline.
         Sent sendBefore(long roomUntilNanos, byte[] signal);
 
-        /// What the peer and this node both understand beyond release 0.1.
+        /// The features that both this node and the peer support.
         default Set<Feature> features() {
             return Set.of();
         }
     }
 
-    /// What became of a signal.
+    /// The outcome of sending a signal.
     enum Sent {
-        /// A session took it.
+        /// A session accepted it.
         TAKEN,
         /// The session is over, or there is none.
         NO_PEER,
@@ -59,20 +59,21 @@ public interface Transport {
         NO_ROOM
     }
 
-    /// What a transport tells its node.
+    /// The callback through which a transport reports new sessions to its node.
     interface Inbound {
 
-        /// A session has begun. Of two with one peer the earlier is down before the later is up.
+        /// A session has begun. An earlier session with the same peer is reported down first.
         Receiver up(Peer peer, Session session);
     }
 
-    /// What a transport tells its node of one session. Calls never overlap, and `down` is the last.
+    /// The callbacks of one session. Calls never overlap, and `down` is the last.
     interface Receiver {
 
         /// A signal has come.
         ///
-        /// @param bytes hold it from one index up to before another, and stay as they are
-        /// @return `false` when the two sides do not understand each other any more: the session has to end
+        /// @param bytes contains the signal in the given range, whose end is exclusive. The transport does not
+        ///     change these bytes later
+        /// @return `false` if the session is out of sync and must end
         boolean signal(byte[] bytes, int from, int end);
 
         void down();

@@ -1,4 +1,4 @@
-/// What a node takes from its surroundings: threads, time, randomness, the transport, and the end of the machine.
+/// The interfaces to a node's environment: threads, time, randomness, the transport, and the JVM's shutdown.
 ///
 /// Nothing else in a node is non-deterministic. A simulation replaces these interfaces, and replays a run exactly.
 ///
@@ -7,7 +7,7 @@
 /// Interfaces of a host
 /// - `Scheduler` starts, parks and wakes processes, and has the timers.
 /// - `Clock` is the time, `Entropy` the randomness.
-/// - `Shutdown` tells of the end of the machine.
+/// - `Shutdown` runs hooks when the JVM ends.
 ///
 /// Other nodes
 /// - `Transport` carries signals to them; `pando-cluster` has the one for production.

@@ -16,11 +16,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Turns listed records, enums and built-in values into bytes and back. Immutable and safe for all threads.
+/// Turns listed records, enums and built-in values into bytes and back. Immutable and thread-safe.
 ///
-/// From the listed roots it derives everything they can reach: sealed subtypes, record components, and what
-/// [Builder#follow] adds. Nothing else is ever decoded or instantiated: a name on the wire is looked up in this
-/// list, never given to a class loader. Fields may be added and removed between releases, see [RecordShape].
+/// The codec derives all types that are reachable from the listed roots: sealed subtypes, record components, and
+/// the types that [Builder#follow] adds. It never decodes or instantiates any other type. A name on the wire is
+/// looked up in this list, and never passed to a class loader. Fields may be added and removed between releases,
+/// see [RecordShape].
 public final class Codec {
 
     private static final List<ValueCodec<?>> BUILT_IN = List.of(
@@ -89,7 +90,7 @@ public final class Codec {
         return out.toBytes();
     }
 
-    /// As [#encode], for a value that is compared as bytes: equal ones give the same.
+    /// As [#encode], but canonical: equal values give equal bytes.
     ///
     /// @throws WireException also when there is a set or a map in it, which have no order
     public byte[] encodeKey(Object key) {
@@ -104,7 +105,7 @@ public final class Codec {
 
     void write(WireWriter out, Object value) {
         if (value == null) {
-            throw new WireException("null does not travel");
+            throw new WireException("null is not serializable");
         }
         any.write(out, value);
     }
@@ -116,9 +117,9 @@ public final class Codec {
         return decode(type, new WireReader(frame, definitions));
     }
 
-    /// The value of one frame of a session, which may go by names told before.
+    /// Decodes one frame of a session. The frame may refer to names that earlier frames defined.
     ///
-    /// @param frame holds it from one index up to before another
+    /// @param frame contains the frame in the given range, whose end is exclusive
     /// @throws WireException as without a session; see also [NamesReceived#isBroken]
     public <T> T decode(Class<T> type, byte[] frame, int from, int end, NamesReceived names) {
         WireReader in = new WireReader(frame, from, end, definitions, names);
@@ -177,7 +178,7 @@ public final class Codec {
         return type.cast(value);
     }
 
-    /// Collects what a codec lists.
+    /// Collects the types of a codec.
     public static final class Builder {
 
         private final Set<Class<?>> roots = new LinkedHashSet<>();
@@ -191,7 +192,7 @@ public final class Codec {
             this.numbers = numbers;
         }
 
-        /// Lists types and all that they reach.
+        /// Lists types, and all types that are reachable from them.
         public Builder roots(Class<?>... types) {
             Collections.addAll(roots, types);
             return this;

@@ -34,7 +34,7 @@ final class Containers {
                 return Optional.empty();
             }
             if (tag != Tag.PRESENT) {
-                // The writer's field was not optional yet.
+                // The field was not optional in the writer's release.
                 in.unreadTag();
                 in.converted();
             }
@@ -139,7 +139,7 @@ final class Containers {
 
     private static void writePart(WireWriter out, Shape shape, @org.jspecify.annotations.Nullable Object value) {
         if (value == null) {
-            throw new WireException("null in a collection; null does not travel");
+            throw new WireException("null in a collection; null is not serializable");
         }
         shape.write(out, value);
     }

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// What a frame says once and then refers to by a number: a record type with the names of its fields, an enum with the
-/// name of one constant, or a type of values. All three are a type's name and the names of members.
+/// A type name with the names of its members, which a frame writes once and then refers to by number. It describes
+/// a record with its fields, an enum with one constant, or a value class.
 final class Definition {
 
     private static final byte[] NOT_WRITTEN = {};
@@ -25,7 +25,7 @@ final class Definition {
     private int number;
 
     /// @param indexes of the members in the shape; -1 for one that it does not have
-    /// @param required of whoever is to read it; null when any node can
+    /// @param required the feature that a reader needs; null if any node can read it
     private Definition(
             int tag,
             String type,
@@ -45,10 +45,10 @@ final class Definition {
         this.required = required;
     }
 
-    /// One that this codec writes.
+    /// A definition that this codec writes.
     ///
-    /// @param members those of the shape, in its order, from the given index on
-    /// @param marked may require a feature of whoever reads the definition
+    /// @param members the members of the shape, in order, from the given index on
+    /// @param marked the element that may be annotated with [Requires]
     static Definition own(NamedShape shape, int index, List<String> members, AnnotatedElement marked) {
         String type = WireNames.of(shape.type());
         int[] indexes = IntStream.range(index, index + members.size()).toArray();
@@ -59,7 +59,7 @@ final class Definition {
                 shape.tag(), type, members, shape, indexes, content, opening(shape.tag(), content), required);
     }
 
-    /// One from a stored state, which this codec writes back without knowing all of it.
+    /// A definition from a stored state, which this codec writes back without knowing all its members.
     static Definition kept(int tag, String type, List<String> members) {
         byte[] content = content(type, members);
         return new Definition(tag, type, members, null, new int[members.size()], content, opening(tag, content), null);
@@ -72,7 +72,7 @@ final class Definition {
         return out.toBytes();
     }
 
-    /// One that another node has written, maybe with members that this codec does not know.
+    /// A definition that another node has written. It may have members that this codec does not know.
     ///
     /// @param shape of that name; null when the type is not listed
     static Definition foreign(int tag, String type, List<String> members, @Nullable NamedShape shape) {
@@ -83,7 +83,7 @@ final class Definition {
         return new Definition(tag, type, members, shape, indexes, NOT_WRITTEN, NOT_WRITTEN, null);
     }
 
-    /// The same as something else reads it.
+    /// The same definition, bound to another shape.
     Definition as(NamedShape other) {
         return foreign(tag, type, members, other);
     }
@@ -92,12 +92,12 @@ final class Definition {
         return tag;
     }
 
-    /// How it is written for the first time in a frame, from the tag on.
+    /// The bytes of its first occurrence in a frame, including the tag.
     byte[] opening() {
         return opening;
     }
 
-    /// Whether a part of a frame, after the size that it begins with, says the same.
+    /// Whether a part of a frame, after its size prefix, equals this definition.
     boolean isWrittenAs(byte[] frame, int from, int size) {
         return content.length == size && Arrays.equals(content, 0, size, frame, from, from + size);
     }
@@ -106,7 +106,7 @@ final class Definition {
         return content;
     }
 
-    /// @throws NotUnderstoodException when whoever has only these features cannot read it
+    /// @throws NotUnderstoodException if a node with only these features cannot read it
     void requireReadableWith(Set<Feature> features) {
         if (required != null && !features.contains(required)) {
             throw new NotUnderstoodException(type, required);
@@ -127,7 +127,7 @@ final class Definition {
         return number;
     }
 
-    /// Completes one that this codec writes; apart from the constructor because numbers outlive a codec.
+    /// Assigns the number. This is separate from the constructor because numbers outlive a codec.
     void number(int given) {
         number = given;
     }
@@ -144,7 +144,7 @@ final class Definition {
         return members.get(position);
     }
 
-    /// Which member of the shape that is; -1 when it has none of that name.
+    /// The index of a member in the shape; -1 if the shape has no member of that name.
     int index(int position) {
         return indexes[position];
     }

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// All definitions that a codec can write, found by their bytes: when sender and receiver are of one release, nothing
-/// of a definition has to be taken apart. Any other is read name by name.
+/// All definitions that a codec can write, indexed by their bytes. If sender and receiver run the same release, no
+/// definition has to be parsed. Any other definition is parsed name by name.
 final class Definitions {
 
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -31,13 +31,13 @@ final class Definitions {
         }
     }
 
-    /// For reading only, and name by name: the types get no numbers in the node's sessions.
+    /// Definitions for reading only. They are parsed name by name, and get no numbers in the node's sessions.
     Definitions(Map<String, NamedShape> byName) {
         this.byName = byName;
         table = new @Nullable Definition[1];
     }
 
-    /// All that the codec can write, by name.
+    /// All types that the codec can write, by name.
     List<WireType> types() {
         return byName.values().stream()
                 .flatMap(shape -> shape.definitions().stream())
@@ -61,7 +61,7 @@ final class Definitions {
         table[slot] = definition;
     }
 
-    /// What a part of a frame defines.
+    /// The definition that a part of a frame contains.
     ///
     /// @param from where its content begins, after its size
     Definition find(int tag, byte[] frame, int from, int size) {
@@ -89,7 +89,8 @@ final class Definitions {
         return Definition.foreign(tag, type, members, shape == null || shape.tag() != tag ? null : shape);
     }
 
-    /// Of the size, the end and the middle: constants of one enum differ at their end, records mostly before.
+    /// Hashes the size, the end and the middle. Constants of one enum differ at the end, and records mostly
+    /// earlier.
     private int hash(byte[] bytes, int from, int size) {
         long mixed = size;
         if (size >= Long.BYTES) {

@@ -24,7 +24,7 @@ final class EnumShape implements NamedShape {
         }
     }
 
-    /// What may say that a constant is newer than others: its field, or the enum.
+    /// The element that may be annotated with [Requires]: the constant's field, or the enum.
     private AnnotatedElement marked(String constant) {
         try {
             AnnotatedElement field = type.getField(constant);

@@ -4,30 +4,30 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// What a node can say and understand beyond release 0.1, which knew none of this.
+/// A capability on the wire that was added after release 0.1. Features make rolling upgrades possible.
 ///
-/// Nodes tell each other their features when a session begins. Whatever is new on the wire gets a constant here: a
+/// Nodes exchange their features when a session begins. Each addition to the wire format gets a constant here: a
 /// message, a case of a sealed type, a constant of an enum. Mark the new type with [Requires], and ask
 /// `Node.understands` before you send it. See `docs/internals/adr/0026-features-of-a-peer.md`.
 ///
-/// The name of a constant travels: never rename one, and never use a name again for something else.
+/// The name of a constant is sent to other nodes, so never rename or reuse one.
 public enum Feature {
-    /// The node tells its features.
+    /// The node announces its features.
     NEGOTIATION,
 
-    /// Voters of a `GlobalRegistry` go on without others when an operator says that those are lost for good.
+    /// An operator can force the voters of a `GlobalRegistry` to continue without permanently lost voters.
     FORCED_REMOVAL_OF_VOTERS,
 
-    /// A distributed supervisor says that it has merged the state of a copy that has stood back.
+    /// A distributed supervisor confirms that it has merged the state of a losing copy.
     MERGE_RECEIPTS,
 
-    /// The node says that it has the answer to a request that it could have sent again.
+    /// The node sends a receipt for the answer to a request with an id.
     RECEIPTS,
 
-    /// The node closes when it is told that a later start of it has taken its place.
+    /// The node closes when it learns that a later incarnation has replaced it.
     SUPERSEDED,
 
-    /// The node understands what the consoles of a cluster ask each other, whether it runs one or not.
+    /// The node understands the messages between consoles, even if it runs no console.
     CONSOLE,
 
     /// The node's console reports health problems and meters, and a drained supervisor can take children again.
@@ -65,7 +65,7 @@ public enum Feature {
 
     private static final Set<Feature> ALL = Collections.unmodifiableSet(EnumSet.allOf(Feature.class));
 
-    /// Those of this release.
+    /// The features of this release.
     public static Set<Feature> all() {
         return ALL;
     }

@@ -39,8 +39,8 @@ final class KeptFields {
         current = new Version(tree, plain, homeless.isEmpty() ? complete(codec, tree) : stored);
     }
 
-    /// A record that was read may be missing from the state: a constructor can copy or drop it, and a set or map merges
-    /// the elements or keys that differ only in unknown fields.
+    /// Attaches the unknown fields to the records of the state. A record that was read may be missing there: a
+    /// constructor can copy or drop it, and a set or map merges elements that differ only in unknown fields.
     private void attach(List<Part> records, List<Differences.Extended> extended) {
         records.forEach(record -> record.decoded = true);
         Map<Part.Identity, List<Part>> same = Lineage.group(records, Part::identity);

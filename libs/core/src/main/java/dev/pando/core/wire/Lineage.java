@@ -70,7 +70,7 @@ final class Lineage {
         }
     }
 
-    /// @param place what was in the place of `next`
+    /// @param place the part of the former state at the position of `next`
     private void match(Part next, @Nullable Part place) {
         if (next.shape != null) {
             matchRecord(next, next.shape, place);

@@ -3,8 +3,9 @@ package dev.pando.core.wire;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// The names of types and fields that the other side of a session has told, by number; the counterpart of [NamesSent].
-/// For one thread at a time. Lives and dies with its session.
+/// The names of types and fields that the peer has defined in one session, by number; the counterpart of
+/// [NamesSent]. Not thread-safe.
+/// @hidden
 public final class NamesReceived {
 
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
@@ -16,15 +17,15 @@ public final class NamesReceived {
     private int bytes;
     private boolean broken;
 
-    /// Whether a frame has named a number that nobody told, or told what cannot be. Then the two sides do not agree,
-    /// and no later frame of the session can be trusted to mean what it seems to.
+    /// Whether a frame has used an undefined number or an invalid definition. The two sides then disagree, and no
+    /// later frame of the session can be trusted.
     public boolean isBroken() {
         return broken;
     }
 
-    /// Takes the names that a frame begins with.
+    /// Reads the definitions at the start of a frame.
     ///
-    /// @param names what this node's codec knows
+    /// @param names the definitions of this node's codec
     void learn(WireReader in, Definitions names) {
         if (names != known) {
             relate(names);
@@ -40,7 +41,7 @@ public final class NamesReceived {
         }
     }
 
-    /// The codec is another one, since the node has learnt to speak more.
+    /// Resolves the names again after the node has registered more protocols and replaced its codec.
     private void relate(Definitions names) {
         for (int i = 0; i < told.length; i++) {
             Told each = told[i];
@@ -72,7 +73,7 @@ public final class NamesReceived {
             found[index] = names.find(tag, content, 0, content.length);
             told[index] = new Told(tag, content);
         } else if (before.tag != tag || !Arrays.equals(before.content, content)) {
-            throw new WireException("name " + number + " was another one before");
+            throw new WireException("name " + number + " had another definition before");
         }
     }
 
@@ -80,7 +81,7 @@ public final class NamesReceived {
         Definition definition = number > 0 && number < found.length ? found[(int) number] : null;
         if (definition == null) {
             broken = true;
-            throw new WireException("name " + number + " was never told in this session");
+            throw new WireException("name " + number + " was never defined in this session");
         }
         return definition;
     }

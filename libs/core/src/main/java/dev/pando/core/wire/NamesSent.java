@@ -5,11 +5,12 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// The names of types and fields that one side of a session has told the other: a frame that needs others begins with
-/// them, and from then on their numbers will do. Safe for all threads.
+/// The names of types and fields that this node has defined in one session. A frame that needs new names begins
+/// with their definitions, and later frames use their numbers. Thread-safe.
+/// @hidden
 ///
-/// A name counts as told when the frame that tells it has been taken, so whoever goes by that comes later in the
-/// session. Until then another thread tells it too. Lives and dies with its session.
+/// A name counts as defined only once the session has accepted the defining frame, so any frame that uses its
+/// number is queued later. Until then, other threads define it again.
 public final class NamesSent {
 
     private final AtomicLongArray told = new AtomicLongArray(DefinitionNumbers.COUNT_MAX / Long.SIZE + 1);
@@ -27,9 +28,9 @@ public final class NamesSent {
 
     /// Writes a value as a frame of this session.
     ///
-    /// @param taker puts the frame into the session, behind all that were taken before, or does not
-    /// @param taken whether what the taker says means that it did
-    /// @return what the taker says
+    /// @param taker tries to append the frame to the session's queue
+    /// @param taken tests whether the taker's result means success
+    /// @return the taker's result
     /// @throws WireException when the value, or something in it, is of a type that is not listed
     /// @throws NotUnderstoodException when the other side could not read it
     public <T> T send(Codec codec, Object value, Function<byte[], T> taker, Predicate<T> taken) {

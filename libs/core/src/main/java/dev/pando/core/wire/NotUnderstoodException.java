@@ -1,6 +1,6 @@
 package dev.pando.core.wire;
 
-/// The other node of a session is of a release that cannot read a value; see [Requires].
+/// The peer runs a release that cannot read a value; see [Requires].
 public final class NotUnderstoodException extends WireException {
 
     private static final long serialVersionUID = 1;

@@ -6,7 +6,8 @@ import java.math.BigInteger;
 /// Reads a number that another build wrote as another numeric type. A conversion never rounds or truncates: it keeps
 /// the value, or fails.
 ///
-/// [Scalars] comes here only after it has read an unexpected tag, so frames of the same build pay nothing for this.
+/// [Scalars] calls this only after it has read an unexpected tag, so frames of the same build pay nothing for
+/// this.
 final class Numbers {
 
     /// The largest scale that is converted. A few bytes can state a scale whose power of ten takes seconds to compute.

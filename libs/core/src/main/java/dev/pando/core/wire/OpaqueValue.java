@@ -15,7 +15,8 @@ record OpaqueValue(List<byte[]> pieces, List<Definition> definitions) {
         }
     }
 
-    /// Whether it is zero, false or empty: what a reader takes for a missing field, see [Shape#absent].
+    /// Whether the value is zero, false or empty, which a reader also assumes for a missing field. See
+    /// [Shape#absent].
     boolean isDefault() {
         byte[] bytes = pieces.getFirst();
         if (!definitions.isEmpty()) {

@@ -42,7 +42,7 @@ final class Part {
     /// Whether the codec made this very object from the stored bytes.
     boolean decoded;
 
-    /// Takes apart a value that the codec can write.
+    /// Decomposes a value that the codec can write.
     Part(Object value, Shapes shapes) {
         this.value = value;
         Shape known = shapes.known(value.getClass());

@@ -7,18 +7,18 @@ import org.jspecify.annotations.Nullable;
 /// Writes and reads the fields of one record class, in their order. The subclasses are made by [RecordCompiler].
 abstract class RecordCode {
 
-    /// Where a reader is when all fields are read and the record is built.
+    /// The reader's position after the last field, while the record is constructed.
     static final int BUILDING = -1;
 
-    /// Where a reader is in a field that the record does not have.
+    /// The reader's position while it skips a field that the record does not have.
     static final int PASSING = -2;
 
-    /// Writes all fields; says to the writer which one it is at.
+    /// Writes all fields, and reports the current field to the writer for error messages.
     ///
     /// @param shapes of the fields
     abstract void write(WireWriter out, Object record, Shape[] shapes);
 
-    /// Reads all fields and builds the record; says to the reader which field it is at.
+    /// Reads all fields and builds the record. Reports the current field to the reader for error messages.
     ///
     /// @param shapes of the fields
     abstract Object read(WireReader in, Shape[] shapes);
@@ -43,7 +43,7 @@ abstract class RecordCode {
 
     private static <T> T present(@Nullable T value) {
         if (value == null) {
-            throw new WireException("null does not travel, use Optional");
+            throw new WireException("null is not serializable, use Optional");
         }
         return value;
     }

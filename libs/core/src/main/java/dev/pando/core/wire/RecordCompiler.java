@@ -24,12 +24,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Makes the [RecordCode] of a class, as one would write it by hand: a call per field, one after the other.
+/// Generates the [RecordCode] of a class: straight-line code with one call per field.
 ///
-/// In a loop over method handles the JVM sees neither which field it is at nor of what type: it boxes each number, and
-/// calls what it could compile in. In a class made for the record the handles are constants. That class belongs to this
-/// package, so it sees the record through the handles alone: no module has to be opened for it, and it goes when the
-/// record's own class goes.
+/// **Problem.** In a loop over method handles, the JIT knows neither the field nor its type. It boxes each number
+/// and cannot inline.
+///
+/// **Approach.** Each record gets a generated class in which the handles are constants.
+///
+/// **Invariant.** That class belongs to this package and reaches the record only through the handles. So no module
+/// has to be opened for it, and it is unloaded with the record's class.
 final class RecordCompiler {
 
     private static final ClassDesc WRITER = desc(WireWriter.class);
@@ -39,7 +42,7 @@ final class RecordCompiler {
     private static final ClassDesc SCALARS = desc(Scalars.class);
     private static final MethodTypeDesc AT = MethodTypeDesc.of(CD_void, CD_int);
 
-    /// The types that have methods of their own, and what those methods are called.
+    /// The types that have specialized methods, and the names of those methods.
     private static final Map<Class<?>, String> DIRECT = direct();
 
     private final List<Class<?>> fields;

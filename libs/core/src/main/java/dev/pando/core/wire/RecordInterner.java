@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// It serves records of text only. These are mostly names, such as `NodeName`, which come often and with few different
 /// values. Sharing them saves memory in tables, and `equals` finds the same object.
 ///
-/// Safe for all threads: a thread sees the record of another one completely, or not at all.
+/// Thread-safe: records are immutable, so a racy read sees a complete record or none.
 final class RecordInterner {
 
     private static final int SIZE = 64;
@@ -18,7 +18,7 @@ final class RecordInterner {
 
     private RecordInterner() {}
 
-    /// For a type whose components are text, at least one and nothing else; empty for others.
+    /// An interner for a record type with only `String` components; empty for all other types.
     static Optional<RecordInterner> of(List<RecordParts.Component> components) {
         boolean isText =
                 !components.isEmpty() && components.stream().allMatch(component -> component.type() == String.class);

@@ -11,10 +11,10 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a record class is made of: its components, and how they are read and put together.
+/// The components of a record class, with their accessors and the constructor.
 ///
-/// That is the same in all codecs, of which a node makes several, and a method handle gets quick by being used. So
-/// it is found out once for each class, which refers to it softly: it keeps neither this class nor its loader alive.
+/// A node creates several codecs, and a method handle gets faster with use. So the parts are computed once for
+/// each class and shared. The class refers to them softly, so they keep neither this class nor its loader alive.
 ///
 /// @param components in the order of the constructor
 /// @param code for all of them in that order

@@ -48,7 +48,7 @@ final class RecordShape implements NamedShape {
                 this, 0, components.stream().map(RecordParts.Component::name).toList(), type);
     }
 
-    /// Completes the shape; apart from the constructor because types may refer to each other in circles.
+    /// Completes the shape. This is separate from the constructor because types may be recursive.
     void fields(List<Shape> shapes) {
         fields = shapes.toArray(Shape[]::new);
     }

@@ -8,8 +8,8 @@ import java.lang.annotation.Target;
 
 /// Marks a record, an enum or a constant of an enum that only nodes with a feature can read.
 ///
-/// In a session with any other node the codec refuses to write it, with a [NotUnderstoodException]. What a node writes
-/// outside of a session, such as `Node.encode`, may be read by anybody and is not checked.
+/// In a session with any other node the codec refuses to write it, with a [NotUnderstoodException]. Values written
+/// outside a session, as by `Node.encode`, have no known reader and are not checked.
 @Documented
 @Target({ElementType.TYPE, ElementType.FIELD})
 @Retention(RetentionPolicy.RUNTIME)

@@ -237,7 +237,7 @@ final class Scalars {
         }
     }
 
-    /// A scale of billions is legal in memory and deadly in arithmetic, so it is not taken from the wire.
+    /// Refuses a huge scale from the wire: it is legal in memory, but makes arithmetic take practically for ever.
     static BigDecimal readDecimal(WireReader in) {
         int tag = in.tag();
         if (tag != Tag.DECIMAL && tag != Tag.BIG_DECIMAL) {

@@ -11,7 +11,7 @@ interface Shape {
     /// Reads tag and value; refuses a value that does not fit the declared type.
     Object read(WireReader in);
 
-    /// What stands for a field that the sender did not have; empty when the sender must have it.
+    /// The value for a field that the sender did not have; empty if the field is mandatory.
     default Optional<Object> absent() {
         return Optional.empty();
     }

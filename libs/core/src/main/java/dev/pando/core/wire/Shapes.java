@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Derives the shapes of all types that the listed roots can reach, and refuses those that nobody could decode
-/// safely.
+/// Derives the shapes of all types that are reachable from the listed roots, and refuses types that cannot be
+/// decoded safely.
 final class Shapes {
 
     private final Map<Class<?>, Shape> byClass = Scalars.byClass();
@@ -103,7 +103,7 @@ final class Shapes {
         if (byClass.containsKey(value.type())) {
             throw refused(
                     value.type().getName(),
-                    "has a form already, of its own or by another ValueCodec, and takes no further one");
+                    "has a wire form already, built in or from another ValueCodec");
         }
         add(new TextShape(value));
     }
@@ -237,7 +237,7 @@ final class Shapes {
         return new WireException(where + ": " + why);
     }
 
-    /// Any listed or built-in type, told apart by what is on the wire.
+    /// Any listed or built-in type. The tag on the wire identifies it.
     private record AnyShape(Map<Class<?>, Shape> byClass) implements Shape {
         @Override
         public void write(WireWriter out, Object value) {
@@ -264,7 +264,7 @@ final class Shapes {
             Shape shape = byClass.get(type);
             if (shape == null) {
                 throw new WireException(type.getName() + " is not listed in this node's Protocols; only records, enums"
-                        + " and values reachable from what Protocols.of(…) lists can travel");
+                        + " and values reachable from what Protocols.of(…) lists are serializable");
             }
             return shape;
         }
@@ -308,7 +308,7 @@ final class Shapes {
                 throw new WireException(actual.getName()
                         + (actual.isRecord() || actual.isEnum()
                                 ? " is not one of the listed kinds of " + type.getName()
-                                : " is not a record, and only records travel; make it one"));
+                                : " is not a record, and only records are serializable; make it one"));
             }
             shape.write(out, value);
         }

@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Reads and writes one stored state across builds: it applies migrations, and keeps the fields that this build does
-/// not know. A durable server does this for you. The bytes are an ordinary frame of a [Codec].
+/// Reads and writes one stored state across builds: it applies migrations, and keeps the fields that this build
+/// does not know. A durable server does this for you. The bytes are an ordinary frame of a [Codec].
+/// @hidden
 ///
-/// For one thread at a time.
+/// Not thread-safe.
 ///
 /// @param <S> the type of the state
 public final class StateFormat<S> {
@@ -115,7 +116,7 @@ public final class StateFormat<S> {
         return new Reading<>(migration, shapes, value, differences);
     }
 
-    /// Today's type must not pass over a value that a migration is meant to convert. That happens when an older build
+    /// Today's type must not skip a value that a migration is meant to convert. That happens when an older build
     /// changes a migrated state: it writes its own fields beside the new ones.
     private static void requireNothingToMigrate(Reading<?> today, Reading<?> former) {
         List<String> fields = today.differences().significant().stream()

@@ -1,7 +1,7 @@
 package dev.pando.core.wire;
 
-/// The first byte of every value on the wire. It tells the structure, so that a value of an unknown field can be
-/// skipped.
+/// The first byte of every value on the wire. It describes the structure, so that a value of an unknown field can
+/// be skipped.
 final class Tag {
 
     static final int FALSE = 0;
@@ -29,7 +29,7 @@ final class Tag {
     static final int INSTANT = 22;
     static final int DURATION = 23;
     static final int ID = 24;
-    /// No value, but a name that a frame of a session begins with.
+    /// Marks a definition at the start of a session's frame, instead of a value.
     static final int NAME = 25;
 
     private static final String[] NAMES = {

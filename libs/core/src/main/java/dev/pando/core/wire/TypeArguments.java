@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Finds what a class puts for the type parameters of one of its generic supertypes.
+/// Finds the type arguments that a class passes to one of its generic supertypes.
 public final class TypeArguments {
 
     /// The class that `type` fills in for a parameter of `ancestor`: for `record Account() implements

@@ -16,7 +16,7 @@ public class WireException extends RuntimeException {
         super(message, cause);
     }
 
-    /// What came from the wire, short enough to be shown and passed on.
+    /// Truncates text from the wire, so that it is safe to log and forward.
     static String cut(@Nullable String text) {
         return text == null || text.length() <= SHOWN_MAX ? String.valueOf(text) : text.substring(0, SHOWN_MAX) + "…";
     }

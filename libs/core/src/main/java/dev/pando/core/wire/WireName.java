@@ -8,8 +8,8 @@ import java.lang.annotation.Target;
 
 /// Gives a type an explicit name on the wire and in stored data, in place of the name of its class.
 ///
-/// Use it when you rename a record, an enum, a value class or an exception, or move it to another package. Nodes that
-/// run the former release know the type by its former name, and so does what they have stored:
+/// Use it when you rename a record, an enum, a value class or an exception, or move it to another package. Nodes
+/// that run the former release know the type by its former name, and their stored data uses it, too:
 ///
 /// ```java
 /// @WireName("shop.Order") // was shop.Order up to release 3

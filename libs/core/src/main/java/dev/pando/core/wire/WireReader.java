@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Takes one frame apart. Every length is checked against what is left of the frame before anything is allocated,
-/// and nesting is bounded, so a hostile frame costs no more than its own size.
+/// Parses one frame. Every length is checked against what is left of the frame before anything is allocated, and
+/// nesting is bounded, so a hostile frame costs no more than its own size.
 final class WireReader {
 
     static final int DEPTH_MAX = 64;
@@ -25,7 +25,7 @@ final class WireReader {
     private int definedCount;
     private @Nullable Differences differences;
 
-    /// A definition, or a reference to one, from its tag up to before `end`.
+    /// A definition, or a reference to one, from its tag up to `end`, exclusive.
     private record Mention(int start, int end, Definition definition) {}
 
     WireReader(byte[] bytes, Definitions definitions) {
@@ -61,7 +61,7 @@ final class WireReader {
         position--;
     }
 
-    /// For a tag that was not expected: the tag of the value within, if the writer's field is optional and has one.
+    /// After an unexpected tag: if the writer's field is a present `Optional`, returns the tag of its value.
     int unwrap(int tag) {
         if (tag != Tag.PRESENT) {
             return tag;
@@ -147,7 +147,7 @@ final class WireReader {
         return value;
     }
 
-    /// A count of things that take at least one byte each.
+    /// Reads a count of items, each of which takes at least one byte.
     int count() {
         long count = unsigned();
         if (count < 0 || count > end - position) {
@@ -171,7 +171,7 @@ final class WireReader {
         return text;
     }
 
-    /// Takes the tag of a named value and what it begins with.
+    /// Reads the tag and the definition of a named value.
     Definition definition() {
         int tag = tag();
         if (!Tag.isNamed(tag)) {
@@ -183,7 +183,7 @@ final class WireReader {
         return definitionOf(tag);
     }
 
-    /// As the other, for one tag only.
+    /// As the other overload, but accepts only one tag.
     Definition definition(int tag) {
         Scalars.expect(this, tag);
         return definitionOf(tag);
@@ -228,12 +228,12 @@ final class WireReader {
         return found;
     }
 
-    /// Passes over one value without needing to know its type.
+    /// Skips one value without knowing its type.
     void skip() {
         skip(null);
     }
 
-    /// Takes one value without needing to know its type.
+    /// Reads one value without knowing its type.
     OpaqueValue opaque(Differences owner) {
         List<Mention> mentions = new ArrayList<>();
         int from = position;
@@ -303,7 +303,7 @@ final class WireReader {
         position += size;
     }
 
-    /// Takes so many bytes and returns the first.
+    /// Consumes this many bytes and returns the index of the first.
     private byte need(int count) {
         if (end - position < count) {
             throw new WireException("frame ends inside a value, at byte " + position);

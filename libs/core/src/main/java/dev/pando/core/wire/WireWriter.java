@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Grows one frame. A definition is written once and referred to by number afterwards.
+/// Builds one frame. A definition is written once and referred to by number afterwards.
 final class WireWriter {
 
-    /// So many are looked through one by one, which most frames need.
+    /// Up to this many definitions are searched linearly, which is enough for most frames.
     private static final int FEW = 8;
 
     private static final @Nullable Definition[] NONE = {};
@@ -25,7 +25,7 @@ final class WireWriter {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
     private static final long ONES = 0x0101010101010101L;
 
-    /// Most messages fit, with the names in them.
+    /// The initial size of the buffer. Most messages fit, including their names.
     private static final int SIZE_FIRST = 512;
 
     private byte[] bytes = new byte[SIZE_FIRST];
@@ -40,7 +40,7 @@ final class WireWriter {
     private int definitions;
     private boolean unordered;
 
-    /// @param names that the reader has been told; null when the frame has to stand for itself
+    /// @param names the names that the reader knows; null for a self-contained frame
     /// @param features of the reader
     WireWriter(@Nullable NamesSent names, Set<Feature> features) {
         this.names = names;
@@ -55,7 +55,7 @@ final class WireWriter {
         return fresh.isEmpty() ? Arrays.copyOf(bytes, length) : withNames();
     }
 
-    /// What the reader has not been told yet comes first, so that it learns it even when it refuses the value.
+    /// Puts the new definitions first, so that the reader learns them even if it refuses the value.
     private byte[] withNames() {
         WireWriter out = new WireWriter();
         for (Definition each : fresh) {
@@ -79,7 +79,7 @@ final class WireWriter {
         return unordered;
     }
 
-    /// The definitions that this frame tells the reader.
+    /// The definitions that this frame introduces to the reader.
     List<Definition> fresh() {
         return fresh;
     }
@@ -93,7 +93,7 @@ final class WireWriter {
         at = field;
     }
 
-    /// Steps into a composite value, which a reader must be able to follow; paired with [#leave].
+    /// Enters a composite value and checks the reader's depth limit; paired with [#leave].
     void enter() {
         if (++depth > WireReader.DEPTH_MAX) {
             throw new WireException("value nests deeper than " + WireReader.DEPTH_MAX + " values");
@@ -146,7 +146,7 @@ final class WireWriter {
         raw(data);
     }
 
-    /// Writes the tag of a value and what it begins with.
+    /// Writes the tag and the definition of a value.
     void definition(Definition definition) {
         if (names != null && definition.number() != 0) {
             if (!names.isTold(definition)) {
@@ -182,7 +182,7 @@ final class WireWriter {
         raw(content);
     }
 
-    /// The number of a definition in this frame; 0 when it is the first time, and from then on it has one.
+    /// The number of a definition in this frame. Returns 0 at its first use, and assigns it a number.
     private int number(Definition definition) {
         if (few.length == 0) {
             few = new @Nullable Definition[FEW];
@@ -207,8 +207,8 @@ final class WireWriter {
         return 0;
     }
 
-    /// Whether a character may have been replaced, for which Java puts a question mark. Looks at eight bytes at once,
-    /// the last of them twice where they do not come out even.
+    /// Whether the bytes contain a question mark, which Java substitutes for a character that it cannot encode.
+    /// Tests eight bytes at a time; the last two blocks may overlap.
     private static boolean mayReplace(byte[] data) {
         if (data.length < Long.BYTES) {
             return true;
@@ -221,13 +221,14 @@ final class WireWriter {
         return holdsQuestionMark(data, data.length - Long.BYTES);
     }
 
-    /// A byte of the difference is zero where there is one, and borrows when one is taken from each.
+    /// After the XOR, a byte is zero where a question mark was. Subtracting 1 from each byte makes such a byte
+    /// borrow.
     private static boolean holdsQuestionMark(byte[] data, int from) {
         long difference = (long) LONGS.get(data, from) ^ '?' * ONES;
         return ((difference - ONES) & ~difference & ONES << 7) != 0;
     }
 
-    /// Half a surrogate pair has no bytes in UTF-8, and would arrive as another text.
+    /// Refuses a lone surrogate: UTF-8 cannot encode it, so the text would arrive changed.
     private static void requireUnicode(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i))) {

@@ -1,13 +1,13 @@
 /// The wire format: turns records, enums and JDK values into bytes and back, for listed types only.
 ///
-/// This is the one package of Pando that uses reflection. It knows nothing of processes.
+/// The package knows nothing of processes. Apart from `spi.JdkThreads`, it has all of Pando's reflection.
 ///
 /// Start here: [dev.pando.core.wire.Codec] encodes and decodes.
 ///
 /// For your own types
 /// - `ValueCodec` carries a value class that is not a record.
 /// - `WireName` keeps the released name of a type that you rename or move.
-/// - `WireException` says what cannot travel, and what to do about it.
+/// - `WireException` names the type that is not serializable, and the remedy.
 ///
 /// Stored states
 /// - `StateMigration` converts a state of a former type, and `RemovedFields` drops fields for good.

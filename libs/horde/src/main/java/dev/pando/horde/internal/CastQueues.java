@@ -24,20 +24,20 @@ import org.slf4j.LoggerFactory;
 
 /// The casts of a router that their workers have not confirmed yet: one queue for each key that has any.
 ///
-/// A queue is the mailbox of a process, which delivers one cast after the other and ends when none is left. A graceful
-/// shutdown delivers the rest: the node stops a queue before whatever was started earlier, and a supervisor waits for
-/// the queues of its routers ([Active]).
+/// A queue is the mailbox of a process, which delivers one cast after the other and ends when none is left. A
+/// graceful shutdown delivers the rest: the node stops a queue before the processes that were started earlier, and
+/// a supervisor waits for the queues of its routers ([Active]).
 ///
 /// Thread-safe.
 public final class CastQueues<K> {
 
     private static final Logger log = LoggerFactory.getLogger(CastQueues.class);
 
-    /// How many casts can wait for one key: no more than a durable server commits in [#SHUTDOWN_TIMEOUT].
+    /// The capacity of one key's queue: no more casts than a durable server commits in [#SHUTDOWN_TIMEOUT].
     private static final int LENGTH_MAX = 1_000;
 
-    /// How long a graceful shutdown waits for casts. With the default time of a drain it fits an application's
-    /// deadline.
+    /// How long a graceful shutdown waits for casts. Together with the default drain timeout, it fits into an
+    /// application's deadline.
     public static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(4);
 
     private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
@@ -74,7 +74,7 @@ public final class CastQueues<K> {
                         new AwaitEarlierCasts(),
                         Duration.ofNanos(deadline - node.host().clock().nanos()));
             } catch (ExitException _) {
-                // The queue has ended, or will log what it drops.
+                // The queue has ended, or will log the casts that it drops.
                 Self.checkpoint();
             }
         }
@@ -132,7 +132,7 @@ public final class CastQueues<K> {
         if (queue != null) {
             return queue.process();
         }
-        // A start waits, so it cannot happen inside of the map's lock.
+        // Starting a process blocks, so it must happen outside the map's lock.
         Queue started = new Queue(node.start(new CastQueue(key)), 1);
         Pid chosen = queues.merge(key, started, (found, _) -> Objects.requireNonNullElse(reserved(found), started))
                 .process();
@@ -142,7 +142,7 @@ public final class CastQueues<K> {
         return chosen;
     }
 
-    /// Null if somebody has killed the queue's process.
+    /// Null if the queue's process was killed.
     private @Nullable Queue reserved(Queue queue) {
         return node.isAlive(queue.process()) ? new Queue(queue.process(), queue.pending() + 1) : null;
     }
@@ -159,7 +159,7 @@ public final class CastQueues<K> {
         }
     }
 
-    /// Its state is how many casts it has dropped because its node closes.
+    /// The process of one queue. Its state counts the casts that it has dropped because its node is closing.
     private final class CastQueue implements GenServer<Message, Integer> {
 
         private final K key;

@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The failed tries of one request, and the failure that its caller gets when the time is up.
+/// Collects the failed attempts of one request, and chooses the failure that the caller gets at its timeout.
 ///
-/// That is the last one, with two exceptions. The last try is often short, and its timeout would hide the cause. And a
-/// caller must not hear "not handled" when an earlier try may have been handled.
+/// That is the last failure, with two exceptions. The last attempt is often short, and its timeout would hide the
+/// cause. And a caller must not get "not handled" if an earlier attempt may have been handled.
 final class Failures {
 
     private @Nullable ExitException last;
@@ -28,7 +28,7 @@ final class Failures {
         }
     }
 
-    /// @param timeout the caller's
+    /// @param timeout the caller's timeout
     ExitException toReport(Duration timeout) {
         ExitException failure = Objects.requireNonNull(last);
         if (unknownOutcome != null && saysNotHandled(failure.reason())) {

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
-/// Logs what happens to many children, or names, at once as one line: how many there are, a few of them, and
+/// Aggregates the same event for many children or names into one log line, with their count, a few examples and
 /// the last reason. Confined to a server's process, which calls [#tick] every second.
 ///
 /// The first line of a kind comes with the next tick. The next one follows after 10 seconds at the earliest,
@@ -42,9 +42,9 @@ public final class GroupedLog {
         long nextNanos;
     }
 
-    /// @param one what a key stands for: `child`
-    /// @param many the same of several
-    /// @param where all of them are: `of supervisor 'workers'`
+    /// @param one the noun for one key, such as `child`
+    /// @param many its plural
+    /// @param where the owner of the keys, such as `of supervisor 'workers'`
     public GroupedLog(Logger log, Object node, Clock clock, String one, String many, String where) {
         this.log = log;
         this.node = node;
@@ -56,7 +56,7 @@ public final class GroupedLog {
 
     /// Notes an event, for a line such as `node1@localhost has lost the state of child 'a': it was killed`.
     ///
-    /// @param what the node does, up to the children
+    /// @param what the verb phrase between the node and the keys
     public void add(Level level, String what, Object key, String why) {
         if (!log.isEnabledForLevel(level)) {
             return;
@@ -78,7 +78,7 @@ public final class GroupedLog {
         }
     }
 
-    /// Writes all that is left: the server ends.
+    /// Writes all remaining lines, when the server ends.
     public void close() {
         long now = clock.nanos();
         List.copyOf(groups.entrySet()).forEach(each -> write(each.getKey(), each.getValue(), now));
@@ -122,7 +122,7 @@ public final class GroupedLog {
                 + shown.stream().collect(Collectors.joining(", ", "(", ")"));
     }
 
-    /// A key is of a user's type: its text may fail, be long, or have several lines.
+    /// Keys have user types, so `toString` may throw, or return a long text or several lines.
     private static String quoted(Object key) {
         String text;
         try {

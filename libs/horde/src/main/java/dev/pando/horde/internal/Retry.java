@@ -15,20 +15,20 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// Sends a request under one id until it is answered, fails for a reason that is a matter of the request, the time is
-/// up, or the calling thread is interrupted. The pauses double, with jitter.
+/// Retries a request under one id, with exponential back-off and jitter. It stops at an answer, a failure caused
+/// by the request itself, the deadline, or an interrupt.
 ///
-/// @param each how long one try may take
+/// @param each the timeout of one attempt
 public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
 
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration PAUSE_MIN = Duration.ofMillis(5);
     private static final int DOUBLINGS_MAX = 6;
 
-    /// A try with less time than this would only time out.
+    /// An attempt with less time than this would only time out.
     private static final Duration ATTEMPT_TIMEOUT_MIN = Duration.ofMillis(25);
 
-    /// How long a worker keeps the confirmation of a cast that does not arrive. Each try renews it.
+    /// How long a worker keeps an unacknowledged confirmation of a cast. Each attempt renews it.
     private static final Duration CAST_RETENTION = Duration.ofMinutes(10);
 
     public Retry {
@@ -37,9 +37,9 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
         }
     }
 
-    /// Until when one try has to be done.
+    /// The deadline of one attempt.
     ///
-    /// @param lastNanos until when the last one has to be done
+    /// @param lastNanos the deadline of the last attempt
     private record Deadline(Node node, long nanos, long lastNanos) {
 
         Deadline(Node node, long nanos) {
@@ -50,7 +50,7 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
             return until(nanos);
         }
 
-        /// How long there may be further tries.
+        /// The time left for all further attempts.
         Duration leftInAll() {
             return until(lastNanos);
         }
@@ -60,7 +60,8 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
         }
     }
 
-    /// Retry of 5 seconds at most, again after failures of the way to a process, or of its place.
+    /// The default policy: attempts of at most 5 seconds, repeated after the process was unreachable, had moved or
+    /// had ended.
     public static Retry on(Node node) {
         return new Retry(node, ATTEMPT_TIMEOUT, Retry::saysNothingOfTheRequest);
     }
@@ -93,7 +94,7 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
         });
     }
 
-    /// A failed start is not the cast's fault, and no caller could send the cast again.
+    /// Makes a failed start retriable: it is not the cast's fault, and no caller could send the cast again.
     private Pid findForCast(Function<Duration, Pid> worker, Duration within) {
         try {
             return worker.apply(within);
@@ -123,7 +124,7 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
                 failures = failures == null ? new Failures() : failures;
                 failures.add(e, pid != null);
                 Duration left = end.left();
-                // The processes of a node that closes end by themselves.
+                // A closing node ends its processes, so this loop needs no check of its own.
                 if (left.compareTo(ATTEMPT_TIMEOUT_MIN.multipliedBy(2)) < 0 || (node.isClosed() && !Self.inProcess())) {
                     throw failures.toReport(timeout);
                 }
@@ -140,16 +141,17 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
         return end.nanos() - now < each.toNanos() ? end : new Deadline(node, now + each.toNanos(), end.nanos());
     }
 
-    /// Lets the calling process end when it is to: that is no failure of a try.
+    /// Lets the calling process exit if it must. That does not count as a failed attempt.
     private static void checkpoint() {
         if (Self.inProcess()) {
             Self.checkpoint();
         }
     }
 
-    /// Has the calling thread wait before it tries again, a process or not.
+    /// Sleeps before the next attempt, in a process or on a plain thread.
     ///
-    /// Nothing can wait on an interrupted thread, so that would try again without a pause. It keeps its flag.
+    /// An interrupted thread cannot sleep and would retry in a busy loop, so this throws. The interrupt flag is
+    /// kept.
     ///
     /// @throws ExitException with `Killed` when the thread is interrupted
     public static void pause(Node node, Duration time) {
@@ -179,7 +181,7 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
                     ExitReason.Overloaded _ -> true;
             case ExitReason.NotStarted notStarted -> saysAskAgain(notStarted.reason());
             case ExitReason.Other _ -> reason.isShutdown() || saysAskAgain(reason);
-            // Only a start ends so: another copy of the worker holds its name.
+            // Only a start fails with this reason: another copy of the worker holds its name.
             case ExitReason.Normal _ -> true;
             case ExitReason.NotAccepted _, ExitReason.Crash _ -> false;
         };

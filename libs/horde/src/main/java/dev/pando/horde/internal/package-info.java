@@ -1,7 +1,7 @@
-/// What the registry and the supervisor of `horde` share. No API: it may change with each release.
+/// Helpers shared by the registry and the supervisor. No API: they may change with each release.
 ///
-/// - [GroupedLog]: one log line for what happens to many keys at once
-/// - [Retry]: tries a request again until its time is up
+/// - [GroupedLog]: one log line for the same event on many keys
+/// - [Retry]: retries a request until its deadline
 @NullMarked
 package dev.pando.horde.internal;
 

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Warns when the wall clock of another node is too far ahead of this node's. A message takes time to arrive,
-/// which can hide a skew, but not feign one. So each node looks only for clocks ahead of its own.
+/// Warns when the wall clock of another node is too far ahead of this node's. Network delay makes a remote clock
+/// appear behind, but never ahead. So each node checks only for clocks ahead of its own.
 final class ClockSkewMonitor {
 
     private static final Logger log = LoggerFactory.getLogger(HordeRegistry.class);

@@ -16,7 +16,7 @@ final class DuplicateIndex implements NameIndex {
 
     private final Listener listener;
     private final ConcurrentHashMap<Object, Group> groups = new ConcurrentHashMap<>();
-    /// Claims that processes have hidden as they ended, and that the server has not removed yet.
+    /// Claims that exiting processes have hidden, and that the server has not removed yet.
     private final Set<Grant> ending = ConcurrentHashMap.newKeySet();
 
     /// The claims of one key in the order of their tokens, with a list that readers share until the next change.

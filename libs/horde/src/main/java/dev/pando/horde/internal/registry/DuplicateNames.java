@@ -17,7 +17,7 @@ public final class DuplicateNames extends ReplicatedNames {
 
     private final DuplicateIndex index;
 
-    /// What [dev.pando.core.Node#held] lists for one entry of a process.
+    /// The item that [dev.pando.core.Node#held] lists for one entry of a process.
     private record Membership(DuplicateNames registry, Object key, long stamp) {}
 
     public DuplicateNames(Cluster cluster, String name) {

@@ -12,7 +12,7 @@ final class Grant extends LogEntry {
     final Object value;
     /// Set by a process of this node as it ends, before its monitors are notified.
     private volatile boolean ended;
-    /// Whether listeners were told that the name is registered.
+    /// Whether listeners were notified that the name is registered.
     boolean announced;
 
     Grant(NameLog log, Object key, Pid pid, Object value, long stamp, long version) {
@@ -30,7 +30,7 @@ final class Grant extends LogEntry {
         return changed;
     }
 
-    /// Takes over from a former version of the claim, so that listeners are told of its end once.
+    /// Takes over from an earlier version of the claim, so that listeners are notified of its end only once.
     void succeed(Grant former) {
         announced = former.announced;
         former.announced = false;

@@ -2,5 +2,5 @@ package dev.pando.horde.internal.registry;
 
 import dev.pando.core.Notice;
 
-/// Tells the server that a process of its node has ended, which held this name.
+/// Notifies the server that the local process that held this name has ended.
 record HolderExited(Grant grant) implements Notice {}

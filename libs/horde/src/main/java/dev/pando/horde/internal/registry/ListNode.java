@@ -20,7 +20,7 @@ class ListNode {
         return next == this;
     }
 
-    /// Puts a node that is in no list behind this one.
+    /// Inserts an unlinked node after this one.
     final void insertAfter(ListNode node) {
         node.previous = this;
         node.next = next;

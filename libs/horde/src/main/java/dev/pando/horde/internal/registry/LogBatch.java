@@ -8,8 +8,8 @@ import java.util.List;
 ///
 /// @param from the copy's version before this batch
 /// @param to the copy's version after it
-/// @param whole whether the log is sent from its beginning: names that the copy has and is not sent again are gone
-/// @param last whether the copy is complete with this, for now
+/// @param whole whether the log is sent from its beginning. The copy then drops the names that are not sent again
+/// @param last whether this batch brings the copy up to date
 @WireName("dev.pando.horde.News")
 record LogBatch(Pid server, long from, long to, boolean whole, boolean last, List<NameChange> changes) {
 

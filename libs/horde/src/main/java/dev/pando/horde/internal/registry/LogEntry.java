@@ -4,7 +4,7 @@ package dev.pando.horde.internal.registry;
 abstract sealed class LogEntry extends ListNode permits Grant, NameTombstone {
 
     final Object key;
-    /// Of the claim's token. The stamp and the log identify a claim among others of the same key.
+    /// The stamp of the claim's token. Together with the log, it identifies a claim among those of the same key.
     final long stamp;
     final long version;
 

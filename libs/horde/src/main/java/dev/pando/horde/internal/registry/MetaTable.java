@@ -23,7 +23,7 @@ final class MetaTable {
         return Optional.ofNullable(metas.get(key)).flatMap(Meta::value).map(Payload::value);
     }
 
-    /// The stamp that the next value of a key has to come after.
+    /// The stamp that the next value of a key must exceed.
     long lastStamp(Object key) {
         @Nullable Meta known = metas.get(key);
         return known == null ? 0 : known.token().stamp();

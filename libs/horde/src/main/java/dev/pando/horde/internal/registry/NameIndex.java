@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The names that callers on this node find: those of all logs whose servers can be reached. The server alone
-/// changes it, except for [#ended]. All threads read it.
+/// The names that lookups on this node find: those in the logs of all reachable servers. Only the server changes
+/// the index, except through [#ended]. All threads read it.
 interface NameIndex {
 
     /// Claims of one key, of which only the winner stays.
     record Contest(Grant winner, List<Grant> losers) {}
 
-    /// Is told by the server when a name becomes visible on this node, and when it ceases to be.
+    /// The server calls this when a name appears on this node, and when it disappears.
     interface Listener {
         void registered(Grant grant);
 
@@ -23,10 +23,10 @@ interface NameIndex {
     /// Whether the winner of a conflict takes over the values of the losers.
     boolean merges();
 
-    /// Whether the first of two claims of one key stays.
+    /// Whether the first of two claims of one key wins.
     boolean beats(Grant claim, Grant other);
 
-    /// Adds a claim. Returns the outcome if it is one of several, and only one can stay.
+    /// Adds a claim. Returns the outcome if it conflicts with other claims.
     Optional<Contest> add(Grant grant);
 
     /// Removes a claim, if it is there.
@@ -35,31 +35,32 @@ interface NameIndex {
     /// Replaces a claim by the same one with another value.
     void replace(Grant former, Grant now);
 
-    /// Hides the claim of a process of this node, which calls this as it ends. So the name is free before anybody
-    /// learns of the end, however busy the server is.
+    /// Hides the claim of a local process, which calls this as it exits. So the name is free before links and
+    /// monitors are notified, however busy the server is.
     ///
     /// @return the claim, or empty if it has ended before
     Optional<Grant> ended(Object key, Pid pid, long stamp);
 
     /// A claim of the key that [#ended] has hidden and the server has not removed yet. Always empty if a key can
-    /// have many holders, since nobody waits for it then.
+    /// have many holders, since no claim has to wait for it then.
     Optional<Grant> ending(Object key);
 
-    /// A new server takes over. Removes the claims that [#ended] has hidden since the former one stopped.
+    /// Prepares the index for a new server: removes the claims that [#ended] has hidden since the previous server
+    /// stopped.
     void restart();
 
-    /// A claim of a log, whether callers find it or not.
+    /// A claim of a log, whether it is visible or hidden.
     @Nullable
     Grant find(NameLog log, Object key, long stamp);
 
-    /// The claim with its current value, if callers find it. Safe for all threads.
+    /// The claim with its current value, if it is visible. Thread-safe.
     @Nullable
     Grant current(Grant claim);
 
     /// The claims of one log under a key.
     List<Grant> find(NameLog log, Object key);
 
-    /// All claims that callers find, in no order.
+    /// All visible claims, in no order.
     Stream<Grant> all();
 
     int size();

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 /// every other node has a copy.
 ///
 /// Each change moves a name to the end of the log and gives it the next version. A name that is given up leaves a
-/// [NameTombstone]. So a copy with some version lacks exactly the entries after it, each once, however often they
-/// have changed. Old tombstones are dropped. A copy that lacks one of these is sent the whole log.
+/// [NameTombstone]. So the delta for a copy is exactly the entries after its version, and has each name once. Old
+/// tombstones are dropped. A copy that lacks one of these is sent the whole log.
 final class NameLog {
 
     private static final int TOMBSTONES_MIN = 1_000;
-    /// A log with many names keeps one tombstone for this many.
+    /// A large log keeps one tombstone per this many names.
     private static final int NAMES_PER_TOMBSTONE = 4;
 
     final Pid server;

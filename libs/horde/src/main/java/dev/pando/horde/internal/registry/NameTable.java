@@ -13,12 +13,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The replicated state of a registry on one node, as a state machine without processes, messages or time: the log
-/// of its own names, copies of the logs of other nodes, and an index of who holds each key. Confined to the
+/// of its own names, copies of the logs of other nodes, and an index of the holder of each key. Confined to the
 /// server, except for the index, which all threads read.
 ///
-/// Each server is the only writer of its own log, as in Elixir's `syn`. So copies are never merged: a server sends
-/// each copy the next changes, or the whole log. When claims of two logs conflict, every node decides alike which
-/// one stays, and the server of the losing claim removes it from its log.
+/// **Problem.** Every node must find every name without a round trip, also during a partition.
+///
+/// **Approach.** Each server is the only writer of its own log, as in Erlang's `syn`. So copies are never merged:
+/// a server sends each copy a delta, or the whole log.
+///
+/// **Invariant.** When claims of two logs conflict, every node chooses the same winner. Only the server of the
+/// losing claim removes it from its log.
 final class NameTable {
 
     /// The version of a copy that has to be sent the whole log.
@@ -30,12 +34,12 @@ final class NameTable {
     private final Map<NodeName, Copy> copies = new TreeMap<>();
     private final Map<Pid, ReplicationCursor> cursors = new LinkedHashMap<>();
 
-    /// Is told how conflicts end for claims of this node.
+    /// Receives the outcomes of conflicts that involve claims of this node.
     interface Outcome {
         /// A claim of this node has lost, and was removed.
         void lost(Grant mine, Grant winner);
 
-        /// A claim of this node stays.
+        /// A claim of this node has won.
         void kept(Grant mine, Grant loser);
     }
 
@@ -55,12 +59,12 @@ final class NameTable {
         final NameLog log;
         /// Whether the server can be reached.
         boolean present = true;
-        /// Whether the server said with the last batch that nothing more follows for now.
+        /// Whether the last batch brought the copy up to date.
         boolean complete;
-        /// While the whole log is being sent again: the names before this have not been sent yet.
+        /// During a full resync, the names before this bookmark have not been received again yet.
         @Nullable
         ListNode bookmark;
-        /// Its names by claim, while they are not in the index: from the loss of the server until the copy is
+        /// The copy's names while they are not in the index: from the loss of the server until the copy is
         /// complete again.
         @Nullable
         Map<ClaimOf, Grant> hidden;
@@ -151,8 +155,8 @@ final class NameTable {
         return changed;
     }
 
-    /// If the process ends at the same time, it removes only the former claim from the index, or neither. So this
-    /// checks afterwards.
+    /// Replaces a claim, and then checks whether its process has ended. A concurrent exit removes at most the old
+    /// claim from the index.
     private void replace(Grant former, Grant now) {
         index.replace(former, now);
         if (former.hasEnded()) {
@@ -199,7 +203,7 @@ final class NameTable {
 
     // ---- what comes from peers
 
-    /// A server can be reached.
+    /// Notes that a server is reachable.
     ///
     /// @return the version of this node's copy of its log
     long meet(Pid peer) {
@@ -213,8 +217,8 @@ final class NameTable {
         return 0;
     }
 
-    /// A server has ended, or cannot be reached. Its names leave the index. The copy is kept until [#forget],
-    /// since the server may come back.
+    /// Notes that a server has ended or is unreachable, and removes its names from the index. The copy is kept
+    /// until [#forget], because the server may come back.
     void leave(Pid peer) {
         stopSending(peer);
         copy(peer).filter(one -> one.present).ifPresent(copy -> {
@@ -239,7 +243,7 @@ final class NameTable {
         copy(peer).filter(copy -> !copy.present).ifPresent(_ -> copies.remove(peer.node()));
     }
 
-    /// How many names are kept of servers that cannot be reached.
+    /// How many names of unreachable servers are kept.
     int kept() {
         return copies.values().stream()
                 .filter(copy -> copy.hidden != null)
@@ -255,7 +259,7 @@ final class NameTable {
         return copy(peer).filter(copy -> copy.present);
     }
 
-    /// Whether this server can be reached, or another one of its node whose copy is complete.
+    /// Whether this server is reachable, or another server of its node is reachable and has a complete copy here.
     boolean isMet(Pid peer) {
         Copy copy = copies.get(peer.node());
         return copy != null && copy.present && (copy.complete || copy.log.server.equals(peer));

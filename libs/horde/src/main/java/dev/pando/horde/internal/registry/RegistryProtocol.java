@@ -79,7 +79,8 @@ sealed interface RegistryProtocol {
 
     // ---- from callers on this node
 
-    /// Applies changes that another server has told the caller, who is about to read them here.
+    /// Applies changes that another server has returned to the caller, so that the caller can read its own writes
+    /// here.
     @WireName("dev.pando.horde.RegistryProtocol$Learn")
     record Learn(Pid server, List<NameChange> changes) implements RegistryProtocol, Call<Boolean> {
 

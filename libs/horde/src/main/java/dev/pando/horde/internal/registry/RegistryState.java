@@ -39,23 +39,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// The state of a registry's server. It connects a [NameTable] with the world: answers callers, replicates to
-/// peers, and notifies processes that have lost a name. Since the server handles one message at a time, claims on
-/// one node are atomic.
+/// The state of a registry's server. It drives a [NameTable]: it answers callers, replicates to peers, and
+/// notifies processes that have lost a name. The server handles one message at a time, so claims on one node are
+/// atomic.
 final class RegistryState implements NameTable.Outcome {
 
     private static final Logger log = LoggerFactory.getLogger(HordeRegistry.class);
-    /// The most changes in one message.
+    /// The maximum number of changes in one message.
     private static final int BATCH_MAX = 2_000;
-    /// The least time between two batches of changes, unless there are more than one message can hold.
+    /// The minimum time between two batches, unless the changes exceed one message.
     private static final Duration FLUSH_INTERVAL = Duration.ofMillis(2);
     private static final Duration TICK = Duration.ofSeconds(1);
     static final int TICKS_PER_DIGEST = 10;
     /// How many peers get a digest at a time. In a larger cluster they take turns.
     private static final int DIGESTS_MAX = 10;
-    /// How long claims wait for the names of servers that were there before this one.
+    /// How long claims wait for the initial sync with the servers that were running before this one.
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(5);
-    /// How long a caller waits until this server has met another one. Shorter than the timeout of a call.
+    /// How long a caller waits for this server to connect to a peer. Shorter than the timeout of a call.
     private static final Duration MEET_TIMEOUT = Duration.ofSeconds(3);
     /// How long the names of a lost server are kept.
     private static final Duration COPY_RETENTION = Duration.ofMinutes(1);
@@ -84,7 +84,7 @@ final class RegistryState implements NameTable.Outcome {
     private long conflicts;
     private long repairs;
     private int ticks;
-    /// The place of the next peer that gets a digest.
+    /// The index of the next peer that gets a digest.
     private int digestTurn;
 
     private record PendingClaim(RegistryProtocol.Claim claim, From<Claimed> from) {}
@@ -157,8 +157,8 @@ final class RegistryState implements NameTable.Outcome {
         }
     }
 
-    /// Checks answers to other nodes first, since a caller or policy of this node may have set a value that cannot
-    /// be sent.
+    /// Sends an answer. An answer to another node is checked first, because a local caller or policy may have set
+    /// a value that is not serializable.
     private static <R> void reply(From<R> from, R value, Function<String, R> unsendable) {
         if (!from.ref().node().equals(Self.node().name())) {
             try {
@@ -182,7 +182,8 @@ final class RegistryState implements NameTable.Outcome {
         }
     }
 
-    /// Whether the servers that were there before this one have sent their names, have ended, or take too long.
+    /// Whether the initial sync is over: each server that was running before this one has sent its names, ended,
+    /// or timed out.
     private boolean isSynced() {
         return unsynced.isEmpty() || now() - syncDeadlineNanos >= 0;
     }
@@ -288,8 +289,8 @@ final class RegistryState implements NameTable.Outcome {
 
     // ---- conflicts
 
-    /// Sends the process one exit signal, and kills it if it does not end. Before the signal, this does nothing
-    /// that fails in a killed server. Otherwise a process could lose its name without being notified.
+    /// Sends the losing process one exit signal, and kills it if it does not end. No step before the signal can
+    /// fail in a killed server. Otherwise a process could lose its name without being notified.
     @Override
     public void lost(Grant mine, Grant winner) {
         revoke(mine);
@@ -373,7 +374,7 @@ final class RegistryState implements NameTable.Outcome {
         }
     }
 
-    /// Sends changes of the log soon, together with those that follow until then.
+    /// Schedules a flush, so that changes in quick succession are sent in one batch.
     private void scheduleFlush() {
         if (!flushScheduled) {
             flushScheduled = true;
@@ -425,7 +426,7 @@ final class RegistryState implements NameTable.Outcome {
             } else {
                 events.add(
                         Level.ERROR,
-                        "cannot tell other nodes of",
+                        "cannot replicate",
                         entries.getFirst().key,
                         "it is not found on " + cursor.peer.node() + ": " + e.getMessage());
                 cursor.skip(entries.getFirst());
@@ -452,7 +453,7 @@ final class RegistryState implements NameTable.Outcome {
         }
     }
 
-    /// Asks only once, since batches that are already on their way do not fit either.
+    /// Requests the missing changes. It asks only once, because the batches in transit will show the same gap.
     private void resync(Pid server, long version) {
         if (resyncing.add(server)) {
             repairs++;
@@ -523,9 +524,8 @@ final class RegistryState implements NameTable.Outcome {
         }
     }
 
-    /// Whether this server has yet to meet another one, on a node that can be reached: this one may have just
-    /// started, or the node may have been lost for a moment. Until they meet, callers here do not see the other
-    /// server's names.
+    /// Whether a reachable node has a server that this one has not met yet. That happens after a start or a brief
+    /// disconnection. Until they meet, callers here do not see the other server's names.
     private boolean isAboutToMeet(Pid server) {
         return !table.isMet(server) && cluster.nodes().contains(server.node());
     }

@@ -35,15 +35,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What a node knows of a registry, and how its threads read and change it.
+/// One node's replica of a registry, with the methods that read and change it.
 ///
-/// Reads look into the index, without a message. Changes are calls to the server on the node of the process.
-/// Before the caller goes on, this node's server learns what was decided there.
+/// Reads use the index, without a message. Changes are calls to the server on the node of the process. This node's
+/// server applies the result before the call returns, so callers read their own writes.
 public abstract sealed class ReplicatedNames permits UniqueNames, DuplicateNames {
 
     private static final Pid NOBODY = new Pid(new NodeName("nobody", "nowhere.invalid"), 0, 0);
 
-    /// A text of so many characters fits into any message.
+    /// A string of this length fits into any message.
     private static final int SHORT = 256;
 
     private static final char ASCII_MAX = 127;
@@ -70,7 +70,7 @@ public abstract sealed class ReplicatedNames permits UniqueNames, DuplicateNames
     /// The only process that can hold a key, if the keys are unique.
     abstract Optional<Pid> holder(Object key);
 
-    /// What [Node#held] lists for a claim of a process.
+    /// The item that [Node#held] lists for a claim of a process.
     abstract Object held(Object key, Token token);
 
     /// The claim behind an item of [Node#held], if it is one of this registry.
@@ -108,8 +108,8 @@ public abstract sealed class ReplicatedNames permits UniqueNames, DuplicateNames
 
     // ---- changes
 
-    /// Encodes the change of a name, addressed to a dummy pid, so that a key or value that cannot be serialised
-    /// fails at the caller. The other nodes would never hear of such a name, and would grant it again.
+    /// Encodes the change of a name, addressed to a dummy pid, so that a key or value that cannot be serialized
+    /// fails at the caller. The other nodes would never learn of such a name, and would grant it again.
     final void requireSerializable(Object key, Object value) {
         if (isAlwaysSerializable(key) && isAlwaysSerializable(value)) {
             return;
@@ -118,7 +118,8 @@ public abstract sealed class ReplicatedNames permits UniqueNames, DuplicateNames
         node.cast(NOBODY, new RegistryProtocol.Replicate(new LogBatch(NOBODY, 0, 0, false, true, List.of(change))));
     }
 
-    /// Whether any node can be sent it. To encode it only to see that takes as long as to grant the name.
+    /// Whether every node can decode the value. This shortcut avoids a trial encoding, which costs as much as
+    /// granting the name.
     private static boolean isAlwaysSerializable(Object thing) {
         return thing instanceof Integer
                 || thing instanceof Long
@@ -173,7 +174,7 @@ public abstract sealed class ReplicatedNames permits UniqueNames, DuplicateNames
         return updated;
     }
 
-    /// Has this node's server learn what another node has decided, before the caller reads it.
+    /// Applies another node's decision on this node's server, before the caller reads it.
     private void learn(Pid by, List<? extends NameChange> changes) {
         if (!node.isHere(by) && !changes.isEmpty()) {
             node.call(server, new RegistryProtocol.Learn(by, List.copyOf(changes)));

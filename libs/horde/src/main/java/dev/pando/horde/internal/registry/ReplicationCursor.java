@@ -8,7 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// How far one peer has been sent this server's log.
+/// Tracks how much of this server's log one peer has been sent.
 ///
 /// At most [#WINDOW] messages are unconfirmed. Later changes wait in the log, which holds each name once. So a
 /// slow peer needs no memory here, and skips values that were replaced meanwhile.
@@ -24,9 +24,9 @@ final class ReplicationCursor {
     private ListNode last;
     private long version;
     private boolean whole;
-    /// The log's version when it began to be sent as a whole. The peer needs no tombstones from before.
+    /// The log's version when the full sync began. The peer needs no older tombstones.
     private long begun;
-    /// Whether no message has told the peer yet that its copy is complete.
+    /// Whether the peer still has to be notified that its copy is complete.
     private boolean open = true;
 
     /// @param known up to which version the peer has the log
@@ -50,7 +50,7 @@ final class ReplicationCursor {
         }
     }
 
-    /// The peer has confirmed all up to a version.
+    /// Notes that the peer has confirmed all changes up to a version.
     void confirm(long upTo) {
         while (!unconfirmed.isEmpty() && unconfirmed.peek() <= upTo) {
             unconfirmed.remove();
@@ -103,7 +103,7 @@ final class ReplicationCursor {
         unconfirmed.add(to);
     }
 
-    /// Passes over an entry that cannot be sent.
+    /// Skips an entry that is not serializable.
     void skip(LogEntry entry) {
         last = entry;
         if (entry instanceof Grant grant) {
@@ -116,7 +116,7 @@ final class ReplicationCursor {
         return log.digest(skipped);
     }
 
-    /// Must be called before a node leaves the log.
+    /// Must be called before a list node is removed from the log.
     @SuppressWarnings("ReferenceEquality")
     void removing(ListNode node) {
         if (last == node) {

@@ -27,7 +27,7 @@ final class UniqueIndex implements NameIndex {
     private final ConcurrentHashMap<Object, Grant> holders = new ConcurrentHashMap<>();
     /// All claims of the keys that have more than one, oldest first.
     private final Map<Object, List<Grant>> contested = new HashMap<>();
-    /// Claims that processes have hidden as they ended, and that the server has not removed yet.
+    /// Claims that exiting processes have hidden, and that the server has not removed yet.
     private final ConcurrentHashMap<Object, Grant> ending = new ConcurrentHashMap<>();
 
     UniqueIndex(ConflictPolicy policy, Listener listener) {
@@ -97,8 +97,8 @@ final class UniqueIndex implements NameIndex {
     public Optional<Grant> ended(Object key, Pid pid, long stamp) {
         Grant holder = holders.get(key);
         while (holder != null && holder.isClaim(pid, stamp)) {
-            // The server may be replacing the claim at the same time. The order makes sure that a key whose holder is
-            // gone has an ending claim.
+            // The server may be replacing the claim concurrently. This order ensures that a key whose holder has
+            // exited is in `ending`.
             holder.end();
             ending.put(key, holder);
             if (holders.remove(key, holder)) {
@@ -133,7 +133,8 @@ final class UniqueIndex implements NameIndex {
         return winner;
     }
 
-    /// Checks again after adding: if the process ends at the same time, either it or this removes the claim.
+    /// Adds a claim, and then rechecks it. If the process exits concurrently, either the process or this method
+    /// removes the claim.
     private void put(Grant grant) {
         holders.put(grant.key, grant);
         if (grant.hasEnded()) {

@@ -24,7 +24,7 @@ public final class UniqueNames extends ReplicatedNames {
     private final ConflictPolicy policy;
     private final UniqueIndex index;
 
-    /// @param registry what callers know as the registry
+    /// @param registry the public registry object
     public UniqueNames(Cluster cluster, String name, ConflictPolicy policy, Registry registry) {
         super(cluster, name, new Name("pando.registry." + name));
         this.registry = registry;

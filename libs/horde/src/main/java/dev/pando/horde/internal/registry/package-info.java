@@ -14,13 +14,13 @@
 /// - [HolderExited]: the end of a process that held a name
 ///
 /// The replicated data, without processes, messages or time:
-/// - [NameTable]: everything that a server knows; decides what a message changes
+/// - [NameTable]: the replicated state of a server, as a state machine
 /// - [NameLog]: the names of one node, a ring of [ListNode]s; each [LogEntry] is a [Grant] or a [NameTombstone]
 /// - [ReplicationCursor]: how far a peer has this node's log
 /// - [LogBatch], [NameChange]: parts of a log on the wire
 /// - [MetaTable]: values of the registry as a whole
 ///
-/// What callers find:
+/// The index for lookups:
 /// - [NameIndex]: by key, as a [UniqueIndex] or a [DuplicateIndex]
 /// - [NameListeners]: notices of names that come and go
 @NullMarked

@@ -12,8 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Children that other nodes hand over to this one: whether it takes them, and what their former nodes still
-/// claim. Confined to the server's process.
+/// The receiving side of a hand-over: decides whether this node accepts a child, and tracks the claims of the
+/// former owners. Confined to the server's process.
 final class Adoptions {
 
     private final Node node;
@@ -21,9 +21,9 @@ final class Adoptions {
     private final Replica replica;
     private final Peers peers;
     private final Placer placer;
-    /// Who waits to hear whether a child has started here.
+    /// The former owners that wait to learn whether their child has started here.
     private final Map<Payload, Adoption> open = new LinkedHashMap<>();
-    /// What its former node said when it handed a child over, until that claim is known to be over.
+    /// The former owner's record of each adopted child, kept until that claim is known to have ended.
     private final Map<Payload, Entry> former = new LinkedHashMap<>();
 
     /// @param from the server that hands the child over
@@ -50,10 +50,10 @@ final class Adoptions {
                 .isPresent();
         Token token = peers.token(key);
         Claim claim = theirs.claim().handedOver(token);
-        // Another copy has lost to the former claim, and may not know that yet. It would win against this claim.
+        // Another copy has lost to the former claim and may not know that yet. It would beat this new claim.
         boolean contested = replica.hasRivalThatBeats(key, claim);
         if (!handedOver || contested || !hasQuorum || !placer.mayRunHere(theirs.spec())) {
-            refuse(adopt, "does not take it");
+            refuse(adopt, "does not accept it");
             return false;
         }
         open.put(key, new Adoption(adopt.from(), theirs));
@@ -65,12 +65,12 @@ final class Adoptions {
 
     /// Refuses a child that is handed over.
     ///
-    /// @param why what this node does, or does not do
+    /// @param why the reason, as a verb phrase whose subject is this node
     void refuse(Adopt adopt, String why) {
         refuse(new Adoption(adopt.from(), adopt.former()), ExitReason.Other.of(node.name() + " " + why), false);
     }
 
-    /// Says that a child does not run here after all.
+    /// Notifies the former owner that the child does not run here after all.
     ///
     /// @param tried whether it was started and failed
     static void refuse(Adoption adoption, ExitReason reason, boolean tried) {
@@ -82,7 +82,7 @@ final class Adoptions {
                         theirs.id(), theirs.claim().token(), why, tried));
     }
 
-    /// Has the former node give a child up that runs here now.
+    /// Notifies the former owner that the child runs here, so that it gives up its claim.
     void started(Entry running) {
         take(running.key())
                 .ifPresent(adoption -> Self.cast(
@@ -91,7 +91,7 @@ final class Adoptions {
                                 running, adoption.former().claim().token())));
     }
 
-    /// Takes out who waits to hear of a child.
+    /// Removes and returns the pending adoption of a child.
     Optional<Adoption> take(Payload key) {
         return Optional.ofNullable(open.remove(key));
     }
@@ -102,20 +102,21 @@ final class Adoptions {
         former.remove(key);
     }
 
-    /// Whether a node tells of a child what was true before it handed the child over to this one.
+    /// Whether a record from the former owner predates its hand-over of the child to this node.
     ///
-    /// A node repeats news that nobody has confirmed. The older claim would win, and the child would stop here.
-    /// If the child goes on there after all, that is later news.
+    /// A node resends unconfirmed updates. The older claim in such an update would win, and stop the child here.
+    /// If the child really resumes on the former owner, that record has a later version.
     boolean isOutdated(Entry told) {
         return Optional.ofNullable(former.get(told.key()))
                 .filter(theirs -> theirs.claim().equals(told.claim()) && told.version() <= theirs.version())
                 .isPresent();
     }
 
-    /// Whether others may still believe that the former node holds a child: they would not take it from here.
+    /// Whether other nodes may still believe that the former owner holds a child. They would then refuse to adopt
+    /// it from this node.
     ///
-    /// Once it does not, this node tells the others so as well, ahead of what comes next: they may hear it from
-    /// the former node later than that.
+    /// Once the former claim has ended, this node replicates its end before any later message. The former owner's
+    /// own update may reach the others too late.
     boolean isHeldByFormer(Payload key) {
         Optional<Entry> theirs = Optional.ofNullable(former.get(key));
         if (theirs.filter(one -> replica.isOver(key, one.claim())).isPresent()) {

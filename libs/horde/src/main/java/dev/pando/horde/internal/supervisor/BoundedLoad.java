@@ -6,8 +6,8 @@ import dev.pando.horde.Placement;
 import java.util.List;
 import java.util.Optional;
 
-/// The first node in the id's own order that has room (Mirrokni, Thorup and Zadimoghaddam, "Consistent Hashing
-/// with Bounded Loads", 2018). The one with the fewest children always has.
+/// Chooses the first node in the id's hash order that has room (Mirrokni, Thorup and Zadimoghaddam, "Consistent
+/// Hashing with Bounded Loads", 2018). The node with the fewest children always has room.
 public record BoundedLoad(double slack) implements Placement {
 
     public BoundedLoad {

@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
 
-/// Where callers on a node look children up without asking the server. Tells listeners of each change. Only the
-/// server changes it; any thread may read it.
+/// Lets callers on a node look up children without asking the server, and notifies listeners of each change. Only
+/// the server changes it; any thread may read it.
 public final class ChildDirectory {
 
     private final String supervisor;
@@ -36,13 +36,13 @@ public final class ChildDirectory {
         return Optional.ofNullable(entries.get(id));
     }
 
-    /// The node that decides about a child; empty if no living node does.
+    /// The node that owns a child; empty if no living node does.
     public Optional<NodeName> owner(String id) {
         return get(id).filter(entry -> !entry.isLost())
                 .map(entry -> entry.claim().owner());
     }
 
-    /// The process of a child that can be sent to.
+    /// The process of a child, if the child accepts messages.
     public Optional<Pid> process(String id) {
         return get(id).filter(Entry::serves).flatMap(Entry::pid);
     }
@@ -90,7 +90,8 @@ public final class ChildDirectory {
         }
     }
 
-    /// Forgets all children, and tells no listener: the server starts or ends, and the children go on.
+    /// Forgets all children without notifying listeners. Used when the server starts or ends, while the children
+    /// keep running.
     void clear() {
         entries.clear();
         mayEnd.clear();

@@ -19,13 +19,13 @@ import java.util.function.Supplier;
 /// Keeps a starting child from being refused a name by a stale holder. Thread-safe: the server notes where other
 /// copies of a child are, and children call [#taken].
 ///
-/// **Problem.** A registry and the supervisor replicate independently. After a move, a failover or a partition, the
-/// registry may still name an earlier process of the child. A child that gets `Taken` usually exits with `Normal`,
-/// which ends it for good, or runs on without its name.
+/// **Problem.** A registry and the supervisor replicate independently. After a move, a failover or a partition,
+/// the registry may still name an earlier process of the child. A child that gets `Taken` usually exits with
+/// `Normal`, which ends it permanently, or runs on without its name.
 ///
-/// **Approach.** A holder is stale if it has exited, is unreachable, or may be another copy of the child. The claim is
-/// repeated while the holder is stale. If that takes long, the start fails with `NameConflict`, and the supervisor
-/// retries it without counting a crash.
+/// **Approach.** A holder is stale if it has exited, is unreachable, or may be another copy of the child. The
+/// claim is retried while the holder is stale. If that takes long, the start fails with `NameConflict`, and the
+/// supervisor retries it without counting a crash.
 ///
 /// **Invariant.** A starting child gets `Taken` only from a holder that is alive and not known as a copy of it.
 public final class ChildNames {

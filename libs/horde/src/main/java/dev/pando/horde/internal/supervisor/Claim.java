@@ -4,10 +4,10 @@ import dev.pando.core.NodeName;
 import dev.pando.core.Token;
 import dev.pando.core.wire.WireName;
 
-/// A node's claim to own a child. Of several claims all nodes choose the same one, in whatever order they hear
-/// of them.
+/// A node's claim to own a child. All nodes choose the same winner among several claims, in whatever order they
+/// receive them.
 ///
-/// @param token names the claim: who made it, and when
+/// @param token identifies the claim by its node and its time
 /// @param takeOvers how often another node has claimed the child since its first start, because its owner was
 ///     lost
 /// @param origin the token of the last claim that was a start or a take-over; hand-overs since then keep it
@@ -19,13 +19,13 @@ record Claim(Token token, int takeOvers, Token origin) {
         this(token, takeOvers, token);
     }
 
-    /// The claim of the node that the child is handed over to. Against claims of others it counts as old as
-    /// this one. Against this one, until that is given up, it is the younger.
+    /// The claim of the node that adopts the child. Against third claims it counts as old as this claim. Against
+    /// this claim it counts as younger, so it loses until this claim is given up.
     Claim handedOver(Token next) {
         return new Claim(next, takeOvers, origin);
     }
 
-    /// Whether the child came from a node that was there.
+    /// Whether the child was handed over by a living node.
     boolean isHandedOver() {
         return !token.equals(origin);
     }
@@ -38,8 +38,9 @@ record Claim(Token token, int takeOvers, Token origin) {
         return token.incarnation() == incarnation && token.node().equals(node);
     }
 
-    /// Whether this claim wins when two living owners meet: the one with fewer take-overs, else the older one,
-    /// else the one whose node's name, or start, comes first. This is a total order, so all nodes decide alike.
+    /// Whether this claim wins a conflict between two living owners. Fewer take-overs win, then the older claim,
+    /// then the lower node name, then the earlier incarnation. This order is total, so all nodes choose the same
+    /// winner.
     boolean beats(Claim other) {
         if (takeOvers != other.takeOvers) {
             return takeOvers < other.takeOvers;

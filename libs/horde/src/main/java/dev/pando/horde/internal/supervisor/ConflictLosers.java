@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.slf4j.event.Level;
 
-/// Ends the copies of children that have lost to another node's copy, as after a partition. Asks each for its
-/// state first, which [Merges] passes on to the copy that stays. Confined to the server's process.
+/// Ends the local copies of children that have lost a conflict, as after a partition. It first exports the state
+/// of each copy, which [Merges] passes to the winner. Confined to the server's process.
 final class ConflictLosers {
 
     private static final Duration PAUSE = Duration.ofMillis(10);
@@ -33,7 +33,7 @@ final class ConflictLosers {
     /// @param contained states that were merged into this one
     private record Copy(Entry entry, ExitReason reason, List<Ref> contained) {}
 
-    /// @param timeout how long a copy may take to give its state away
+    /// @param timeout how long a copy may take to export its state
     ConflictLosers(Node node, Merges merges, Duration timeout, GroupedLog eventLog) {
         this.node = node;
         this.merges = merges;
@@ -41,11 +41,11 @@ final class ConflictLosers {
         this.eventLog = eventLog;
     }
 
-    /// Ends the process of a child that another node goes on with. That is no failure, and the child is not
+    /// Ends the local process of a child that another node now owns. That is not a failure, and the child is not
     /// restarted.
     ///
     /// @param contained states of other copies that were merged into this one
-    /// @param taken its state, if it was on its way to another node
+    /// @param taken its exported state, if it was being moved
     void add(Entry mine, Pid pid, Entry winner, List<Ref> contained, Optional<Moves.Taken> taken) {
         Claim claim = winner.claim();
         Pid holder = winner.pid()
@@ -74,9 +74,9 @@ final class ConflictLosers {
         return copies.isEmpty();
     }
 
-    /// A process has given its state away, or refuses to.
+    /// Handles a process that has exported its state or refused to.
     ///
-    /// @return whether it was such a copy
+    /// @return whether the process is a losing copy
     boolean suspended(HandOver.Suspended suspended) {
         Pid pid = suspended.server();
         Copy copy = copies.get(pid);
@@ -89,7 +89,7 @@ final class ConflictLosers {
                 end(pid, copy.reason(), copy.entry().spec().shutdown());
                 merges.hold(copy.entry(), suspended.id(), state, copy.contained());
             }
-            // Calls that are open now may be answered soon.
+            // The copy has open calls, which it may answer soon, so try again.
             case HandOver.Outcome.Refused(ExitReason.Overloaded _) ->
                 Self.sendAfter(PAUSE, new SupervisorProtocol.ExportAgain(pid));
             case HandOver.Outcome.Refused(ExitReason reason) -> giveUp(pid, reason);
@@ -103,7 +103,7 @@ final class ConflictLosers {
         }
     }
 
-    /// A copy has taken too long to give its state away.
+    /// Ends a copy that did not export its state in time.
     void overdue(Pid pid) {
         giveUp(pid, new ExitReason.Timeout(timeout));
     }
@@ -118,17 +118,17 @@ final class ConflictLosers {
                     Level.ERROR,
                     Merges.LOST,
                     copy.entry().id(),
-                    "it was not given away: " + reason.describe() + ". " + stays);
+                    "it was not exported: " + reason.describe() + ". " + stays);
             end(pid, copy.reason(), copy.entry().spec().shutdown());
         }
     }
 
-    /// A process has ended by itself.
+    /// Forgets a copy that has exited on its own.
     void ended(Pid pid) {
         copies.remove(pid);
     }
 
-    /// Ends a process that is no child any more. The server does not hear of its end.
+    /// Ends a process that is no longer a child. The server is not notified of its exit.
     static void end(Pid pid, ExitReason reason, Duration shutdown) {
         Self.unlink(pid);
         Self.exit(pid, reason);

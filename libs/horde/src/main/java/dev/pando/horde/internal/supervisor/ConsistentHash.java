@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Highest random weight: the candidate with the highest hash of (node, id) wins (Thaler and Ravishankar,
-/// "Using Name-Based Mappings to Increase Hit Rates", 1998). The hash is part of the protocol: all nodes of a
-/// cluster must agree, whatever their release.
+/// Rendezvous hashing: the candidate with the highest hash of (node, id) wins (Thaler and Ravishankar, "Using
+/// Name-Based Mappings to Increase Hit Rates", 1998). The hash is part of the protocol: all nodes of a cluster
+/// must agree, whatever their release.
 public record ConsistentHash() implements Placement {
 
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
@@ -33,20 +33,20 @@ public record ConsistentHash() implements Placement {
         return heaviest(id, 0, candidates);
     }
 
-    /// The candidate that wins a draw.
+    /// The candidate with the highest weight for a draw.
     static Optional<NodeName> heaviest(String id, long draw, List<Candidate> candidates) {
         return weighed(id, draw, candidates).max(BY_WEIGHT).map(Weighed::node);
     }
 
-    /// The process that wins, in whatever order they are; the same on every node. One that is there
-    /// twice counts once.
+    /// The process with the highest weight. The result is the same on every node, and does not depend on order or
+    /// duplicates.
     public static Optional<Pid> heaviest(String key, Collection<Pid> pids) {
         long hash = fnv1a(key);
         Comparator<Pid> byWeight = Comparator.comparingLong(pid -> weight(hash, pid));
         return pids.stream().max(byWeight.thenComparing(Comparator.naturalOrder()));
     }
 
-    /// The candidates by weight, the one that wins first.
+    /// The candidates by descending weight.
     static Stream<Candidate> inOrder(String id, List<Candidate> candidates) {
         return weighed(id, 0, candidates).sorted(BY_WEIGHT.reversed()).map(Weighed::candidate);
     }

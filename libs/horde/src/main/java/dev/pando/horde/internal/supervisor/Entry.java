@@ -12,14 +12,14 @@ import dev.pando.horde.Child;
 import dev.pando.horde.ChildState;
 import java.util.Optional;
 
-/// The record of one child, which each node has a copy of.
+/// The record of one child. Each node has a copy.
 ///
 /// @param key its id
 /// @param version stamp of the owner's last change; orders the changes under one claim
 /// @param pid absent while the child is not meant to run
-/// @param crashed whether the child failed too often, under this claim or that of its last owner, which is
-///     lost: it starts only on demand
-/// @param handedOver why the last owner handed the child over, if it did and is no node of release 0.1
+/// @param crashed whether the child exceeded its restart intensity, under this claim or that of its lost previous
+///     owner. It then starts only on demand
+/// @param handedOver why the previous owner handed the child over; empty without a hand-over, or from release 0.1
 @WireName("dev.pando.horde.Entry")
 record Entry(
         Payload key,
@@ -35,7 +35,7 @@ record Entry(
         this(key, claim, version, spec, state, pid, state == ChildState.CRASHED, Optional.empty());
     }
 
-    /// The same claim later.
+    /// A later version of the record under the same claim.
     Entry changed(long later, ChildState to, Optional<Pid> process) {
         return new Entry(key, claim, later, spec, to, process, to == ChildState.CRASHED, handedOver);
     }
@@ -44,12 +44,12 @@ record Entry(
         return (String) key.value();
     }
 
-    /// What users see of it.
+    /// The public view of the record.
     Child child() {
         return new Child(id(), claim.owner(), state, pid, claim.takeOvers());
     }
 
-    /// How it came to its owner.
+    /// How the child came to its owner.
     Arrival arrival() {
         Arrival.Cause otherwise = claim.isHandedOver()
                 ? Arrival.Cause.MOVED
@@ -67,12 +67,13 @@ record Entry(
         return spec.restart() == Restart.TEMPORARY;
     }
 
-    /// Whether the child may move without a caller's wish. A temporary one may only if its state goes along.
+    /// Whether the supervisor may move the child on its own initiative. A temporary child moves only with its
+    /// state.
     boolean mayLeave() {
         return !isTemporary() || spec.behaviour() instanceof Handoff;
     }
 
-    /// Whether the child can be sent to.
+    /// Whether the child accepts messages.
     boolean serves() {
         return (state == ChildState.RUNNING || state == ChildState.HANDING_OVER) && pid.isPresent();
     }
@@ -87,7 +88,7 @@ record Entry(
         return claim.isOf(others.owner(), others.token().incarnation());
     }
 
-    /// The same child once its node is lost.
+    /// The record of this child after the loss of its node.
     Entry withoutOwner() {
         return new Entry(key, claim, version, spec, ChildState.LOST_OWNER, Optional.empty(), crashed, handedOver);
     }

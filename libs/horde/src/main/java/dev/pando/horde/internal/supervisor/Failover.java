@@ -16,11 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Claims children that no living node owns, and takes them over from lost nodes. Confined to the server's
-/// process.
+/// Claims orphans, the children that no living node owns, and starts them here. Confined to the server's process.
 final class Failover {
 
-    /// How late the owner's news of a child can be.
+    /// The longest expected delay of an owner's update about a child.
     private static final Duration UPDATE_DELAY_MAX = Duration.ofSeconds(10);
 
     private final Node node;
@@ -29,7 +28,7 @@ final class Failover {
     private final Peers peers;
     private final Placer placer;
     private final LocalChildren children;
-    /// Both are there if the supervisor has a quorum.
+    /// Both are present if the supervisor has a quorum.
     private final Optional<QuorumGuard> guard;
 
     private final Optional<PendingTakeOvers> takeOvers;
@@ -55,9 +54,9 @@ final class Failover {
         this.takeOvers = takeOvers;
     }
 
-    /// Claims a child that nobody owns; the caller has to start it.
+    /// Claims a child that has no owner. The caller must start it.
     ///
-    /// @return `false` if this node may not take a lost child over, or closes: it could not start the child
+    /// @return `false` if this node may not take the child over, or is closing and could not start it
     boolean claim(ChildSpec spec) {
         Payload key = new Payload(spec.id());
         Optional<Entry> lost = records.get(key);
@@ -83,8 +82,8 @@ final class Failover {
                 .orElse(true);
     }
 
-    /// Starts a child that this node has claimed from a lost one; with a quorum, once a majority of the voters
-    /// knows.
+    /// Starts a child that this node has claimed from a lost node. With a quorum, waits until a majority of the
+    /// voters has confirmed the claim.
     void takeOver(Entry orphan) {
         Payload key = orphan.key();
         Entry claimed = records.get(key).orElseThrow();
@@ -96,15 +95,15 @@ final class Failover {
         }
     }
 
-    /// Claims the orphans that placement gives to this node. The others are offered to the nodes
-    /// that placement names, since those may never have heard of them.
+    /// Claims the orphans that the placement assigns to this node. Offers the other orphans to their assigned
+    /// nodes, which may not have their records.
     void claimOrphans() {
         claim(replica.orphans()).forEach(peers::offer);
     }
 
-    /// Claims those of some orphans that placement gives to this node.
+    /// Claims those of the given orphans that the placement assigns to this node.
     ///
-    /// @return the others, by the servers of the nodes that it names
+    /// @return the other orphans, by the servers of their assigned nodes
     Map<Pid, List<Entry>> claim(List<Entry> orphans) {
         Map<Pid, List<Entry>> offers = new LinkedHashMap<>();
         if (!peers.isInformed()) {
@@ -129,15 +128,15 @@ final class Failover {
         return offers;
     }
 
-    /// Whether its owner is there and will go on with it. One that sees too few voters need not do
-    /// so soon.
+    /// Whether the child's owner is reachable and will run it. An owner without a quorum may not do so for a long
+    /// time.
     private boolean isKept(Entry orphan) {
         return orphan.isLost() ? peers.hasOwnerOf(orphan) : records.isMine(orphan);
     }
 
-    /// Another node knows a take-over, if it was asked about one.
+    /// Handles an acknowledgement, if it belongs to a pending take-over.
     ///
-    /// @return whether it was
+    /// @return whether it did
     boolean acked(Token question) {
         Optional<Payload> key = takeOvers.flatMap(one -> one.confirmed(question));
         key.ifPresent(this::startIfApproved);
@@ -159,7 +158,7 @@ final class Failover {
         });
     }
 
-    /// Looks again after take-overs that wait for voters; to be called every second.
+    /// Retries the take-overs that wait for voters. Called every second.
     void askAgain() {
         takeOvers.ifPresent(one -> {
             one.keys().forEach(this::startIfApproved);
@@ -167,8 +166,9 @@ final class Failover {
         });
     }
 
-    /// Forgets orphans that no node is going to claim: temporary children whose node has been lost for long, since
-    /// it may be back with them until then, and children whose owner is there and has not told of them for a while.
+    /// Forgets orphans that no node will claim. A temporary child is forgotten once its node has been lost for a
+    /// long time; until then the node may return with it. Any child is forgotten if its owner is reachable and has
+    /// not reported it for a while.
     ///
     /// @param temporary how long to wait for the node of a temporary child
     void forgetUnclaimed(Duration temporary) {

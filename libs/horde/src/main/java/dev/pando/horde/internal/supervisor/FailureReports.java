@@ -12,13 +12,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// Collects which owners of children are missing, by this node's own view and by the reports of others. A pure
-/// state machine: it is told the time, and what others report.
+/// Tracks which owners of children are unreachable, from this node's view and the reports of other nodes. A pure
+/// state machine: the caller passes in the time and the reports.
 ///
-/// A node releases an owner that it has missed for the quorum's margin. Others may take that owner's children
-/// over once a majority of the voters has released it. As long as the owner sees a majority itself, the two
-/// majorities share a voter, and that one has not released it. So a broken link between two nodes that both see
-/// the others moves nothing.
+/// A node *releases* an owner that has been unreachable from it for the quorum's margin. A failover needs releases
+/// from a majority of the voters. If the owner still sees a majority itself, the two majorities share a voter, and
+/// that voter has not released it. So a broken link between two nodes that both see the others causes no failover.
 final class FailureReports {
 
     private final Quorum quorum;
@@ -26,10 +25,10 @@ final class FailureReports {
     private final Map<Owner, Long> sinceNanos = new LinkedHashMap<>();
     private final Map<NodeName, Report> heard = new TreeMap<>();
 
-    /// What a node says of the owners that it misses.
+    /// One node's report of the owners that it cannot reach.
     ///
-    /// @param missing owners of children that no living node owns; the receiver looks for them as well
-    /// @param released owners that the node has missed for the margin
+    /// @param missing the last owners of orphans; the receiver starts to track them too
+    /// @param released the owners that have been unreachable for the margin
     @WireName("dev.pando.horde.Absences$Statement")
     record Report(List<Owner> missing, List<Owner> released) {
         static final Report NOTHING = new Report(List.of(), List.of());
@@ -40,12 +39,12 @@ final class FailureReports {
         this.self = self;
     }
 
-    /// Takes in the report of another node, in place of its last one.
+    /// Replaces the last report of another node.
     void hear(NodeName node, Report report) {
         heard.put(node, report);
     }
 
-    /// A node is lost: its report counts no longer.
+    /// Discards the report of a lost node.
     void left(NodeName node) {
         heard.remove(node);
     }
@@ -53,7 +52,7 @@ final class FailureReports {
     /// Checks which owners are missing.
     ///
     /// @param orphaned the last owners of children that no living node owns
-    /// @return what to tell the others
+    /// @return the report to send to the other nodes
     Report look(long nowNanos, Set<Owner> orphaned, Predicate<Owner> isThere) {
         Set<Owner> own = new LinkedHashSet<>(orphaned);
         own.removeIf(isThere);

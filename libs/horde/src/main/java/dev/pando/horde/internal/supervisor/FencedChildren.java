@@ -29,20 +29,21 @@ final class FencedChildren {
         this.children = children;
     }
 
-    /// Another copy of a child of this node has run. A temporary child is never restarted.
+    /// Marks a local child as possibly fenced, because another copy of it has run. A temporary child is never
+    /// restarted.
     void suspect(Entry mine) {
         if (mine.spec().behaviour() instanceof DurableServer && !mine.isTemporary()) {
             suspects.add(mine.key());
         }
     }
 
-    /// A server is unreachable, and may take over the children of this node.
+    /// Notes that a server is unreachable, and so may take over the children of this node.
     void unreachable(Pid server) {
         unreachable.put(server.node(), server);
     }
 
-    /// A server has sent all its records. If it is back from a partition, it may have run any child of this node,
-    /// including those of which it has no record any more.
+    /// Called when a server has sent all its records. If it is back from a partition, it may have run any child of
+    /// this node, even one of which it no longer has a record.
     void synced(Pid server) {
         if (server.equals(unreachable.remove(server.node()))) {
             records.mine().forEach(this::suspect);

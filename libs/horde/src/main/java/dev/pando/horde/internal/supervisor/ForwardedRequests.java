@@ -6,22 +6,22 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Requests of other nodes that this one has passed on. If the node that was to answer is lost, the requester
-/// has to be told: it may not know that node. Confined to the server's process.
+/// Requests of other nodes that this node has forwarded. If their target is lost, this node must notify the
+/// requester, which may not know the target. Confined to the server's process.
 final class ForwardedRequests {
 
     private List<Request> recent = new ArrayList<>();
     private List<Request> older = new ArrayList<>();
 
     /// @param requester the server that waits for the child
-    /// @param server the server that is to answer
+    /// @param server the server to which the request was forwarded
     record Request(String id, Pid requester, Pid server) {}
 
     void passed(Request request) {
         recent.add(request);
     }
 
-    /// Removes the requests that a lost server was to answer.
+    /// Removes the requests that were forwarded to a lost server.
     List<Request> lost(Pid server) {
         Predicate<Request> unanswered = request -> request.server().equals(server);
         List<Request> lost = Stream.concat(older.stream(), recent.stream())
@@ -32,7 +32,7 @@ final class ForwardedRequests {
         return lost;
     }
 
-    /// Forgets requests that are two ticks old: the requester has asked again by itself.
+    /// Forgets requests that are two ticks old, because the requester has retried by then.
     void tick() {
         older = recent;
         recent = new ArrayList<>();

@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// Hands the children of this node over to others before it stops, and stops those that are left. Confined to
+/// Hands the children of this node over to other nodes before it stops, and stops the remaining ones. Confined to
 /// the server's process.
 final class GracefulShutdown {
 
@@ -33,7 +33,7 @@ final class GracefulShutdown {
     private final Moves moves;
     private final Merges merges;
     private final ConflictLosers losers;
-    /// Who waits until the children have gone.
+    /// The callers that wait for the drain to finish.
     private final List<From<Integer>> waiting = new ArrayList<>();
 
     GracefulShutdown(
@@ -55,9 +55,9 @@ final class GracefulShutdown {
         this.losers = losers;
     }
 
-    /// Has all children move to other nodes.
+    /// Starts to move all children to other nodes.
     ///
-    /// @param from is told how many are left in the end
+    /// @param from receives the number of children that are left at the end
     void begin(From<Integer> from) {
         waiting.add(from);
         peers.leave();
@@ -89,7 +89,7 @@ final class GracefulShutdown {
         return Optional.empty();
     }
 
-    /// Answers once nothing more can go elsewhere; to be called whenever something has.
+    /// Answers the waiting callers once no further child or state can move.
     void answerIfDone() {
         if (!waiting.isEmpty() && moves.isIdle() && losers.isIdle() && !merges.isWaiting()) {
             List<Entry> left = records.mine();
@@ -112,11 +112,11 @@ final class GracefulShutdown {
                             node,
                             GroupedLog.count(left, "child", "children"),
                             supervisor,
-                            isLast ? "no other node goes on" : "no other node has taken them");
+                            isLast ? "no other node keeps running" : "no other node has taken them");
         }
     }
 
-    /// Stops the children that are left. Those that are temporary are over with that.
+    /// Stops the remaining children. Temporary children end permanently.
     void stopChildren() {
         confirmRecords();
         if (merges.count() > 0) {
@@ -134,8 +134,8 @@ final class GracefulShutdown {
         peers.flush();
     }
 
-    /// Tells the peers what has changed, and has one of them confirm it: a child that nobody else
-    /// knows would be lost with this node.
+    /// Replicates the last changes and waits for one peer to confirm them. A child whose record only this node has
+    /// would be lost with it.
     private void confirmRecords() {
         peers.flush();
         long deadline = node.host().clock().nanos() + CONFIRM_TIMEOUT.toNanos();
@@ -146,14 +146,14 @@ final class GracefulShutdown {
                 Self.call(server, new SupervisorProtocol.CatchUp(), Duration.ofNanos(Math.max(0, left)));
                 return;
             } catch (ExitException e) {
-                // A peer whose end has been heard of is not asked; this one's may still have been under way.
+                // Peers known to have ended are not asked, but the `Down` of this one may still be in transit.
                 if (!(e.reason() instanceof ExitReason.NoProcess || e.reason() instanceof ExitReason.NoConnection)) {
                     silent = Optional.of(e.reason());
                 }
             }
         }
         silent.ifPresent(reason -> log.warn(
-                "{} stops, and no other node has confirmed what became of its children of supervisor '{}' last: {}",
+                "{} stops, and no other node has confirmed the last changes of its children of supervisor '{}': {}",
                 node,
                 supervisor,
                 reason.describe()));

@@ -16,30 +16,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// Asks children of this node to end when they have had nothing to do for a while. Confined to the server's process.
+/// Passivates the idle children of this node. Confined to the server's process.
 ///
-/// It looks at each child several times in that while, which does not wake the child. Between two looks each child
-/// waits in a queue, so that a look at the next ones costs nothing for all others. A child whose number of handled
-/// messages has not changed for the whole time is asked to end. It decides itself, see [Passivation].
+/// It checks each child several times per idle timeout, without waking the child. Children wait in a queue by due
+/// time, so a check touches only those that are due. A child whose count of handled messages has not changed for
+/// the whole timeout is asked to end. The child itself decides, see [Passivation].
 final class IdleChildren {
 
     private static final int CHECKS_PER_TIMEOUT = 4;
     private static final Duration PAUSE_MIN = Duration.ofMillis(5);
 
-    /// Time to look at the next children.
+    /// Triggers the check of the children that are due.
     record Due() implements Notice {}
 
     private final Node node;
     private final RecordStore records;
     private final ChildDirectory directory;
     private final long afterNanos;
-    /// In the order in which they are due.
+    /// Ordered by due time.
     private final Deque<IdleCheck> looks = new ArrayDeque<>();
     /// Children that have not answered yet.
     private final Map<Pid, IdleCheck> asked = new LinkedHashMap<>();
-    /// Children that end, and until when they may take.
+    /// The children that are passivating, with their shutdown deadlines.
     private final Map<Pid, Long> ending = new LinkedHashMap<>();
-    /// Whether a [Due] is under way.
+    /// Whether a [Due] is scheduled.
     private boolean waiting;
 
     private static final class IdleCheck {
@@ -55,7 +55,7 @@ final class IdleChildren {
         }
     }
 
-    /// @param after zero to let children live
+    /// @param after the idle timeout; zero disables passivation
     IdleChildren(Node node, RecordStore records, ChildDirectory directory, Duration after) {
         this.node = node;
         this.records = records;
@@ -67,14 +67,14 @@ final class IdleChildren {
         return node.host().clock().nanos();
     }
 
-    /// A child serves from now on.
+    /// Starts to track a running child.
     void watch(Payload key, Pid pid) {
         if (afterNanos > 0) {
             later(new IdleCheck(key, pid), now());
         }
     }
 
-    /// Looks at a child again after a pause, which is the same for all: so the queue stays in order.
+    /// Schedules the next check of a child. The interval is constant, so the queue stays sorted.
     private void later(IdleCheck child, long now) {
         child.dueNanos = now + afterNanos / CHECKS_PER_TIMEOUT;
         looks.addLast(child);
@@ -89,7 +89,7 @@ final class IdleChildren {
         }
     }
 
-    /// Looks at the children that are due.
+    /// Checks the children that are due.
     void look() {
         waiting = false;
         long now = now();
@@ -117,15 +117,15 @@ final class IdleChildren {
         }
     }
 
-    /// Whether a child is to go on though nobody calls it: it moves, a caller has not heard of it yet, or a copy of
-    /// it is about to leave its state.
+    /// Whether an idle child must keep running: it is moving, a caller still waits for its pid, or a losing copy
+    /// is about to send its state.
     private boolean isNeeded(Entry entry) {
         return entry.state() != ChildState.RUNNING
                 || !records.mayKnow(Self.pid(), entry)
                 || records.isContested(entry.key());
     }
 
-    /// A child ends, or goes on.
+    /// Handles a child's answer to the request to passivate.
     void answered(Passivation.Answer answer) {
         Optional.ofNullable(asked.remove(answer.server())).ifPresent(child -> {
             long now = now();
@@ -158,12 +158,12 @@ final class IdleChildren {
         return asked.containsKey(pid) || ending.containsKey(pid);
     }
 
-    /// Whether a child ends since it has nothing to do.
+    /// Whether a child is passivating.
     boolean isEnding(Pid pid) {
         return ending.containsKey(pid);
     }
 
-    /// A process is no child any more.
+    /// Forgets a process that is no longer a child.
     void forget(Pid pid) {
         asked.remove(pid);
         ending.remove(pid);

@@ -25,11 +25,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
-/// Starts, restarts and stops the children that this node owns, and tells those who wait for them. Confined to
-/// the server's process.
+/// Starts, restarts and stops the children that this node owns, and answers the callers that wait for them.
+/// Confined to the server's process.
 final class LocalChildren {
 
-    /// How long a child backs off at most after a failed start or an external cause, while a caller waits for it.
+    /// The maximum back-off after a failed start or an external cause while a caller waits for the child.
     private static final Duration DELAY_ON_DEMAND = Duration.ofSeconds(1);
 
     private final Node node;
@@ -46,17 +46,17 @@ final class LocalChildren {
     private final Map<Pid, Payload> processes = new LinkedHashMap<>();
     private final Map<Payload, Local> locals = new LinkedHashMap<>();
 
-    /// What only the owner knows of a child.
+    /// The data of a child that is not replicated.
     private static final class Local {
         final RestartHistory restarts;
         /// Servers that wait for it to run.
         final Set<Pid> requesters = new LinkedHashSet<>(2);
-        /// The requester that had it started.
+        /// The requester whose request started the child.
         Optional<Pid> starter = Optional.empty();
         final List<From<Terminated>> terminators = new ArrayList<>();
-        /// What it starts with.
+        /// The state that the child starts with.
         Optional<Inheritance> inheritance = Optional.empty();
-        /// States that are part of the one it starts with, see [Merges].
+        /// The ids of the states that were merged into its initial state, see [Merges].
         List<Ref> merged = List.of();
         /// Whether it has run before, here or on another node.
         boolean hasRun;
@@ -120,7 +120,7 @@ final class LocalChildren {
         local(key).hasRun = hasRun;
     }
 
-    /// Has a server wait for a child that does not run yet.
+    /// Registers a server that waits for a child to run.
     void await(Payload key, Pid requester) {
         Local local = local(key);
         local.requesters.add(requester);
@@ -141,8 +141,8 @@ final class LocalChildren {
         });
     }
 
-    /// Starts a child that this node has taken over. One that crashed too often starts only on demand, so that it
-    /// does not crash its way through the nodes.
+    /// Starts a child that this node has taken over. A child that crashed too often starts only on demand, so that
+    /// it does not crash on one node after another.
     void startTakenOver(Entry orphan) {
         Payload key = orphan.key();
         names.copyOn(orphan.id(), orphan.claim().owner());
@@ -153,14 +153,14 @@ final class LocalChildren {
         }
     }
 
-    /// As [#await], for the server that has the child started.
+    /// As [#await], for the server whose request starts the child.
     void awaitStart(Payload key, Pid requester) {
         await(key, requester);
         local(key).starter = Optional.of(requester);
     }
 
-    /// Starts a child that nobody has run before. The requester's node is the first to be told, and so the
-    /// second to know the child; a requester of this node needs another one.
+    /// Starts a new child. A second node must know its record before callers get the pid. A remote requester's
+    /// node serves as that second node; for a local requester, a peer is asked.
     void startNew(Payload key, Pid requester) {
         Entry claimed = records.get(key).orElseThrow();
         Token claim = claimed.claim().token();
@@ -224,12 +224,12 @@ final class LocalChildren {
         moves.wantIfLeaving(running);
     }
 
-    /// A child goes on that was about to move.
+    /// Resumes a child whose move has failed.
     void resume(Entry entry, Pid pid) {
         answer(records.change(entry, ChildState.RUNNING, Optional.of(pid)));
     }
 
-    /// Another node knows a child that was claimed here.
+    /// Makes a child visible to callers, once another node has confirmed its record.
     private void reveal(Payload key, Token claim) {
         records.get(key)
                 .filter(entry -> entry.claim().token().equals(claim) && entry.serves())
@@ -239,8 +239,8 @@ final class LocalChildren {
                 });
     }
 
-    /// Tells servers that wait for a child that it runs, before the news do: those would not say who has
-    /// started it.
+    /// Notifies the waiting servers that a child runs. This must precede the regular update, which does not say
+    /// which request started the child.
     private void answer(Entry running) {
         Local local = local(running.key());
         for (Pid requester : List.copyOf(local.requesters)) {
@@ -255,8 +255,8 @@ final class LocalChildren {
         settle(running);
     }
 
-    /// Answers callers that wait for a child, wherever it runs, if it is known to run now; and passes on what
-    /// copies of it have left.
+    /// If a child is known to run on any node, answers its waiting callers and sends it the states of losing
+    /// copies.
     void settle(Entry entry) {
         merges.settle(entry.key());
         if (pending.isOpen(entry.id())) {
@@ -270,14 +270,14 @@ final class LocalChildren {
         return Optional.ofNullable(processes.get(process));
     }
 
-    /// Notes that a process is no child any more.
+    /// Forgets a process that is no longer a child.
     private @Nullable Payload release(Pid pid) {
         merges.forget(pid);
         idle.forget(pid);
         return processes.remove(pid);
     }
 
-    /// A process has ended.
+    /// Handles the exit of a process.
     ///
     /// @return whether it was a child
     boolean ended(Pid pid, ExitReason reason) {
@@ -298,8 +298,8 @@ final class LocalChildren {
         return true;
     }
 
-    /// A child has ended because it had nothing to do. It starts again when somebody asks for it, and at once if a
-    /// state that a copy has left waits for it.
+    /// Handles a passivated child. It starts again on the next request, or at once if the state of a losing copy
+    /// waits for it.
     void passivated(Entry entry) {
         if (merges.isWaiting(entry.key())) {
             launch(entry.key());
@@ -314,7 +314,7 @@ final class LocalChildren {
         }
     }
 
-    /// A child has decided to passivate. Requests for it wait for its successor from now on.
+    /// Notes that a child has decided to passivate. From now on, requests for it wait for its successor.
     void passivating(Payload key) {
         records.mine(key)
                 .filter(entry -> entry.state() == ChildState.RUNNING)
@@ -326,7 +326,7 @@ final class LocalChildren {
         stop(entry, entry.pid().orElseThrow(), StopReasons.RELOAD);
     }
 
-    /// Whether a child stops for a reload or for passivation, and not for good.
+    /// Whether a child stops for a reload or for passivation, and not permanently.
     boolean mayRestart(Entry entry) {
         return entry.state() == ChildState.STOPPING && !isTerminated(entry.key());
     }
@@ -358,7 +358,7 @@ final class LocalChildren {
                 } else if (RestartHistory.isExternal(reason) && !entry.isTemporary()) {
                     retryAfter(local(key).restarts.delayAfterExternalExit(now()), entry, reason);
                 } else if (!entry.spec().restart().after(reason)) {
-                    // Its work is done and cannot be lost any more.
+                    // The child has finished its work, so losing its record would do no harm.
                     records.waiveAck(entry);
                     end(key);
                 } else if (local(key).restarts.failed(now())) {
@@ -370,8 +370,8 @@ final class LocalChildren {
         }
     }
 
-    /// The child has lost a name of its own to another process. That is a copy of itself, as a rule, whose
-    /// claim this server is about to hear of. If that copy ends, this one is needed.
+    /// Handles a child that has lost one of its names to another process. That is usually another copy of the
+    /// child, whose claim this server is about to receive. This copy is still needed if the other one ends.
     private void lostAName(Entry entry, ExitReason.NameConflict conflict) {
         if (entry.isTemporary()) {
             withdraw(entry.key());
@@ -381,19 +381,19 @@ final class LocalChildren {
         }
     }
 
-    /// A first start that fails is the caller's business; any later one is tried again, since a
-    /// record is never forgotten.
+    /// Handles a failed start. A first start fails the caller's request. Any later start is retried, because the
+    /// supervisor never drops the record of a child that has run.
     private void notStarted(Entry entry, ExitReason reason) {
         Payload key = entry.key();
         Local local = local(key);
         Optional<Adoptions.Adoption> adoption = adoptions.take(key);
         if (local.hasRun && reason instanceof ExitReason.Normal) {
-            // It has nothing to do, and is left alone, as by a `Supervisor`.
+            // The child has nothing to do and is not restarted, as under a `Supervisor`.
             end(key);
             refuse(local, entry, reason);
         } else if (adoption.isPresent()) {
             withdraw(key);
-            // Until its node says otherwise it is where it was.
+            // Assume that the child is still on its former owner, until that node reports otherwise.
             records.hear(adoption.get().former()).flatMap(Replica.Change::after).ifPresent(this::settle);
             Adoptions.refuse(adoption.get(), reason, true);
         } else if (!local.hasRun) {
@@ -441,10 +441,10 @@ final class LocalChildren {
     private Entry launchLater(Entry entry, Duration delay, ExitReason reason) {
         Entry waiting = records.change(entry, ChildState.PENDING, Optional.empty());
         long jitter = node.host().entropy().random().nextLong(delay.toNanos() / 4 + 1);
-        // Its name is held by a copy of it: one of the two is about to end.
+        // Another copy holds its name, and one of the two is about to end.
         eventLog.add(
                 reason instanceof ExitReason.NameConflict ? Level.DEBUG : Level.WARN,
-                "tries again in a moment to start",
+                "will retry to start",
                 entry.id(),
                 reason.describe());
         Self.sendAfter(delay.plusNanos(jitter), new SupervisorProtocol.Retry(entry.id(), waiting.version()));
@@ -460,7 +460,7 @@ final class LocalChildren {
 
     // ---- children that end for good, or go on elsewhere
 
-    /// Stops a child of this node, or one that nobody owns, for good.
+    /// Permanently stops a child of this node, or an orphan.
     void terminate(Entry entry, From<Terminated> from) {
         local(entry.key()).terminators.add(from);
         Optional<Pid> pid = entry.pid();
@@ -476,7 +476,7 @@ final class LocalChildren {
         answerTerminators(records.end(key));
     }
 
-    /// Gives up a claim that came to nothing; another node may well run the child.
+    /// Withdraws a claim whose start has failed. Another node may be running the child.
     private void withdraw(Payload key) {
         answerTerminators(records.withdraw(key));
     }
@@ -484,12 +484,13 @@ final class LocalChildren {
     private void answerTerminators(Tombstone end) {
         Local local = forget(end.key());
         if (local != null && !local.terminators.isEmpty()) {
-            // Otherwise the loss of this node could undo what the caller has been told.
+            // Answer only after a peer has confirmed the end. Otherwise the loss of this node could bring the
+            // child back.
             records.whenKnown(end, () -> local.terminators.forEach(from -> from.reply(Terminated.DONE)));
         }
     }
 
-    /// Another node has ended a child of this one.
+    /// Stops a local child that another node has terminated.
     void endedElsewhere(Entry mine) {
         Local local = forget(mine.key());
         if (local != null) {
@@ -502,13 +503,13 @@ final class LocalChildren {
         });
     }
 
-    /// Another node's claim of a child has won.
+    /// Gives up a child because another node's claim has won.
     void lost(Entry mine) {
-        // Its state is still with the node that has handed it over.
+        // The node that handed the child over still has its state.
         adoptions
                 .take(mine.key())
                 .ifPresent(adoption -> Adoptions.refuse(
-                        adoption, ExitReason.Other.of(node.name() + " has heard of another copy"), false));
+                        adoption, ExitReason.Other.of(node.name() + " has learned of another copy"), false));
         Local local = forget(mine.key());
         if (local != null) {
             local.terminators.forEach(from -> from.reply(Terminated.ELSEWHERE));
@@ -516,7 +517,7 @@ final class LocalChildren {
         mine.pid().ifPresent(this::release);
     }
 
-    /// Another node has taken a child over.
+    /// Forgets a child that another node has adopted.
     ///
     /// @return the servers that wait for it to run
     Set<Pid> moved(Entry mine) {
@@ -552,7 +553,7 @@ final class LocalChildren {
         }
     }
 
-    /// Stops the processes of all children at once. Kills those that take longer than they may.
+    /// Stops the processes of all children concurrently. Kills those that exceed their shutdown timeout.
     void stopProcesses() {
         Map<Ref, Pid> stopping = new LinkedHashMap<>();
         Duration longest = Duration.ZERO;

@@ -25,13 +25,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.event.Level;
 
-/// Takes the states of copies that have lost to the copy that stays, and merges them there. Confined to the
-/// server's process.
+/// Delivers the states of losing copies to the winning copy, which merges them. Confined to the server's process.
 ///
-/// The node of such a copy holds its state until the node that runs the child has confirmed the merge. If that
-/// node loses the child first, the state goes to the node that runs it next. So a state can arrive twice. Each
-/// has an id, and the child's node remembers which states its process has merged. This list goes along when the
-/// child changes nodes.
+/// Delivery is at-least-once. The loser's node holds the state until the winner's node confirms the merge. If that
+/// node loses the child first, the state goes to the next owner. To drop duplicates, each state has an id, and the
+/// winner's node remembers the ids that its process has merged. This list moves with the child.
 final class Merges {
 
     /// Begins the log line about a state that is lost.
@@ -45,7 +43,7 @@ final class Merges {
     private final GroupedLog eventLog;
     private final IdleChildren idle;
     private final Map<Payload, List<Held>> held = new LinkedHashMap<>();
-    /// What each child of this node has merged, by its process.
+    /// The ids of the states that each local process has merged.
     private final Map<Pid, Set<Ref>> merged = new LinkedHashMap<>();
 
     private static final class Held {
@@ -78,7 +76,7 @@ final class Merges {
 
     // ---- what this node has to pass on
 
-    /// Holds the state of a copy until the one that stays has merged it.
+    /// Holds the state of a losing copy until the winner has merged it.
     ///
     /// @param contained other states that were merged into it
     void hold(Entry copy, Ref id, Exported state, List<Ref> contained) {
@@ -102,7 +100,7 @@ final class Merges {
         return held.values().stream().mapToInt(List::size).sum();
     }
 
-    /// Passes the states for a child on, if it runs now.
+    /// Delivers the waiting states to a child, if it is running.
     void settle(Payload key) {
         List<Held> states = held.get(key);
         if (states == null) {
@@ -117,7 +115,7 @@ final class Merges {
         }
     }
 
-    /// @return whether it need not be held any longer
+    /// @return whether the state no longer has to be held
     private boolean pass(Held one, Entry running) {
         Pid pid = running.pid().orElseThrow();
         if (idle.mayEnd(pid)) {
@@ -143,13 +141,13 @@ final class Merges {
                     Level.ERROR,
                     LOST,
                     running.id(),
-                    "its state cannot travel to " + pid.node() + ", where the child goes on without it: "
+                    "its state cannot be sent to " + pid.node() + ", where the child goes on without it: "
                             + e.getMessage());
             return true;
         }
     }
 
-    /// Another node has merged a state.
+    /// Drops a state that another node has merged.
     void confirmed(Merged answer) {
         Payload key = new Payload(answer.id());
         List<Held> states = held.get(key);
@@ -158,15 +156,14 @@ final class Merges {
         }
     }
 
-    /// A server is lost: states that were sent to it are sent again.
+    /// Resends the states that were sent to a lost server.
     void lost(Pid server) {
         held.values()
                 .forEach(states -> states.forEach(one -> one.sentFor =
                         one.sentFor.filter(entry -> !entry.claim().isOf(server.node(), server.incarnation()))));
     }
 
-    /// Passes on what can be passed on now, and gives up what has waited for too long; to be called every
-    /// second.
+    /// Delivers the states that can be delivered, and drops those that have waited too long. Called every second.
     ///
     /// @return children to start again: they were passivated, or crashed too often, before the state of a copy
     ///     arrived
@@ -194,8 +191,8 @@ final class Merges {
 
     // ---- what is merged here
 
-    /// Merges a state into a child of this node. If the child does not run here now, nothing is confirmed: the
-    /// sender will hear where it runs, and sends the state there.
+    /// Merges a state into a child of this node. If the child does not run here, no confirmation is sent. The
+    /// sender will learn where the child runs, and send the state there.
     void receive(Merge merge) {
         Payload key = new Payload(merge.id());
         Optional<Entry> known = replica.get(key);
@@ -238,7 +235,7 @@ final class Merges {
         return List.copyOf(merged.getOrDefault(pid, Set.of()));
     }
 
-    /// A process is no child any more.
+    /// Forgets a process that is no longer a child.
     void forget(Pid pid) {
         merged.remove(pid);
     }

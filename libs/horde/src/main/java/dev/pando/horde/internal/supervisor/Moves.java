@@ -35,25 +35,25 @@ import org.slf4j.event.Level;
 
 /// Hands children of this node over to other nodes. Confined to the server's process.
 ///
-/// 1. A child whose behaviour is a [Handoff] is suspended, and its state is taken. Any other child is stopped.
-/// 2. The other node claims the child, starts it, and says so.
+/// 1. A child whose behaviour is a [Handoff] is suspended, and its state is exported. Any other child is stopped.
+/// 2. The other node claims the child, starts it, and confirms that.
 /// 3. This node gives up its claim and the process.
 ///
-/// If the other node refuses or does not answer, the child goes on here. A node that stops asks the next node
-/// instead, with the same state. It gives up the state only if no node can go on with it.
+/// If the other node refuses or does not answer, the child resumes here. A node that is shutting down offers the
+/// same state to the next node instead. It drops the state only if no node accepts it.
 ///
-/// The older claim counts until it is given up. If both nodes run the child after all, because the answer was
-/// lost, the copy here wins, as after a partition.
+/// **Invariant.** The older claim wins until it is given up. If the confirmation is lost and both nodes run the
+/// child, the copy on this node wins, as after a partition.
 final class Moves {
 
     private static final String LOST = "has lost the state of";
     private static final int PARALLEL = 256;
     private static final Duration PAUSE = Duration.ofMillis(10);
-    /// The pauses between asking all nodes and asking them again.
+    /// The back-off between two rounds of offering a child to all nodes.
     private static final BackOff ROUND = new BackOff(Duration.ofMillis(50), Duration.ofSeconds(1));
     private static final int ROUNDS_MAX = 8;
 
-    /// What moves need of the server.
+    /// The operations of the server that moves need.
     interface Context {
 
         Optional<Entry> mine(Payload key);
@@ -61,13 +61,13 @@ final class Moves {
         /// Changes the record of a child.
         Entry change(Entry entry, ChildState state, Optional<Pid> pid);
 
-        /// Whether other nodes may believe that a child still belongs to the node that it came from. They would
-        /// not take it from here.
+        /// Whether other nodes may believe that a child still belongs to its previous owner. They would then
+        /// refuse to adopt it from this node.
         boolean isHeldByFormer(Entry entry);
 
         /// The node for a child, if that is another one.
         ///
-        /// @param without nodes that are not to be chosen
+        /// @param without the nodes to exclude
         Optional<NodeName> elsewhere(ChildSpec spec, Set<NodeName> without);
 
         Optional<Pid> server(NodeName node);
@@ -75,16 +75,16 @@ final class Moves {
         /// Which states a process has merged, see [Merges].
         List<Ref> mergedBy(Pid pid);
 
-        /// Tells the peers what has changed.
+        /// Replicates pending changes to the peers now.
         void flush();
 
-        /// Another node runs the child now: this one gives it up.
+        /// Gives up a child that another node has adopted.
         void moved(Entry former, Entry now);
 
-        /// The child goes on here.
+        /// Resumes or restarts the child on this node.
         ///
-        /// @param pid its process, if that lives
-        /// @param inheritance what it starts with otherwise
+        /// @param pid its process, if that is alive
+        /// @param inheritance the state to restart it with otherwise
         void stays(Entry entry, Optional<Pid> pid, Optional<Inheritance> inheritance);
 
         boolean isLeaving();
@@ -100,7 +100,7 @@ final class Moves {
     private final Map<Payload, Move> open = new LinkedHashMap<>();
     private final Deque<Wish> queue = new ArrayDeque<>();
     private final Set<Payload> queued = new LinkedHashSet<>();
-    /// Moves of children that came here a moment ago and cannot go on yet, see [Context#isHeldByFormer].
+    /// Moves that must wait because the child has only just arrived here, see [Context#isHeldByFormer].
     private final Map<Payload, Wish> early = new LinkedHashMap<>();
     private final Map<Payload, List<Runnable>> afterwards = new LinkedHashMap<>();
     private long steps;
@@ -110,7 +110,7 @@ final class Moves {
     private enum Phase {
         /// The child is asked for its state, and then handles no more messages.
         SUSPENDING,
-        /// The child ends here first: it has no state that could go along.
+        /// The child stops here first, because it has no state to move.
         STOPPING,
         /// The other node is asked to start it.
         ADOPTING
@@ -122,15 +122,15 @@ final class Moves {
         final Optional<Pid> pid;
         final Arrival.Cause cause;
         final Ref suspension;
-        /// The server that is to take it.
+        /// The server that is asked to adopt the child.
         Pid target;
-        /// Nodes that have refused it since all were asked anew.
+        /// The nodes that have refused the child in this round.
         final Set<NodeName> refusedBy = new HashSet<>();
         /// Nodes on which it did not start.
         final Set<NodeName> failedOn = new HashSet<>();
         int rounds;
         Phase phase;
-        /// Names the phase, so that messages of an earlier one are known to be late.
+        /// Identifies the current phase, so that late messages from an earlier phase are ignored.
         long step;
         Optional<Inheritance> inheritance = Optional.empty();
         /// Whether its process has ended meanwhile.
@@ -156,14 +156,14 @@ final class Moves {
 
     /// Queues a child for its move.
     ///
-    /// @param to empty to have placement choose the node
+    /// @param to the target node; empty to let the placement choose
     void want(Payload key, Optional<NodeName> to) {
         if (!open.containsKey(key) && queued.add(key)) {
             queue.add(new Wish(key, to));
         }
     }
 
-    /// Has a child moved if this node leaves, and the child may go on elsewhere.
+    /// Queues a child for a move if this node is draining and the child may move.
     void wantIfLeaving(Entry entry) {
         if (context.isLeaving() && entry.mayLeave()) {
             want(entry.key(), Optional.empty());
@@ -171,7 +171,7 @@ final class Moves {
         }
     }
 
-    /// Begins the next moves, up to the number that may be under way at once.
+    /// Begins the next moves, up to the limit of concurrent moves.
     void advance() {
         while (open.size() < PARALLEL && !queue.isEmpty()) {
             Wish wish = queue.remove();
@@ -187,7 +187,7 @@ final class Moves {
         }
     }
 
-    /// Tries again to move children that could not go on yet; to be called when there is news.
+    /// Retries the moves that had to wait. Called after each update from a peer.
     void advanceEarly() {
         if (!early.isEmpty()) {
             queue.addAll(early.values());
@@ -204,7 +204,7 @@ final class Moves {
         return open.containsKey(key);
     }
 
-    /// Runs something once a child is not on its way any more.
+    /// Runs an action once a child is no longer moving.
     void afterwards(Payload key, Runnable what) {
         if (open.containsKey(key) || queued.contains(key)) {
             afterwards.computeIfAbsent(key, _ -> new ArrayList<>()).add(what);
@@ -261,7 +261,7 @@ final class Moves {
         Self.sendAfter(spec.shutdown(), new SupervisorProtocol.Overdue(pid));
     }
 
-    /// What runs, and what waits to be started again.
+    /// Whether a child can move: it is running, or waits for a restart.
     private static boolean isMovable(ChildState state) {
         return state == ChildState.RUNNING || state == ChildState.PENDING;
     }
@@ -270,7 +270,7 @@ final class Moves {
         HandOver.suspend(node, pid, move.suspension, Self.pid());
     }
 
-    /// A child of this node has given its state away, or refuses to.
+    /// Handles a local child that has exported its state or refused to.
     void suspended(Payload key, Ref suspension, HandOver.Outcome outcome) {
         Move move = open.get(key);
         if (move == null || move.phase != Phase.SUSPENDING || !move.suspension.equals(suspension)) {
@@ -278,7 +278,7 @@ final class Moves {
         }
         switch (outcome) {
             case HandOver.Outcome.Taken(Exported exported) -> adopt(move, new Inheritance.Of(exported));
-            // Calls that are open now may be answered soon.
+            // The child has open calls, which it may answer soon, so try again.
             case HandOver.Outcome.Refused(ExitReason.Overloaded _) ->
                 Self.sendAfter(PAUSE, new SupervisorProtocol.SuspendAgain((String) key.value(), move.step));
             case HandOver.Outcome.Refused(ExitReason reason) when context.isLeaving() -> stopWithoutState(move, reason);
@@ -301,10 +301,10 @@ final class Moves {
         }
     }
 
-    /// The process of a child has ended. If that was not for its move, the move is over: the child is treated
-    /// as any other that has ended, and the caller then calls [#done].
+    /// Handles the exit of a child's process. An exit that the move did not cause aborts the move. The caller then
+    /// treats it like any other exit, and calls [#done].
     ///
-    /// @return whether the move goes on
+    /// @return whether the move continues
     boolean ended(Payload key, ExitReason reason) {
         Move move = open.get(key);
         if (move == null) {
@@ -327,13 +327,13 @@ final class Moves {
         return goesOn;
     }
 
-    /// Whether a child ended since its work is done, and not since it was told to stop.
+    /// Whether a child exited because it had finished its work, and not because it was stopped.
     private static boolean hasFinished(ChildSpec spec, ExitReason reason) {
         return reason instanceof ExitReason.Normal && !spec.restart().after(reason);
     }
 
-    /// Runs what waited for the end of a move, and begins the next moves. If the child is queued again, its
-    /// move is not over.
+    /// Runs the actions that waited for a move, and begins the next moves. If the child is queued again, its move
+    /// is not over.
     void done(Payload key) {
         if (!queued.contains(key)) {
             over(key);
@@ -358,7 +358,7 @@ final class Moves {
             refused(move, new ExitReason.NoConnection(move.target.node()));
             return;
         }
-        // Nothing that was said of the claim before may come after this.
+        // Flush first, so that no earlier update about the claim arrives after this message.
         context.flush();
         try {
             Self.cast(
@@ -374,8 +374,8 @@ final class Moves {
         }
     }
 
-    /// Which states the child has merged when it starts there, the one that goes along included: if another
-    /// copy of the child wins meanwhile, this node sends it that state as well.
+    /// The ids of the states that the child contains when it starts on the target, including the exported one. If
+    /// another copy wins meanwhile, this node also sends it the exported state.
     private List<Ref> merged(Move move) {
         List<Ref> merged = new ArrayList<>();
         if (hasState(move)) {
@@ -385,7 +385,7 @@ final class Moves {
         return merged;
     }
 
-    /// The state of a child that has been taken for its move.
+    /// The state of a child that was exported for its move.
     record Taken(Ref id, Exported state) {}
 
     Optional<Taken> taken(Payload key) {
@@ -423,8 +423,8 @@ final class Moves {
         }
     }
 
-    /// The other node does not take a child. It stays here, unless this node stops: then the next node is
-    /// asked. After the last one all are asked again, some times, since the reason may have passed.
+    /// Handles a refusal. The child stays here, unless this node is shutting down: then the next node is asked.
+    /// After the last node, a few more rounds follow, because the cause may be temporary.
     private void refused(Move move, ExitReason reason) {
         Optional<Entry> entry = context.mine(move.key);
         if (!context.isLeaving() || entry.isEmpty()) {
@@ -458,7 +458,7 @@ final class Moves {
     }
 
     private void stateLost(Move move, ExitReason reason) {
-        eventLog.add(Level.ERROR, LOST, move.key.value(), "it starts anew on another node: " + reason.describe());
+        eventLog.add(Level.ERROR, LOST, move.key.value(), "it restarts without its state on another node: " + reason.describe());
     }
 
     /// Offers a child again that all nodes have refused.
@@ -472,8 +472,8 @@ final class Moves {
         }
     }
 
-    /// A move has taken too long: the child stays. A node that stops waits on, since the other one may be about
-    /// to start the child. If that node is lost, this one hears of it.
+    /// Aborts a move that has timed out, so the child stays. A node that is shutting down keeps waiting, because
+    /// the target may be about to start the child. It will be notified if the target is lost.
     void overdue(String id, long step) {
         Move move = open.get(new Payload(id));
         if (move != null && move.step == step && !context.isLeaving()) {
@@ -481,14 +481,14 @@ final class Moves {
         }
     }
 
-    /// A node is lost, which may have been asked to take children.
+    /// Handles the loss of a node that may be the target of moves.
     void lost(Pid server) {
         List.copyOf(open.values()).stream()
                 .filter(move -> move.target.equals(server) && move.phase == Phase.ADOPTING)
                 .forEach(move -> refused(move, new ExitReason.NoConnection(server.node())));
     }
 
-    /// This node does not own a child any more: there is nothing to move.
+    /// Cancels the move of a child that this node no longer owns.
     void drop(Payload key) {
         if (open.remove(key) != null || early.containsKey(key)) {
             done(key);
@@ -497,10 +497,10 @@ final class Moves {
 
     private void stay(Move move, ExitReason reason) {
         open.remove(move.key);
-        // A node that leaves says how many have stayed.
+        // A draining node logs the number of remaining children instead.
         eventLog.add(
                 context.isLeaving() ? Level.DEBUG : Level.INFO,
-                "goes on here, and not on another node, with",
+                "could not move, and keeps running,",
                 move.key.value(),
                 reason.describe());
         context.mine(move.key).ifPresent(entry -> {

@@ -3,7 +3,7 @@ package dev.pando.horde.internal.supervisor;
 import dev.pando.core.NodeName;
 import dev.pando.core.wire.WireName;
 
-/// A node that owns children, from one of its starts to its end.
+/// One incarnation of a node that owns children.
 @WireName("dev.pando.horde.Owner")
 record Owner(NodeName node, long incarnation) {
 

@@ -30,7 +30,7 @@ final class PausedChildren {
     /// How a node of 0.2 refuses a request for a crashed child.
     private static final ExitReason CRASHED_FOR_GOOD = ExitReason.Other.of("crashed too often");
 
-    /// Time to drop the record of a crashed child, unless it has changed since.
+    /// Triggers the removal of a crashed child's record, unless the record has changed since.
     record Expired(Payload key, long version) implements Notice {}
 
     private record Pause(long endNanos, ExitReason refusal) {}
@@ -55,7 +55,7 @@ final class PausedChildren {
                 + cause.describe();
         eventLog.add(Level.ERROR, "pauses", entry.id(), "it " + text);
         pauses.put(entry.key(), new Pause(node.host().clock().nanos() + length.toNanos(), refusal(entry.id(), text)));
-        // No node has to run it, so the loss of its record would lose nothing.
+        // No node has to run the child, so losing its record would do no harm.
         records.waiveAck(entry);
         awaitDemand(entry, length);
     }
@@ -81,7 +81,7 @@ final class PausedChildren {
         pauses.remove(key);
     }
 
-    /// Takes note of another node's record.
+    /// Handles another node's record.
     void heard(Entry entry) {
         if (entry.state() == ChildState.CRASHED
                 && !node.understands(entry.claim().owner(), Feature.PAUSED_CHILDREN)) {

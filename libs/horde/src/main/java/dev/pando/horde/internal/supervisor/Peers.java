@@ -42,23 +42,23 @@ final class Peers {
     private final Replica replica;
     private final boolean tellsOfAll;
     private final long since;
-    /// The resources of this node.
+    /// The resource types of this node.
     private final List<String> ours;
     private final Function<Sync, Cast> envelope;
     private final Namesakes<Sync.Introduction> peerServers;
     private final Set<Payload> changed = new LinkedHashSet<>();
     private final Map<Tombstone.Grave, Tombstone> removed = new LinkedHashMap<>();
-    /// The answers of [#with], until a node comes or goes.
+    /// Caches the results of [#with] until a node joins or leaves.
     private final Map<List<String>, List<NodeName>> able = new LinkedHashMap<>();
-    /// Nodes that were there at the start and have not sent all their records yet.
+    /// The nodes that were connected when this server started and have not sent all their records yet.
     private final Map<NodeName, Ref> awaited = new TreeMap<>();
 
     private final long awaitedUntilNanos;
     private final Set<Pid> left = new HashSet<>();
     private boolean leaving;
 
-    /// @param tellsOfAll whether a new peer is told which children of other nodes exist, too
-    /// @param envelope makes a message of the server's protocol
+    /// @param tellsOfAll whether the initial sync also lists the children of other nodes
+    /// @param envelope wraps a message in the server's protocol
     Peers(Cluster cluster, Name name, Replica replica, boolean tellsOfAll, Function<Sync, Cast> envelope) {
         this.node = cluster.node();
         this.name = name;
@@ -75,14 +75,14 @@ final class Peers {
         return envelope.apply(new Sync.Introduction(Self.pid(), since, ours, leaving));
     }
 
-    /// Tells the peers that this node stops and takes no children any more.
+    /// Notifies the peers that this node is draining and accepts no more children.
     void leave() {
         leaving = true;
         able.clear();
         servers().forEach(server -> Self.cast(server, envelope.apply(new Sync.Leaving(Self.pid()))));
     }
 
-    /// A peer's node stops and takes no children any more.
+    /// Notes that a peer is draining and accepts no more children.
     void leaves(Pid server) {
         if (knows(server)) {
             left.add(server);
@@ -126,18 +126,19 @@ final class Peers {
         peerServers.start().forEach(other -> awaited.put(other, Self.monitor(name.on(other))));
     }
 
-    /// Whether the servers that were there before this one have sent all their records, or have taken too long.
-    /// Until then another node may run a child that is unknown here.
+    /// Whether the initial sync is over: each server that was running before this one has sent all its records, or
+    /// timed out. Until then another node may run a child that is unknown here.
     boolean isInformed() {
         return awaited.isEmpty() || node.host().clock().nanos() - awaitedUntilNanos >= 0;
     }
 
-    /// A token for a change of a child: later than all that is known of the child, and than this server's start.
+    /// A token for a change of a child. It is higher than all known tokens of the child, and than this server's
+    /// start.
     Token token(Payload key) {
         return node.nextTokenAfter(Math.max(since, replica.lastStamp(key, node.name(), node.incarnation())));
     }
 
-    /// A peer has sent all its records.
+    /// Notes that a peer has sent all its records.
     void told(Pid server) {
         if (knows(server)) {
             Optional.ofNullable(awaited.remove(server.node())).ifPresent(Self::demonitor);
@@ -148,7 +149,7 @@ final class Peers {
         peerServers.nodeUp(up);
     }
 
-    /// A peer introduces itself. It is sent all records.
+    /// Handles the introduction of a peer, and sends it all records.
     ///
     /// @return `false` if it was known already
     boolean met(Sync.Introduction introduction) {
@@ -165,7 +166,7 @@ final class Peers {
         return true;
     }
 
-    /// Forgets the server that another one of the same node replaces, and returns it.
+    /// If an introduction comes from a restarted server, forgets its predecessor and returns it.
     Optional<Pid> lost(Sync.Introduction introduction) {
         return peerServers.replacedBy(introduction.server()).map(this::forget);
     }
@@ -182,7 +183,7 @@ final class Peers {
         return lost.server();
     }
 
-    /// Whether a server is the present one of its node. News of any other is outdated.
+    /// Whether a server is the current one of its node. Updates from any other are stale.
     boolean knows(Pid server) {
         return peerServers.knows(server);
     }
@@ -195,7 +196,7 @@ final class Peers {
         return peerServers.get(other).map(Namesakes.Namesake::server);
     }
 
-    /// Whether the server that owns a child is there, this one included.
+    /// Whether the server that owns a child is this one or a reachable peer.
     boolean hasOwnerOf(Entry entry) {
         return hasOwner(entry.claim());
     }
@@ -211,7 +212,7 @@ final class Peers {
                 .isPresent();
     }
 
-    /// Whether an owner is there, this node included.
+    /// Whether an owner is this node or a reachable peer.
     boolean has(Owner owner) {
         return incarnation(owner.node())
                 .filter(there -> there == owner.incarnation())
@@ -222,7 +223,7 @@ final class Peers {
         return of.equals(node.name()) ? Optional.of(node.incarnation()) : on(of).map(Pid::incarnation);
     }
 
-    /// Whether a later server of the node that made a claim is there, this one included.
+    /// Whether the server that made a claim has a successor on its node: this server or a reachable peer.
     boolean hasSucceeded(Claim claim) {
         long incarnation = claim.token().incarnation();
         Optional<Long> there = incarnation(claim.owner());
@@ -266,7 +267,7 @@ final class Peers {
         removed.put(tombstone.grave(), tombstone);
     }
 
-    /// Sends the peers what has changed.
+    /// Sends the pending changes to the peers.
     void flush() {
         List<Entry> entries = changed.stream()
                 .flatMap(key -> replica.get(key).stream())
@@ -278,8 +279,9 @@ final class Peers {
         removed.clear();
     }
 
-    /// Of a child that another node owns, this one may only say that it exists. It has to when it gives up its
-    /// own claim: otherwise others forget the child with that claim, if the owner's news are late or lost.
+    /// The form in which this node may send a record. For a child of another node, it may only report that the
+    /// child exists. It must do so when it gives up its own claim. Otherwise peers would forget the child with
+    /// that claim, if the owner's update is late or lost.
     private Entry mentionable(Entry entry) {
         return isOurs(entry) ? entry : entry.withoutOwner();
     }
@@ -289,8 +291,8 @@ final class Peers {
         tell(List.of(server), entries, List.of());
     }
 
-    /// All that is sent of one child goes into one message. So a node that hears of the end of a claim hears at
-    /// once of the claim that replaces it.
+    /// All updates about one child, which go into the same message. So a node learns of the end of a claim and of
+    /// its replacement atomically.
     private record Piece(Payload key, List<Tombstone> tombstones, List<Entry> entries) {
         static Piece of(Payload key) {
             return new Piece(key, new ArrayList<>(), new ArrayList<>());
@@ -317,8 +319,8 @@ final class Peers {
         return new Sync.News(Self.pid(), entries, tombstones);
     }
 
-    /// The first copy for a new peer: the records of this node's children and of those without an owner; and
-    /// that the children exist which this node has given up to others, or all children.
+    /// The initial sync for a new peer. It has the records of this node's children and of orphans. It also reports
+    /// the existence of the children that this node has given up, or of all children if so configured.
     private List<Entry> whole() {
         Set<Payload> givenUp = new LinkedHashSet<>();
         for (Tombstone tombstone : replica.tombstones()) {
@@ -332,7 +334,7 @@ final class Peers {
                 .toList();
     }
 
-    /// Whether this node may send a record: it owns the child, or nobody does.
+    /// Whether this node may send a record in full: it owns the child, or the child is an orphan.
     private boolean isOurs(Entry entry) {
         return entry.isLost() || entry.claim().isOf(node.name(), node.incarnation());
     }

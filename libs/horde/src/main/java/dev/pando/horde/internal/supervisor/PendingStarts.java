@@ -15,8 +15,8 @@ import java.util.Optional;
 /// Callers on this node that wait for a child to run, and the answers to all requests for children. Confined to
 /// the server's process.
 ///
-/// Each child has a target: the server that was asked for it last. If that one is lost, or does not answer for
-/// a while, the child is asked for again.
+/// Each child has a target: the server that got the last request for it. If the target is lost or does not answer
+/// for a while, the request is repeated.
 final class PendingStarts {
 
     private final Map<String, Request> byId = new LinkedHashMap<>();
@@ -47,7 +47,7 @@ final class PendingStarts {
             return before;
         }
 
-        /// Answers the callers. Only the first one is told that it has started the child, if one has.
+        /// Answers the callers. If the request started the child, only the first caller gets `started`.
         void answer(Pid pid, boolean started) {
             boolean first = started;
             for (From<Ensured> caller : callers) {
@@ -57,9 +57,9 @@ final class PendingStarts {
         }
     }
 
-    /// Has a caller wait.
+    /// Adds a waiting caller.
     ///
-    /// @return whether it is the first one to wait for the child, which then has to be asked for
+    /// @return whether it is the first caller for the child, so that a request must be sent
     boolean add(ChildSpec spec, From<Ensured> caller, long deadlineNanos) {
         Request known = byId.get(spec.id());
         if (known != null) {
@@ -88,18 +88,18 @@ final class PendingStarts {
         }
     }
 
-    /// Removes the callers that wait for a child. They are to be answered, or [put back][#putBack].
+    /// Removes the callers that wait for a child. Answer them, or [put them back][#putBack].
     Optional<Request> take(String id) {
         return Optional.ofNullable(byId.remove(id));
     }
 
-    /// Has callers wait on. The child is to be asked for again.
+    /// Lets callers keep waiting. The request for the child must be repeated.
     void putBack(Request request) {
         request.target = Optional.empty();
         byId.put(request.spec.id(), request);
     }
 
-    /// Tells a server that has asked for a child that it runs.
+    /// Notifies a requesting server that the child runs.
     ///
     /// @param requester this server, for the callers on its node, or that of another node
     /// @param started whether the child was started for this requester
@@ -111,12 +111,12 @@ final class PendingStarts {
         }
     }
 
-    /// Tells the callers on this node that a child runs.
+    /// Notifies the callers on this node that a child runs.
     void answer(String id, Pid pid, boolean started) {
         take(id).ifPresent(request -> request.answer(pid, started));
     }
 
-    /// Tells a server that has asked for a child that it does not start.
+    /// Notifies a requesting server that the child did not start.
     void refuse(Pid requester, String id, ExitReason reason) {
         if (requester.equals(Self.pid())) {
             refuse(id, reason);
@@ -129,19 +129,19 @@ final class PendingStarts {
         take(id).ifPresent(request -> request.callers.forEach(caller -> caller.reply(new Ensured.NotStarted(reason))));
     }
 
-    /// A server is lost: the children that it was asked for have no target.
+    /// Clears the target of all requests that were sent to a lost server.
     void lost(Pid server) {
         byId.values().forEach(request -> request.target = request.target.filter(target -> !target.equals(server)));
     }
 
-    /// The spec of a child that is to be asked for again; empty if no caller waits for it any more.
+    /// The spec for repeating a request; empty if no caller waits for the child any more.
     Optional<ChildSpec> again(String id) {
         Optional<Request> open = Optional.ofNullable(byId.get(id));
         open.ifPresent(request -> request.target = Optional.empty());
         return open.map(request -> request.spec);
     }
 
-    /// The children without a target. Each is to be asked for.
+    /// The children without a target. Each needs a request.
     List<ChildSpec> unasked() {
         return byId.values().stream()
                 .filter(request -> request.target.isEmpty())
@@ -149,15 +149,15 @@ final class PendingStarts {
                 .toList();
     }
 
-    /// Forgets the children whose callers have all run into their deadlines.
+    /// Forgets the children whose callers have all timed out.
     void expire(long nowNanos) {
         byId.values().removeIf(request -> nowNanos - request.deadlineNanos >= 0);
     }
 
-    /// The children that callers have waited for since the last call of this. Each is to be asked for again.
+    /// The children that callers have been waiting for since the previous call. Their requests must be repeated.
     ///
-    /// Not earlier: a child that ends at once would run twice if it is asked for again while the answer is
-    /// under way.
+    /// An earlier retry would be unsafe: a short-lived child would run twice if the retry overlapped with the
+    /// answer.
     List<ChildSpec> overdue() {
         List<Request> overdue =
                 byId.values().stream().filter(Request::isOverdue).toList();

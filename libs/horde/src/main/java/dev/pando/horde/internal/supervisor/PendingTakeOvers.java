@@ -14,9 +14,9 @@ import java.util.TreeSet;
 
 /// Take-overs that wait until a majority of the voters knows of them. A state machine that sends nothing itself.
 ///
-/// This node may have been cut off a moment ago without knowing. Meanwhile a voter may have met the former
-/// owner again, which then goes on with its children. Before a voter confirms a take-over, it reports which
-/// owners it misses, and which children run on its node.
+/// This node may have been partitioned a moment ago without knowing it. Meanwhile a voter may have reconnected to
+/// the former owner, which then keeps running its children. So before a voter confirms a take-over, it reports
+/// which owners it cannot reach and which children run on its node.
 final class PendingTakeOvers {
 
     private final NodeName self;
@@ -33,13 +33,13 @@ final class PendingTakeOvers {
 
     private record Question(TakeOver about, NodeName to) {}
 
-    /// Sends the questions.
+    /// Sends the requests for confirmation.
     @FunctionalInterface
     interface Voters {
 
         /// Asks a node to confirm a claim.
         ///
-        /// @return the token that its answer will bear; empty if the node cannot be reached
+        /// @return the token that its answer will carry; empty if the node is unreachable
         Optional<Token> ask(NodeName node, Entry claimed);
     }
 
@@ -52,7 +52,7 @@ final class PendingTakeOvers {
     /// Asks the voters to confirm a take-over, and the former owner if it is back.
     void ask(Entry orphan, Entry claimed) {
         TakeOver takeOver = new TakeOver(orphan, claimed, new TreeSet<>(List.of(self)), new ArrayList<>());
-        // An answer about an earlier claim says nothing of this one.
+        // A confirmation of an earlier claim does not count for this one.
         drop(claimed.key());
         open.put(claimed.key(), takeOver);
         ask(takeOver);
@@ -77,7 +77,7 @@ final class PendingTakeOvers {
 
     /// Notes an answer.
     ///
-    /// @return the child that it is about; empty if the question was not about a take-over
+    /// @return the child that the answer is about; empty if it does not belong to a take-over
     Optional<Payload> confirmed(Token question) {
         Optional<Question> answered = Optional.ofNullable(asked.remove(question));
         answered.ifPresent(one -> one.about().by().add(one.to()));

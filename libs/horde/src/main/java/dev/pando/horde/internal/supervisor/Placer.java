@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import org.slf4j.event.Level;
 
-/// Asks the user's placement and hooks where children run. If that code fails, it is logged and chooses
-/// nothing. Confined to the server's process.
+/// Calls the user's placement and hooks to choose the node of a child. If that code throws, the error is logged
+/// and no node is chosen. Confined to the server's process.
 final class Placer {
 
     private final Cluster cluster;
@@ -50,7 +50,7 @@ final class Placer {
 
     /// The node for a child, if that is not this one.
     ///
-    /// @param without nodes that are not to be chosen
+    /// @param without the nodes to exclude
     Optional<NodeName> elsewhere(ChildSpec spec, Set<NodeName> without) {
         List<Candidate> others = candidates(spec).stream()
                 .filter(candidate -> !without.contains(candidate.node()))
@@ -64,12 +64,12 @@ final class Placer {
                 && elsewhere(entry.spec(), Set.of()).isPresent();
     }
 
-    /// Whether the hook allows a take-over; if it fails, it does not.
+    /// Whether the hook allows a take-over; `false` if it throws.
     boolean mayTakeOver(String id, NodeName from) {
         try {
             return options.takeOvers().allow(id, from, node.name());
         } catch (RuntimeException e) {
-            eventLog.add(Level.WARN, "does not take over", id, "the hook that decides about it has failed: " + e);
+            eventLog.add(Level.WARN, "does not take over", id, "the TakeOvers hook has failed: " + e);
             return false;
         }
     }
@@ -88,7 +88,7 @@ final class Placer {
         return new Candidate(of, labels, replica.countOwnedBy(of));
     }
 
-    /// A failure must not end the server, and the children of this node with it.
+    /// Calls the placement. An exception must not end the server, which would also end all children of this node.
     private Optional<NodeName> place(ChildSpec spec, List<Candidate> candidates) {
         try {
             long draw = replica.draw(new Payload(spec.id()));

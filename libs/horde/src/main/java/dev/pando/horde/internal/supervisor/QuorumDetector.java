@@ -7,14 +7,14 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Detects whether a node sees a majority of the voters. A pure state machine: it is told the time, and which
-/// nodes come and go.
+/// Detects whether a node sees a majority of the voters. A pure state machine: the caller passes in the time and
+/// the changes of membership.
 ///
-/// A majority counts once it has lasted for [#SETTLE_TIME]. By then its nodes have met, and have heard of each
-/// other's take-overs.
+/// A majority counts once it has lasted for [#SETTLE_TIME]. By then its nodes have connected, and have learned of
+/// each other's take-overs.
 final class QuorumDetector {
 
-    /// Longer than nodes need to meet when a partition ends or a node starts.
+    /// Longer than nodes need to connect after a partition heals or a node starts.
     static final Duration SETTLE_TIME = Duration.ofSeconds(3);
 
     private final Quorum quorum;
@@ -23,7 +23,7 @@ final class QuorumDetector {
     private OptionalLong sinceNanos = OptionalLong.empty();
     private boolean met;
 
-    /// What [#look] has found.
+    /// The result of [#look].
     enum Change {
         NONE,
         LOST,
@@ -36,7 +36,7 @@ final class QuorumDetector {
         clear();
     }
 
-    /// A node is present, and has sent all its records.
+    /// Notes that a node is reachable and has sent all its records.
     void came(NodeName node) {
         there.add(node);
     }
@@ -45,7 +45,7 @@ final class QuorumDetector {
         there.remove(node);
     }
 
-    /// Counts no other node as present until it comes again.
+    /// Treats all other nodes as absent until they are reported again.
     void clear() {
         there.clear();
         there.add(self);

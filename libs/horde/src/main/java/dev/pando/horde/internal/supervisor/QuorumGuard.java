@@ -24,13 +24,13 @@ import org.slf4j.LoggerFactory;
 /// Decides, by the [Quorum] of a supervisor, whether this node may run children and take others over. Confined
 /// to the server's process.
 ///
-/// A server that was paused for some seconds may have missed that the others lost it. So it counts no other
-/// node as present until that node has answered a [SupervisorProtocol.Ping]. If it has to stop its children,
-/// they get only the time that is left until the others may take them over.
+/// A server that was paused for some seconds may not know that the other nodes have declared it lost. So it treats
+/// each node as absent until that node has answered a [SupervisorProtocol.Ping]. If it has to stop its children,
+/// they get only the time that is left until a failover may begin.
 final class QuorumGuard {
 
     private static final Logger log = LoggerFactory.getLogger(DistributedSupervisor.class);
-    /// A pause that counts: less than the time after which the others miss a silent node.
+    /// A pause of this length triggers that check. It is shorter than the failure timeout of the other nodes.
     private static final Duration PAUSE_THRESHOLD = Duration.ofSeconds(4);
 
     private static final Duration WARNING_INTERVAL = Duration.ofSeconds(30);
@@ -43,7 +43,7 @@ final class QuorumGuard {
     private final FailureReports reports;
     /// The last claim of each node whose server is known to have ended; its children have ended as well.
     private final Map<NodeName, Token> dead = new TreeMap<>();
-    /// When the session with a node was lost. The node itself may go on.
+    /// When the session with each node was lost. The node itself may still be running.
     private final Map<NodeName, Long> lostNanos = new TreeMap<>();
 
     private final Set<Pid> stopping = new LinkedHashSet<>();
@@ -82,9 +82,9 @@ final class QuorumGuard {
 
     /// Whether this node may claim a child that no living node owns.
     ///
-    /// Not just after a node has come: nodes that do not see the same members yet would claim the child on
-    /// several. And not within the margin after a node was lost: that one may have claimed the child without
-    /// the others' knowledge.
+    /// It may not just after a node has joined, because nodes with different views of the members would all claim
+    /// the child. It may not within the margin after a node was lost either, because that node may have claimed
+    /// the child unnoticed.
     boolean mayTakeOver(Entry orphan) {
         long now = now();
         boolean settled = metNanos.stream().allMatch(met -> now - met >= QuorumDetector.SETTLE_TIME.toNanos())
@@ -94,8 +94,8 @@ final class QuorumGuard {
     }
 
     /// Whether a child that was taken over may be started. A majority of the voters has to know the claim. And
-    /// either each of them still misses the former owner, or the former owner knows the claim as well and has
-    /// given the child up.
+    /// either the former owner is still unreachable from each of them, or the former owner knows the claim as well
+    /// and has given the child up.
     boolean isApproved(PendingTakeOvers.TakeOver takeOver) {
         Set<NodeName> by = new LinkedHashSet<>(takeOver.by());
         Owner former = Owner.of(takeOver.orphan());
@@ -106,8 +106,8 @@ final class QuorumGuard {
         return quorum.isMetBy(by);
     }
 
-    /// Whether the server that made a claim has ended for certain: its end was heard of, or a later server is
-    /// there.
+    /// Whether the server that made a claim has certainly ended: its exit was reported, or its node has a later
+    /// server.
     private boolean isDead(Claim claim) {
         NodeName owner = claim.owner();
         long incarnation = claim.token().incarnation();
@@ -118,14 +118,15 @@ final class QuorumGuard {
                         .isPresent();
     }
 
-    /// Why this node starts nothing now.
+    /// The reason with which this node refuses to start children now.
     ExitReason refusal() {
         return new ExitReason.NoQuorum(node.name());
     }
 
     // ---- who is there
 
-    /// Checks which voters are present and which owners are missing. Tells the peers if the latter have changed.
+    /// Checks which voters are present and which owners are missing. Notifies the peers if the missing owners have
+    /// changed.
     QuorumDetector.Change look() {
         long now = now();
         sleptNanos = now - awakeNanos;
@@ -165,7 +166,7 @@ final class QuorumGuard {
         }
     }
 
-    /// A peer has sent all its records, or answers a `Ping`.
+    /// Counts a peer as present once it has sent all its records or answered a `Ping`.
     void here(Pid server) {
         if (peers.knows(server)) {
             detector.came(server.node());
@@ -178,7 +179,7 @@ final class QuorumGuard {
         reports.left(server.node());
     }
 
-    /// A server has ended, and not only the session with it.
+    /// Notes that a server has really ended, as opposed to being unreachable.
     void ended(Pid server) {
         lostNanos.remove(server.node());
         replica.ownedBy(server.node(), server.incarnation()).stream()
@@ -228,7 +229,7 @@ final class QuorumGuard {
 
     // ---- children that are stopped here
 
-    /// Stops a process in time.
+    /// Stops a process before a failover may begin.
     void stop(Pid pid, Duration shutdown) {
         stopping.add(pid);
         Self.exit(pid, ExitReason.shutdown());

@@ -7,7 +7,7 @@ import dev.pando.horde.Quorum;
 import java.util.List;
 import java.util.Optional;
 
-/// A placement that is asked only while a majority is there.
+/// A placement that applies only while this node sees a majority of the voters.
 public record QuorumPlacement(Placement among, Quorum quorum) implements Placement {
 
     @Override

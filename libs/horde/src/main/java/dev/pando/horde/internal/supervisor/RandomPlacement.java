@@ -6,7 +6,7 @@ import dev.pando.horde.Placement;
 import java.util.List;
 import java.util.Optional;
 
-/// As [ConsistentHash], of the id and the draw together.
+/// As [ConsistentHash], but hashes the id together with the draw.
 public record RandomPlacement() implements Placement {
 
     @Override

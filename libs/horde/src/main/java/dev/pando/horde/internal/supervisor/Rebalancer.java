@@ -10,9 +10,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/// Moves children of this node to where placement wants them: when a caller asks for that, and by itself with
-/// active [Redistribution], once the members of the cluster have stayed the same for a while. Confined to the
-/// server's process.
+/// Moves children of this node to the nodes that the placement prefers. It does so on request, or with active
+/// [Redistribution] once the membership has been stable for a while. Confined to the server's process.
 final class Rebalancer {
 
     private static final Duration STEP_INTERVAL = Duration.ofMillis(100);
@@ -33,10 +32,10 @@ final class Rebalancer {
         this.placer = placer;
     }
 
-    /// Has the children of this node move that placement would give to other nodes now.
+    /// Moves the local children that the placement would now assign to other nodes.
     ///
-    /// @param dry whether they are only to be counted
-    /// @return how many they are
+    /// @param dry whether to count them without moving them
+    /// @return their number
     int redistribute(boolean dry) {
         List<Entry> misplaced =
                 records.mine().stream().filter(this::isMisplaced).toList();
@@ -51,7 +50,7 @@ final class Rebalancer {
         return entry.state() == ChildState.RUNNING && entry.mayLeave() && placer.isMisplaced(entry);
     }
 
-    /// A node has come or gone.
+    /// Notes that a node has joined or left.
     void membersChanged() {
         changes++;
         if (redistribution instanceof Redistribution.Active(int _, Duration settle)) {
@@ -91,7 +90,7 @@ final class Rebalancer {
         }
     }
 
-    /// Moves no more children by itself: this node stops, and hands all of them over.
+    /// Stops rebalancing, because this node is draining and hands over all its children.
     void stop() {
         toLookAt.clear();
     }

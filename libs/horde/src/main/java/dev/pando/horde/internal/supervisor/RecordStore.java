@@ -16,12 +16,13 @@ import java.util.Optional;
 /// Changes the records of children on this node, and publishes each change: to callers here at once, and to the
 /// other nodes in batches. Confined to the server's process.
 ///
-/// A caller is not told of a child, or of its end, before another node knows it: see [ReplicationAcks].
+/// A caller learns of the start or the end of a child only after another node has confirmed it; see
+/// [ReplicationAcks].
 final class RecordStore {
 
-    /// How long a change waits for others, to be sent in one message with them.
+    /// How long a change waits, so that it is batched with later ones.
     private static final Duration FLUSH_DELAY = Duration.ofMillis(5);
-    /// The least time between two messages to all peers: each costs all nodes as much as several starts.
+    /// The minimum time between two broadcasts. Each costs every node as much as several starts.
     private static final Duration BROADCAST_INTERVAL = Duration.ofMillis(20);
 
     private final Node node;
@@ -30,7 +31,7 @@ final class RecordStore {
     private final ChildDirectory directory;
     private final boolean isVoter;
     private final ReplicationAcks acks;
-    /// Whether a [SupervisorProtocol.Flush] is under way.
+    /// Whether a [SupervisorProtocol.Flush] is scheduled.
     private boolean flushing;
 
     private long flushedNanos;
@@ -52,7 +53,7 @@ final class RecordStore {
         return replica.get(key);
     }
 
-    /// Whether this start of the node owns a child.
+    /// Whether this incarnation of the node owns a child.
     boolean isMine(Entry entry) {
         return !entry.isLost() && entry.claim().isOf(node.name(), node.incarnation());
     }
@@ -77,14 +78,14 @@ final class RecordStore {
                 .toList();
     }
 
-    /// The process of a child, if callers on this node may know it.
+    /// The process of a child, if callers on this node may see it already.
     Optional<Pid> running(Payload key) {
         return get(key).filter(entry -> entry.serves() && mayKnow(Self.pid(), entry))
                 .flatMap(Entry::pid);
     }
 
-    /// Whether a server may be told that a child runs. This one may not, before another node knows the child:
-    /// it would tell its callers.
+    /// Whether a server may learn that a child runs. The local server must wait until another node has confirmed
+    /// the record, because it would answer its callers.
     boolean mayKnow(Pid server, Entry running) {
         return !server.equals(Self.pid()) || !acks.isPending(running.claim().token());
     }
@@ -96,8 +97,8 @@ final class RecordStore {
 
     // ---- what this node decides
 
-    /// Claims a child that nobody owns. Does not publish that: the child's start follows in the same step, and
-    /// does.
+    /// Claims a child that has no owner. The claim is published by the child's start, which follows in the same
+    /// step.
     void claim(ChildSpec spec) {
         Payload key = new Payload(spec.id());
         Token token = peers.token(key);
@@ -119,7 +120,7 @@ final class RecordStore {
         publish(entry.key());
     }
 
-    /// Has callers on this node find what is known of a child now.
+    /// Publishes the current record of a child to callers on this node.
     void show(Payload key) {
         get(key).ifPresent(directory::put);
     }
@@ -131,18 +132,18 @@ final class RecordStore {
         return remove(new Tombstone.Ended(key, peers.token(key)));
     }
 
-    /// Gives up a claim that came to nothing; another node may well run the child.
+    /// Withdraws a claim whose start has failed. Another node may be running the child.
     Tombstone withdraw(Payload key) {
         return remove(new Tombstone.Withdrawn(key, peers.token(key)));
     }
 
-    /// Forgets a child of this node that had nothing to do.
+    /// Forgets a local child that was passivated.
     void passivate(Payload key) {
         remove(new Tombstone.Withdrawn(key, peers.token(key), true));
     }
 
-    /// Withdraws another node's claim in its name. The tombstone covers no later claim, and is the same whichever
-    /// node makes it.
+    /// Withdraws a claim on behalf of another node. The tombstone covers no later claim, and is the same whichever
+    /// node creates it.
     Tombstone withdrawFor(Entry theirs) {
         Token claim = theirs.claim().token();
         Tombstone withdrawn =
@@ -174,8 +175,8 @@ final class RecordStore {
 
     // ---- what other nodes tell
 
-    /// Takes in another node's record of a child. If the node that owns the child is not there, since it was
-    /// lost while the record was under way, the child has no owner.
+    /// Applies another node's record of a child. If the owner was lost while the record was in transit, the child
+    /// becomes an orphan.
     ///
     /// @return empty if that changes nothing
     Optional<Replica.Change> hear(Entry told) {
@@ -192,8 +193,8 @@ final class RecordStore {
         return change;
     }
 
-    /// Whether a child was this server's, which does not know it any more. A node that was cut off may not have heard
-    /// that it has ended.
+    /// Whether a record describes a child that this server once owned and has since dropped. A partitioned node
+    /// may have missed its end.
     private boolean isGivenUp(Entry told) {
         return told.claim().isOf(node.name(), node.incarnation())
                 && peers.hasOwnerOf(told)
@@ -211,7 +212,7 @@ final class RecordStore {
         }
     }
 
-    /// Takes in that a child has ended, or that another node has given up its claim.
+    /// Applies a tombstone: a child has ended, or another node has given up its claim.
     ///
     /// @return empty if that changes nothing
     Optional<Replica.Change> hear(Tombstone tombstone) {
@@ -227,16 +228,17 @@ final class RecordStore {
         return change;
     }
 
-    /// Takes in that a server is lost.
+    /// Marks the children of a lost server as orphans.
     ///
-    /// @return the records of its children now
+    /// @return their new records
     List<Entry> orphan(Pid server) {
         List<Entry> orphans = replica.orphan(server.node(), server.incarnation());
         orphans.forEach(directory::put);
         return orphans;
     }
 
-    /// Takes in that a server has told all it knows. A child that it owned and has not told of has ended meanwhile.
+    /// Completes the initial sync with a server. A child that it once owned and has not reported has ended
+    /// meanwhile.
     void told(Pid server) {
         replica.orphans().stream()
                 .filter(orphan -> orphan.isLost()
@@ -245,7 +247,7 @@ final class RecordStore {
                 .forEach(orphan -> forget(orphan.key()));
     }
 
-    /// Forgets a child that nobody owns, without telling other nodes.
+    /// Forgets an orphan without notifying other nodes.
     void forget(Payload key) {
         replica.forget(key);
         directory.remove((String) key.value());
@@ -258,7 +260,7 @@ final class RecordStore {
         flushLater();
     }
 
-    /// Publishes with the next batch what has changed since the last one.
+    /// Schedules the next batch of changes.
     void flushLater() {
         if (!flushing) {
             flushing = true;
@@ -269,7 +271,7 @@ final class RecordStore {
         }
     }
 
-    /// Time for the next batch.
+    /// Sends the scheduled batch.
     void flush() {
         flushing = false;
         flushedNanos = node.host().clock().nanos();
@@ -277,10 +279,11 @@ final class RecordStore {
         acks.sendAcks();
     }
 
-    /// Runs something once another node knows a child that this one has claimed; at once if there is no other
-    /// node.
+    /// Runs an action once another node has confirmed a child that this node has claimed; at once if there is no
+    /// other node.
     ///
-    /// @param isAsked whether to ask one. If not, the node that has asked for the child is about to be told.
+    /// @param isAsked whether to request the confirmation. If not, the requesting node is about to receive the
+    ///     record and will confirm it.
     void whenKnown(Entry claimed, boolean isAsked, Runnable known) {
         Token claim = claimed.claim().token();
         acks.expect(claim, peers.update(List.of(claimed), List.of()), known);
@@ -289,14 +292,14 @@ final class RecordStore {
         }
     }
 
-    /// Runs something once another node knows an end; at once if there is no other node.
+    /// Runs an action once another node has confirmed the end of a child; at once if there is no other node.
     void whenKnown(Tombstone end, Runnable known) {
         peers.flush();
         acks.expect(end.at(), peers.update(List.of(), List.of(end)), known);
         acks.ask(end.at());
     }
 
-    /// Confirms to the owner of a child that this node knows it; with the next batch.
+    /// Confirms a child's record to its owner with the next batch.
     void ackLater(Entry heard) {
         peers.on(heard.claim().owner()).ifPresent(owner -> {
             acks.ackLater(owner, heard.claim().token());
@@ -304,12 +307,12 @@ final class RecordStore {
         });
     }
 
-    /// Another node knows what this one has decided.
+    /// Handles another node's confirmation of a local decision.
     void acked(Token of) {
         acks.confirm(of);
     }
 
-    /// Waits for no other node any more: a child that nobody is to run cannot be lost.
+    /// Stops waiting for a confirmation. Losing the record of a child that should not run does no harm.
     void waiveAck(Entry entry) {
         acks.confirm(entry.claim().token());
     }
@@ -318,12 +321,12 @@ final class RecordStore {
         acks.drop(entry.claim().token());
     }
 
-    /// Asks other nodes again for what none has confirmed; to be called when a node is lost.
+    /// Requests all missing confirmations again. Called when a node is lost.
     void askAgain() {
         acks.askAgain();
     }
 
-    /// Asks other nodes again for what none has confirmed for a while; to be called every second.
+    /// Requests overdue confirmations again. Called every second.
     void askOverdue() {
         acks.askOverdue();
     }

@@ -7,7 +7,7 @@ import dev.pando.core.Self;
 import dev.pando.core.wire.WireException;
 import java.util.function.Function;
 
-/// Tells another node why something was refused; by its text if the reason itself cannot travel.
+/// Sends another node the reason for a refusal. A reason that is not serializable is sent as text.
 final class Refusal {
 
     private static final int TEXT_MAX = 1000;

@@ -17,9 +17,13 @@ import org.jspecify.annotations.Nullable;
 /// One node's copy of the records of all children. A pure state machine without processes or time; confined to
 /// the server's process.
 ///
-/// Each node decides about the children that it owns, and tells the others. A record is replaced only by the
-/// rule of [Entry#replaces], and removed by a [Tombstone] that covers its claim. Tombstones stay when a child
-/// is started again, since a message about an older claim may still arrive.
+/// **Problem.** Updates about one child come from several nodes, in any order, and all copies must converge.
+///
+/// **Approach.** Each node decides about the children that it owns, and replicates its decisions.
+///
+/// **Invariant.** A record is replaced only by the rule of [Entry#replaces], and removed only by a [Tombstone]
+/// that covers its claim. Tombstones stay when a child is started again, because a message about an older claim
+/// may still arrive.
 final class Replica {
 
     private final Map<Payload, Entry> entries = new LinkedHashMap<>();
@@ -27,13 +31,13 @@ final class Replica {
     private final Map<NodeName, Integer> owned = new HashMap<>();
     /// The children that no node runs.
     private final Set<Payload> idle = new LinkedHashSet<>();
-    /// For each child, one for each [Tombstone.Grave].
+    /// The tombstones of each child, one per [Tombstone.Grave].
     private final Map<Payload, List<Tombstone>> tombstones = new LinkedHashMap<>();
-    /// Claims of living owners that have lost to a better one. They are kept, since the better one may turn out
-    /// to be that of a lost node: news of a take-over can arrive before news of the loss.
+    /// Losing claims of living owners. They are kept because the winner may turn out to be on a lost node: the
+    /// update about a take-over can arrive before the loss is detected.
     private final Map<Payload, List<Entry>> rivals = new LinkedHashMap<>();
 
-    /// The record of a child before and after some news.
+    /// The record of a child before and after an update.
     record Change(Optional<Entry> before, Optional<Entry> after) {}
 
     Optional<Entry> get(Payload key) {
@@ -87,14 +91,14 @@ final class Replica {
         return owned.getOrDefault(node, 0);
     }
 
-    /// Removes a child that this node owns, or nobody does.
+    /// Removes a child of this node, or an orphan.
     void remove(Tombstone tombstone) {
         drop(tombstone.key());
         dropRivals(tombstone);
         bury(tombstone);
     }
 
-    /// Takes in a record from another node; empty if that changes nothing.
+    /// Applies a record from another node; empty if that changes nothing.
     Optional<Change> hear(Entry entry) {
         Optional<Entry> known = get(entry.key());
         if (isOver(entry.key(), entry.claim())) {
@@ -135,7 +139,7 @@ final class Replica {
         rivals.values().removeIf(List::isEmpty);
     }
 
-    /// Whether a living owner's claim that has lost would win against this one.
+    /// Whether one of the kept losing claims would beat this claim.
     boolean hasRivalThatBeats(Payload key, Claim claim) {
         return rivals.getOrDefault(key, List.of()).stream()
                 .anyMatch(rival -> rival.claim().beats(claim));
@@ -160,8 +164,8 @@ final class Replica {
         return best;
     }
 
-    /// Takes in a tombstone from another node; empty if that removes no record. The best claim that had lost to
-    /// the removed one replaces it.
+    /// Applies a tombstone from another node; empty if that removes no record. The best of the losing claims
+    /// replaces the removed one.
     Optional<Change> hear(Tombstone tombstone) {
         bury(tombstone);
         dropRivals(tombstone);
@@ -185,14 +189,14 @@ final class Replica {
         return false;
     }
 
-    /// Forgets a child if nobody owns it. Leaves no tombstone.
+    /// Forgets a child if it is an orphan. Leaves no tombstone.
     void forget(Payload key) {
         if (get(key).filter(Entry::isLost).isPresent()) {
             drop(key);
         }
     }
 
-    /// Whether a child has ended for all nodes since a claim of it was made.
+    /// Whether a child was ended cluster-wide after the given claim was made.
     boolean hasEnded(Payload key, Claim claim) {
         return tombstonesOf(key).stream()
                 .anyMatch(tombstone -> tombstone instanceof Tombstone.Ended && tombstone.covers(claim));
@@ -244,7 +248,7 @@ final class Replica {
         return idle.stream().flatMap(key -> get(key).stream()).toList();
     }
 
-    /// The stamp that a node's next claim of a child has to be higher than; 0 if any will do.
+    /// The stamp that the next claim of a child must exceed; 0 if there is no constraint.
     long lastStamp(Payload key, NodeName node, long incarnation) {
         long last = 0;
         for (Tombstone tombstone : tombstonesOf(key)) {
@@ -268,8 +272,7 @@ final class Replica {
         return Math.max(entry.version(), entry.claim().token().stamp());
     }
 
-    /// The number that a random placement draws by: the stamp of the child's last claim or end; 0 if none is
-    /// known.
+    /// The seed for a random placement: the stamp of the child's last claim or end; 0 if none is known.
     long draw(Payload key) {
         Optional<Token> claim = get(key).map(entry -> entry.claim().token());
         return claim.or(() -> tombstonesOf(key).stream()
@@ -290,7 +293,7 @@ final class Replica {
 
     /// Forgets tombstones that are older than a stamp.
     ///
-    /// @param passivatedBefore the stamp for children that had nothing to do
+    /// @param passivatedBefore the corresponding stamp for passivated children
     void forgetTombstones(long before, long passivatedBefore) {
         tombstones.values().removeIf(of -> {
             of.removeIf(tombstone -> tombstone.at().stamp() < (tombstone.isPassivation() ? passivatedBefore : before));

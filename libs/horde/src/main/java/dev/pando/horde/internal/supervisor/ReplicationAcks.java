@@ -11,19 +11,19 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Decisions that wait until another node has confirmed them. Callers are told only then: otherwise the loss of
-/// this node would undo what they rely on. Confined to the server's process.
+/// Decisions that wait for a confirmation from another node. Callers get their answer only then, so the loss of
+/// this node cannot undo a decision that they rely on. Confined to the server's process.
 ///
 /// One confirmation is enough. If a peer does not answer, the next [#askOverdue] asks another one. Without peers
 /// a decision does not wait.
 final class ReplicationAcks {
 
-    /// Its first name: users may have set its level.
+    /// The logger keeps its released name, because users may have configured its level.
     private static final Logger log = LoggerFactory.getLogger("dev.pando.horde.Witnesses");
 
     private final Peers peers;
     private final Map<Token, Decision> decisions = new LinkedHashMap<>();
-    /// Decisions of other nodes that this one knows and has not confirmed yet.
+    /// Decisions of other nodes that this node has applied and not confirmed yet.
     private final Map<Pid, List<Token>> owed = new LinkedHashMap<>();
 
     private static final class Decision {
@@ -43,7 +43,7 @@ final class ReplicationAcks {
         this.peers = peers;
     }
 
-    /// Runs `known` once a peer has confirmed the news; at once if there is no peer. Asks no peer to.
+    /// Runs `known` once a peer has confirmed the update; at once if there is no peer. Does not send the update.
     void expect(Token of, Sync.News update, Runnable known) {
         if (peers.count() == 0) {
             known.run();
@@ -52,7 +52,7 @@ final class ReplicationAcks {
         }
     }
 
-    /// Asks a peer to take the news in and to confirm it.
+    /// Asks a peer to apply an update and confirm it.
     void ask(Token of) {
         Decision decision = decisions.get(of);
         if (decision == null) {
@@ -64,7 +64,7 @@ final class ReplicationAcks {
             Self.cast(server, new SupervisorProtocol.Replicate(of, decision.update));
         } catch (WireException e) {
             log.error(
-                    "{} cannot tell {} of a child that has started here, and would be lost with this node: {}",
+                    "{} cannot send {} the record of a child that has started here, and would be lost with this node: {}",
                     Self.node(),
                     server.node(),
                     e.getMessage());
@@ -81,8 +81,8 @@ final class ReplicationAcks {
         open.forEach(peers.count() == 0 ? this::confirm : this::ask);
     }
 
-    /// Asks for the confirmations that were missing at the last call of this, too; to be called every second. The
-    /// others may be under way: to ask for all would double the work of a node that has much to do.
+    /// Requests the confirmations that were already missing at the previous call. Called every second. Newer ones
+    /// may be in transit, and repeating them would double the work of a busy node.
     void askOverdue() {
         List<Token> overdue = new ArrayList<>();
         decisions.forEach((of, decision) -> {
@@ -112,7 +112,7 @@ final class ReplicationAcks {
         owed.clear();
     }
 
-    /// Forgets a decision that has been taken back.
+    /// Forgets a decision that was withdrawn.
     void drop(Token of) {
         decisions.remove(of);
     }

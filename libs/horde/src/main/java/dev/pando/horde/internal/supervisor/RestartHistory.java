@@ -13,17 +13,18 @@ import java.util.Deque;
 /// before its next start. A pure state machine; the caller passes the time.
 final class RestartHistory {
 
-    /// How long a child that crashed too often is paused. The maximum is short, because valid requests wait as long.
+    /// How long a child that crashed too often is paused. The maximum is short, because valid requests must wait
+    /// out the pause, too.
     static final BackOff PAUSE = new BackOff(Duration.ofSeconds(2), Duration.ofSeconds(10));
 
-    /// Between failed starts, and between exits with an external cause.
+    /// The back-off after failed starts, and after exits with an external cause.
     private static final BackOff RETRY = new BackOff(Duration.ofMillis(100), Duration.ofSeconds(10));
 
     private final SupervisorOptions options;
     private final Deque<Long> failuresNanos = new ArrayDeque<>(1);
-    /// Starts that have failed since it ran last.
+    /// How many starts have failed since the child last ran.
     private int failedStarts;
-    /// Failures before the last one, none of which came after it had run for long.
+    /// Consecutive failures before the last one. A long run resets the count.
     private int inARow = -1;
 
     private int externalExits;
@@ -67,7 +68,7 @@ final class RestartHistory {
 
     /// Counts a crash.
     ///
-    /// @return whether it is one more than the options allow
+    /// @return whether the child has exceeded its restart intensity
     boolean failed(long nowNanos) {
         failuresNanos.addLast(nowNanos);
         while (nowNanos - failuresNanos.getFirst() > options.period().toNanos()) {
@@ -76,7 +77,7 @@ final class RestartHistory {
         return failuresNanos.size() > options.restarts();
     }
 
-    /// Begins a pause, after which the child has all its restarts again.
+    /// Begins a pause, and resets the count of crashes.
     ///
     /// @return its length, which doubles if the last pause ended recently
     Duration pause(long nowNanos) {
@@ -93,7 +94,8 @@ final class RestartHistory {
         return RETRY.delay(failedStarts++);
     }
 
-    /// Zero after the first such exit, and growing while the child runs only briefly between them.
+    /// The delay after an exit with an external cause. It is zero the first time, and grows while the child runs
+    /// only briefly between such exits.
     Duration delayAfterExternalExit(long nowNanos) {
         if (nowNanos - startedNanos > RETRY.max().toNanos()) {
             externalExits = 0;
@@ -102,7 +104,8 @@ final class RestartHistory {
         return before == 0 ? Duration.ZERO : RETRY.delay(before - 1);
     }
 
-    /// Never zero: the winner is usually another copy, and this one is about to be withdrawn.
+    /// The delay after losing a name. It is never zero: the winner is usually another copy, so this copy is about
+    /// to be withdrawn.
     Duration delayAfterLostName(long nowNanos) {
         Duration delay = delayAfterExternalExit(nowNanos);
         return delay.isZero() ? RETRY.min() : delay;

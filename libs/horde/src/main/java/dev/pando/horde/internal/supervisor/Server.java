@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 
 /// The process of a distributed supervisor on one node: passes messages and signals to its [SupervisorState].
 ///
-/// @param name what the servers of the supervisor are called on all nodes
+/// @param name the registered name of the supervisor's server on every node
 public record Server(
         Cluster cluster,
         Name name,

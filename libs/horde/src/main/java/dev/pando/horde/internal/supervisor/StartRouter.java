@@ -10,12 +10,12 @@ import dev.pando.horde.ChildState;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Ensured;
 import java.util.Optional;
 
-/// Routes each request for a child to the node that runs it, or else to the node that placement names. Confined
-/// to the server's process.
+/// Routes each request for a child to the node that runs it, or else to the node that the placement chooses.
+/// Confined to the server's process.
 ///
-/// Each node that a request reaches decides by its own records and passes the request on if need be, three
-/// times at most. The node of the caller remembers the request. It sends it again when the target is lost, or
-/// does not answer for a while. So the caller hears of the child or runs into its own deadline.
+/// Each node decides by its own records whether to forward a request, which takes at most three hops. The caller's
+/// node remembers the request, and repeats it if the target is lost or does not answer for a while. So the caller
+/// either gets the child or times out.
 final class StartRouter {
 
     private static final int HOPS_MAX = 3;
@@ -46,38 +46,39 @@ final class StartRouter {
         this.failover = failover;
     }
 
-    /// Has a caller on this node wait until a child runs.
+    /// Makes a caller on this node wait until a child runs.
     void start(ChildSpec spec, From<Ensured> caller, long deadlineNanos) {
         if (pending.add(spec, caller, deadlineNanos)) {
             ask(spec);
         }
     }
 
-    /// Has a child run, wherever that is.
+    /// Sends the request for a child, whichever node will run it.
     void ask(ChildSpec spec) {
         route(spec, Self.pid(), 0);
     }
 
-    /// Answers a request, has the child started, or passes the request on.
+    /// Answers a request, starts the child, or forwards the request.
     ///
     /// @param requester the server of the node that the caller is on
-    /// @param hops how often the request has been passed on
+    /// @param hops how often the request has been forwarded
     void route(ChildSpec spec, Pid requester, int hops) {
         Optional<Entry> known = records.get(new Payload(spec.id()));
         if (known.isPresent() && !known.get().isLost()) {
             routeToOwner(known.get(), requester, hops);
         } else if (known.filter(peers::hasOwnerOf).isPresent()) {
-            // Other nodes have only said that it exists. Its owner knows where it runs, or that it has ended.
+            // Other nodes have only reported that the child exists. Its owner knows where it runs, or that it has
+            // ended.
             passToOwner(known.get(), requester, hops);
         } else if (peers.isInformed() || !requester.equals(Self.pid())) {
-            // A server that has just started may not know yet who runs a child: its own callers wait.
+            // A server that has just started may not know the owner of a child yet, so its own callers wait.
             routeToPlace(known.map(Entry::spec).orElse(spec), requester, hops);
         }
     }
 
     private void routeToOwner(Entry entry, Pid requester, int hops) {
-        // Only the owner's session orders a record before its tombstone. A record that a third node relays can arrive
-        // after the tombstone of a passivation has expired, and would point to a dead process for good.
+        // Only the owner's session orders a record before its tombstone. A record that a third node relays can
+        // arrive after the tombstone of a passivation has expired, and would point to a dead process permanently.
         boolean relays = !records.isMine(entry) && !requester.equals(Self.pid());
         if (!relays && entry.serves() && records.mayKnow(requester, entry)) {
             pending.answer(requester, entry, false);
@@ -125,7 +126,7 @@ final class StartRouter {
         Self.cast(server, new SupervisorProtocol.Place(spec, requester, hops + 1));
     }
 
-    /// A server is lost that may have been asked for children.
+    /// Handles the loss of a server that may be the target of requests.
     void lost(Pid server) {
         pending.lost(server);
         forwarded
@@ -133,17 +134,17 @@ final class StartRouter {
                 .forEach(request -> Self.cast(request.requester(), new SupervisorProtocol.AskAgain(request.id())));
     }
 
-    /// Asks again for a child, since the node that was asked is lost.
+    /// Repeats the request for a child whose target is lost.
     void askAgain(String id) {
         pending.again(id).ifPresent(this::ask);
     }
 
-    /// Asks for the children that nobody is asked for now.
+    /// Sends the requests that have no target.
     void askUnasked() {
         pending.unasked().forEach(this::ask);
     }
 
-    /// Asks again for children that callers have waited for since the last time; to be called every second.
+    /// Repeats the requests that have been pending since the previous call. Called every second.
     void askOverdue() {
         pending.overdue().forEach(this::ask);
         forwarded.tick();

@@ -2,7 +2,8 @@ package dev.pando.horde.internal.supervisor;
 
 import dev.pando.core.ExitReason;
 
-/// Why the supervisor stops a child that it starts again at once. The values are texts, which every node can read.
+/// Why the supervisor stops a child that it starts again at once. The values are strings, which every node can
+/// read.
 public final class StopReasons {
 
     /// The child starts on another node.

@@ -20,8 +20,8 @@ import dev.pando.horde.SupervisorStatus;
 import java.util.List;
 import java.util.Optional;
 
-/// The messages of a distributed supervisor's server: from callers, from the supervisor's servers on other
-/// nodes, which are called peers here, and from itself, by timer.
+/// The messages of a distributed supervisor's server. They come from callers, from its own timers, and from its
+/// peers: the supervisor's servers on other nodes.
 ///
 /// Nodes of release 0.1 know most of them by other names, which [WireName] gives.
 public sealed interface SupervisorProtocol {
@@ -38,7 +38,7 @@ public sealed interface SupervisorProtocol {
         record NotStarted(ExitReason reason) implements Ensured {}
     }
 
-    /// A caller asks for the end of a child. Its record goes as well.
+    /// A caller asks to terminate a child and remove its record.
     @WireName("dev.pando.horde.SupervisorProtocol$Terminate")
     record Terminate(String id) implements SupervisorProtocol, Call<Terminated> {}
 
@@ -48,7 +48,7 @@ public sealed interface SupervisorProtocol {
 
     /// The children that this node owns, in order of their ids.
     ///
-    /// @param after the last id of the page before; empty for the first page
+    /// @param after the last id of the previous page; empty for the first page
     @WireName("dev.pando.horde.SupervisorProtocol$ListOwned")
     record ListOwned(String after, int limit) implements SupervisorProtocol, Call<List<Child>> {}
 
@@ -66,12 +66,12 @@ public sealed interface SupervisorProtocol {
         NOT_FOUND,
         /// This node sees too few voters.
         NO_QUORUM,
-        /// Another node owns it; ask there.
+        /// Another node owns the child, so the caller must ask that node.
         ELSEWHERE
     }
 
-    /// This node stops, and hands its children over. Answered when nothing more can go, with the number of
-    /// children that are left.
+    /// Drains this node. The answer comes when no further child can move, and is the number of children that are
+    /// left.
     @WireName("dev.pando.horde.SupervisorProtocol$Leave")
     record Leave() implements SupervisorProtocol, Call<Integer> {}
 
@@ -88,16 +88,16 @@ public sealed interface SupervisorProtocol {
 
     @WireName("dev.pando.horde.SupervisorProtocol$Moved")
     enum Moved {
-        /// It runs there.
+        /// The child runs on the target node.
         DONE,
         NOT_FOUND,
-        /// Another node owns it; ask there.
+        /// Another node owns the child, so the caller must ask that node.
         ELSEWHERE,
-        /// It cannot go there.
+        /// The child cannot move to the target node.
         STAYS
     }
 
-    /// A caller asks for the move of all children of this node that placement would give to others now.
+    /// A caller asks to move all local children that the placement would now assign to other nodes.
     ///
     /// @param dry whether to count them only
     @WireName("dev.pando.horde.SupervisorProtocol$Redistribute")
@@ -106,10 +106,10 @@ public sealed interface SupervisorProtocol {
     @WireName("dev.pando.horde.SupervisorProtocol$Synced")
     record Synced(Sync sync) implements SupervisorProtocol, Cast {}
 
-    /// A peer asks this node to start a child, or to pass that on to the node that runs it.
+    /// A peer asks this node to start a child, or to forward the request to the child's node.
     ///
     /// @param requester the server that asked first, and gets the answer
-    /// @param hops how often the request has been passed on
+    /// @param hops how often the request has been forwarded
     @WireName("dev.pando.horde.SupervisorProtocol$Place")
     record Place(ChildSpec spec, Pid requester, int hops) implements SupervisorProtocol, Cast {}
 
@@ -123,17 +123,18 @@ public sealed interface SupervisorProtocol {
     @WireName("dev.pando.horde.SupervisorProtocol$NotPlaced")
     record NotPlaced(String id, ExitReason reason) implements SupervisorProtocol, Cast {}
 
-    /// Answers `Place`: the node that the request was passed on to is lost.
+    /// Answers `Place`: the node to which the request was forwarded is lost.
     @WireName("dev.pando.horde.SupervisorProtocol$AskAgain")
     record AskAgain(String id) implements SupervisorProtocol, Cast {}
 
-    /// A peer asks this node to take news in and to confirm them.
+    /// A peer asks this node to apply an update and confirm it.
     ///
-    /// @param of names the decision that waits for this
+    /// @param of identifies the decision that waits for the confirmation
     @WireName("dev.pando.horde.SupervisorProtocol$Witness")
     record Replicate(Token of, Sync.News news) implements SupervisorProtocol, Cast {}
 
-    /// Answers `Replicate` at once, and `Placed` with the next batch: the sender knows these decisions.
+    /// Confirms that the sender has applied these decisions. It answers `Replicate` at once, and `Placed` with the
+    /// next batch.
     @WireName("dev.pando.horde.SupervisorProtocol$Witnessed")
     record Replicated(List<Token> of) implements SupervisorProtocol, Cast {}
 
@@ -141,8 +142,8 @@ public sealed interface SupervisorProtocol {
     ///
     /// @param former the child's record under the claim of the sender
     /// @param from the sender
-    /// @param merged other states that were merged into the one that goes along, see [Merge]
-    /// @param cause why; release 0.1 does not say
+    /// @param merged the ids of other states that were merged into the exported one, see [Merge]
+    /// @param cause why the child moves; absent from release 0.1
     @WireName("dev.pando.horde.SupervisorProtocol$Adopt")
     record Adopt(
             Entry former, Optional<Inheritance> inheritance, Pid from, List<Ref> merged, Optional<Arrival.Cause> cause)
@@ -160,17 +161,17 @@ public sealed interface SupervisorProtocol {
     @WireName("dev.pando.horde.SupervisorProtocol$NotAdopted")
     record NotAdopted(String id, Token former, ExitReason reason, boolean tried) implements SupervisorProtocol, Cast {}
 
-    /// The state of a copy that has lost to another one after a partition, to be merged into that one.
+    /// The state of a copy that lost a conflict after a partition. The receiver merges it into the winner.
     ///
     /// @param receipt empty if the sender or the receiver is of release 0.1, which confirms nothing
     @WireName("dev.pando.horde.SupervisorProtocol$Merge")
     record Merge(String id, Exported exported, Optional<Receipt> receipt) implements SupervisorProtocol, Cast {}
 
-    /// What the receiver of a state needs to confirm it.
+    /// The data that the receiver of a state needs to confirm it.
     ///
-    /// @param state names the state
+    /// @param state the id of the state
     /// @param contained other states that were merged into it
-    /// @param from the server that keeps the state until then
+    /// @param from the server that holds the state until the confirmation
     @Requires(Feature.MERGE_RECEIPTS)
     record Receipt(Ref state, List<Ref> contained, Pid from) {}
 
@@ -178,41 +179,41 @@ public sealed interface SupervisorProtocol {
     @Requires(Feature.MERGE_RECEIPTS)
     record Merged(String id, Ref state) implements SupervisorProtocol, Cast {}
 
-    /// Time to ask a child again for its state, which its move needs.
+    /// Timer: ask a moving child again to export its state.
     @WireName("dev.pando.horde.SupervisorProtocol$SuspendAgain")
     record SuspendAgain(String id, long step) implements SupervisorProtocol, Cast {}
 
-    /// Time to offer a child again that all nodes have refused.
+    /// Timer: offer a child again that all nodes have refused.
     @Requires(Feature.MERGE_RECEIPTS)
     record OfferAgain(String id, long step) implements SupervisorProtocol, Cast {}
 
-    /// The move of a child has taken too long.
+    /// Timer: the move of a child has timed out.
     @WireName("dev.pando.horde.SupervisorProtocol$MoveOverdue")
     record MoveOverdue(String id, long step) implements SupervisorProtocol, Cast {}
 
-    /// Time to ask a copy that has lost again for its state.
+    /// Timer: ask a losing copy again to export its state.
     @Requires(Feature.MERGE_RECEIPTS)
     record ExportAgain(Pid pid) implements SupervisorProtocol, Cast {}
 
-    /// A copy that has lost has taken too long to give its state away.
+    /// Timer: a losing copy did not export its state in time.
     @WireName("dev.pando.horde.SupervisorProtocol$StandBack")
     record ExportOverdue(Pid pid) implements SupervisorProtocol, Cast {}
 
-    /// Time to move children to where they belong, unless the members of the cluster have changed again.
+    /// Timer: start to rebalance, unless the membership has changed again.
     ///
     /// @param change the number of the last change
     @WireName("dev.pando.horde.SupervisorProtocol$Settled")
     record Settled(long change) implements SupervisorProtocol, Cast {}
 
-    /// Time to move the next few children.
+    /// Timer: move the next few children.
     @WireName("dev.pando.horde.SupervisorProtocol$Spread")
     record Rebalance() implements SupervisorProtocol, Cast {}
 
-    /// A peer says which owners of children it misses.
+    /// A peer reports which owners of children it cannot reach.
     @WireName("dev.pando.horde.SupervisorProtocol$Missing")
     record ReportFailures(Pid server, FailureReports.Report statement) implements SupervisorProtocol, Cast {}
 
-    /// A peer asks whether this node still knows it.
+    /// A peer asks whether this node still counts it as connected.
     @WireName("dev.pando.horde.SupervisorProtocol$RollCall")
     record Ping(Pid asker) implements SupervisorProtocol, Cast {}
 
@@ -220,19 +221,19 @@ public sealed interface SupervisorProtocol {
     @WireName("dev.pando.horde.SupervisorProtocol$Here")
     record Pong(Pid server) implements SupervisorProtocol, Cast {}
 
-    /// Time to send the peers what has changed.
+    /// Timer: send the pending changes to the peers.
     @WireName("dev.pando.horde.SupervisorProtocol$Flush")
     record Flush() implements SupervisorProtocol, Cast {}
 
-    /// Comes every second.
+    /// Timer: fires every second.
     @WireName("dev.pando.horde.SupervisorProtocol$Tick")
     record Tick() implements SupervisorProtocol, Cast {}
 
-    /// Time to start a child again that has failed, unless its record has changed since.
+    /// Timer: restart a failed child, unless its record has changed since.
     @WireName("dev.pando.horde.SupervisorProtocol$Retry")
     record Retry(String id, long version) implements SupervisorProtocol, Cast {}
 
-    /// A process has taken too long to stop, and is killed.
+    /// Timer: kill a process that has exceeded its shutdown timeout.
     @WireName("dev.pando.horde.SupervisorProtocol$Overdue")
     record Overdue(Pid pid) implements SupervisorProtocol, Cast {}
 }

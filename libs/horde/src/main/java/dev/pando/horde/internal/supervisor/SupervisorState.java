@@ -38,19 +38,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// The state of a distributed supervisor's server: takes each message and signal to the part that handles it,
-/// and has the parts act when other nodes come, go, or tell news.
+/// The state of a distributed supervisor's server. It dispatches each message and signal to the component that
+/// handles it, and drives the components when peers join, leave or send updates.
 ///
-/// Each part owns what it needs. [RecordStore] has the records of all children, [LocalChildren] the processes
-/// of this node, [StartRouter] the requests for children, [Failover] the children of lost nodes, and [Moves]
-/// those that change nodes.
+/// Each component owns its data. [RecordStore] has the records of all children, [LocalChildren] the processes of
+/// this node, [StartRouter] the requests for children, [Failover] the children of lost nodes, and [Moves] those
+/// that change nodes.
 final class SupervisorState implements Moves.Context {
 
     private static final Logger log = LoggerFactory.getLogger(DistributedSupervisor.class);
     private static final Duration TICK = Duration.ofSeconds(1);
-    /// How long ends are remembered, and temporary children whose node is lost.
+    /// How long tombstones are kept, and the records of temporary children whose node is lost.
     private static final Duration TOMBSTONE_RETENTION = Duration.ofMinutes(10);
-    /// How long the ends of children are remembered that had nothing to do.
+    /// How long the tombstones of passivated children are kept.
     private static final Duration PASSIVATED_RETENTION = Duration.ofSeconds(5);
 
     private final Node node;
@@ -229,7 +229,7 @@ final class SupervisorState implements Moves.Context {
         } else if (!known.get().isLost() && !records.isMine(known.get())) {
             from.reply(Terminated.ELSEWHERE);
         } else if (!known.get().isLost() && moves.isOpen(key)) {
-            // It may be under another claim in a moment, which an end that is older would not cover.
+            // The moving child may get a newer claim, which a tombstone written now would not cover.
             moves.afterwards(key, () -> terminate(from, key));
         } else {
             children.terminate(known.get(), from);
@@ -256,7 +256,7 @@ final class SupervisorState implements Moves.Context {
     private void move(SupervisorProtocol.Move move) {
         From<Moved> from = Self.from(move);
         Payload key = new Payload(move.id());
-        // One without an owner may have got a new one, who has not told of it yet.
+        // An orphan may have a new owner whose update has not arrived yet.
         Optional<Entry> known = records.get(key).filter(entry -> !entry.isLost() || peers.hasOwnerOf(entry));
         if (known.isEmpty()) {
             from.reply(Moved.NOT_FOUND);
@@ -303,12 +303,12 @@ final class SupervisorState implements Moves.Context {
         }
     }
 
-    /// Looks which children have nothing to do.
+    /// Checks which children are idle.
     void lookForIdle() {
         idle.look();
     }
 
-    /// A child that had nothing to do ends, or goes on.
+    /// Handles a child's answer to the request to passivate.
     void answered(Passivation.Answer answer) {
         idle.answered(answer);
         children.key(answer.server()).ifPresent(key -> {
@@ -338,7 +338,7 @@ final class SupervisorState implements Moves.Context {
 
     // ---- children that move
 
-    /// Takes a child over from a node that is there and wants it to.
+    /// Adopts a child that a reachable node hands over.
     private void adopt(SupervisorProtocol.Adopt adopt) {
         if (!peers.knows(adopt.from())) {
             adoptions.refuse(adopt, "does not know its server");
@@ -404,7 +404,7 @@ final class SupervisorState implements Moves.Context {
         if (pid.isPresent()) {
             children.resume(entry, pid.get());
         } else if (isLeaving()) {
-            // Others start it once this node is gone.
+            // Another node starts the child once this node is gone.
             records.change(entry, ChildState.PENDING, Optional.empty());
         } else {
             children.launch(entry.key(), inheritance);
@@ -439,7 +439,8 @@ final class SupervisorState implements Moves.Context {
 
     /// Another node has started a child that callers here wait for, or has found it running.
     private void placed(Entry entry, boolean started) {
-        // The callers would be answered by the news alone, which do not say who has started the child.
+        // Take the callers first. The update alone would answer them without saying whether their request started
+        // the child.
         Optional<PendingStarts.Request> waiting = pending.take(entry.id());
         hear(entry);
         Optional<Pid> running = records.running(entry.key());
@@ -457,7 +458,7 @@ final class SupervisorState implements Moves.Context {
         if (peers.knows(update.server())) {
             apply(update);
             if (guard.isPresent()) {
-                // A node that takes a child over has to hear first that the child runs here.
+                // A node that is taking over a child must learn first that the child runs here.
                 peers.flush();
             }
             Self.cast(update.server(), new SupervisorProtocol.Replicated(List.of(of)));
@@ -514,7 +515,7 @@ final class SupervisorState implements Moves.Context {
         names.copyOn(mine.id(), loser.claim().owner());
         fenced.suspect(mine);
         if (mine.state() == ChildState.CRASHED && !loser.crashed() && failover.hasQuorum()) {
-            // A running copy ends in favour of this one.
+            // The other copy was running and will end in favour of this paused one, so start it.
             children.launch(mine.key());
         }
     }
@@ -566,7 +567,7 @@ final class SupervisorState implements Moves.Context {
         orphans.forEach(children::settle);
         log.atLevel(orphans.isEmpty() ? Level.DEBUG : Level.INFO)
                 .log(
-                        "{}: {} ran {} of supervisor '{}', which the nodes that are left take over",
+                        "{}: {} ran {} of supervisor '{}', which the remaining nodes take over",
                         node,
                         server.node(),
                         GroupedLog.count(orphans.size(), "child", "children"),
@@ -614,7 +615,7 @@ final class SupervisorState implements Moves.Context {
 
     // ---- with a quorum only
 
-    /// Why this node decides nothing now; empty if it may.
+    /// The reason with which this node refuses requests while it has no quorum; empty otherwise.
     private Optional<ExitReason> refusal() {
         return guard.filter(one -> !one.isMet()).map(QuorumGuard::refusal);
     }

@@ -6,7 +6,7 @@ import dev.pando.core.wire.Requires;
 import dev.pando.core.wire.WireName;
 import java.util.List;
 
-/// What the servers of one supervisor on different nodes tell each other to have the same records.
+/// The messages with which the servers of one supervisor replicate their records.
 sealed interface Sync {
 
     Pid server();
@@ -15,11 +15,11 @@ sealed interface Sync {
     ///
     /// @param since stamp of the server's start; older claims of its node ended with an earlier server
     /// @param resources the types of resources of the node
-    /// @param leaving whether the node stops and takes no children any more
+    /// @param leaving whether the node is draining and accepts no more children
     @WireName("dev.pando.horde.Sync$Introduction")
     record Introduction(Pid server, long since, List<String> resources, boolean leaving) implements Sync {}
 
-    /// The sender's node stops and takes no children any more.
+    /// The sender's node is draining and accepts no more children.
     @WireName("dev.pando.horde.Sync$Leaving")
     record Leaving(Pid server) implements Sync {}
 
@@ -27,12 +27,12 @@ sealed interface Sync {
     @Requires(Feature.HEALTH)
     record Undrained(Pid server) implements Sync {}
 
-    /// Records of children that the sender owns or nobody does, and tombstones: all of them at first, and later
-    /// what has changed. The receiver takes the tombstones in first.
+    /// An update with tombstones, and records of the sender's children and of orphans. The initial sync sends all
+    /// of them, and later updates only the changes. The receiver applies the tombstones first.
     @WireName("dev.pando.horde.Sync$News")
     record News(Pid server, List<Entry> entries, List<Tombstone> tombstones) implements Sync {}
 
-    /// Ends the first copy: the sender has told all it knew.
+    /// Ends the initial sync: the sender has sent all its records.
     @WireName("dev.pando.horde.Sync$Told")
     record Told(Pid server) implements Sync {}
 }

@@ -11,18 +11,18 @@ sealed interface Tombstone {
 
     Payload key();
 
-    /// When, and by which node.
+    /// The time of the end, and the node that decided it.
     Token at();
 
     /// Whether it ends a claim of the same key.
     boolean covers(Claim claim);
 
-    /// Whether the child ended because it had nothing to do.
+    /// Whether the child was passivated.
     default boolean isPassivation() {
         return this instanceof Withdrawn withdrawn && withdrawn.passivated();
     }
 
-    /// The place that it takes. Of two tombstones with the same place the later one stays.
+    /// The slot of this tombstone. Of two tombstones in the same slot, the later one is kept.
     Grave grave();
 
     /// The child has ended. Covers every older claim, of whichever node.
@@ -41,8 +41,8 @@ sealed interface Tombstone {
 
     /// A node has given up its own claim. The claims of other nodes stand.
     ///
-    /// @param passivated whether the child had nothing to do. Nodes need not remember that for long: news that
-    ///     bring the child back only start one that ends again. Release 0.1 remembers it as any other.
+    /// @param passivated whether the child was passivated. Such a tombstone can expire early, because a late
+    ///     update only starts a child that passivates again. Release 0.1 keeps it as long as any other.
     @WireName("dev.pando.horde.Tombstone$Withdrawn")
     record Withdrawn(Payload key, Token at, boolean passivated) implements Tombstone {
 
@@ -61,7 +61,8 @@ sealed interface Tombstone {
         }
     }
 
-    /// Names the place of a tombstone: one for each key, and one for each key and start of a node.
+    /// Identifies the slot of a tombstone. Each key has one slot for its end, and one for each incarnation of a
+    /// node that withdraws a claim.
     record Grave(Payload key, Optional<NodeName> node, long incarnation) {
         static Grave of(Payload key) {
             return new Grave(key, Optional.empty(), 0);

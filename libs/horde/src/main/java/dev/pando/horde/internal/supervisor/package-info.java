@@ -4,28 +4,28 @@
 /// [SupervisorProtocol] to [SupervisorState], which has a part for each job.
 ///
 /// Records of children:
-/// - [Entry], [Claim], [Owner]: what nodes know of a child, and who owns it
+/// - [Entry], [Claim], [Owner]: the replicated record of a child, and its owner
 /// - [Tombstone]: a child has ended, or a node has given it up
 /// - [Replica]: one node's copy of all records, and the rules by which copies converge
 /// - [RecordStore]: changes records and publishes the changes
 /// - [ChildDirectory]: where callers on a node look children up
-/// - [Peers], [Sync]: the supervisor's servers on other nodes, and what they tell each other
-/// - [ReplicationAcks]: decisions that callers hear of once a second node knows them
+/// - [Peers], [Sync]: the supervisor's servers on other nodes, and the replication messages
+/// - [ReplicationAcks]: holds back answers until a second node has confirmed a decision
 ///
 /// The life of a child:
-/// - [StartRouter], [PendingStarts], [ForwardedRequests]: take a request for a child to its node
+/// - [StartRouter], [PendingStarts], [ForwardedRequests]: route a request for a child to its node
 /// - [LocalChildren], [RestartHistory]: start, restart and stop the children of this node
 /// - [PausedChildren]: children that crashed too often, and start again on demand
-/// - [IdleChildren]: ends children that have nothing to do
+/// - [IdleChildren]: passivates idle children
 /// - [Failover]: takes over the children of lost nodes
 /// - [Moves], [Adoptions]: hand children over to other nodes, and take theirs
 /// - [Rebalancer]: moves children to where placement wants them
 /// - [ConflictLosers], [Merges]: end the copy that loses after a partition, and save its state
 /// - [FencedChildren]: restarts the durable copy that stays, so that it reads its state again
-/// - [ChildNames]: gets a starting child the names that an earlier process of it holds
-/// - [StopReasons]: tell a child that it goes on as another process
+/// - [ChildNames]: lets a starting child reclaim the names of its earlier process
+/// - [StopReasons]: the exit reasons of a child that continues as another process
 /// - [GracefulShutdown]: empties a node before it stops
-/// - [Refusal]: tells another node why something was refused
+/// - [Refusal]: sends another node the reason for a refusal
 ///
 /// Placement:
 /// - [Placer]: asks the user's placement and hooks
@@ -34,7 +34,7 @@
 ///
 /// Quorum:
 /// - [QuorumGuard]: whether this node may run children, and take others over
-/// - [QuorumDetector], [FailureReports]: which voters it sees, and which owners the voters miss
+/// - [QuorumDetector], [FailureReports]: which voters this node sees, and which owners the voters cannot reach
 /// - [PendingTakeOvers]: take-overs that wait for a majority of the voters
 @NullMarked
 package dev.pando.horde.internal.supervisor;
