@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /// How a node takes part in a cluster.
 ///
@@ -121,79 +122,48 @@ public record ClusterConfig(
     }
 
     public ClusterConfig listen(String host, int port) {
-        return new ClusterConfig(
-                cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, cookies, failureTimeout);
+        return with(draft -> {
+            draft.host = host;
+            draft.port = port;
+        });
     }
 
     public ClusterConfig hosts(List<String> hosts) {
-        return new ClusterConfig(
-                cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, cookies, failureTimeout);
+        return with(draft -> draft.hosts = hosts);
     }
 
     /// A cookie that does not change. Replaces [#cookies(Cookies)].
     public ClusterConfig cookie(Cookie cookie) {
-        return new ClusterConfig(
-                cluster,
-                host,
-                port,
-                hosts,
-                Optional.of(cookie),
-                tls,
-                insecure,
-                labels,
-                messageBytesMax,
-                Optional.empty(),
-                failureTimeout);
+        return with(draft -> {
+            draft.cookie = Optional.of(cookie);
+            draft.cookies = Optional.empty();
+        });
     }
 
     /// Cookies that may change while the node runs, such as those in a file. Replaces [#cookie(Cookie)].
     public ClusterConfig cookies(Cookies cookies) {
-        return new ClusterConfig(
-                cluster,
-                host,
-                port,
-                hosts,
-                Optional.empty(),
-                tls,
-                insecure,
-                labels,
-                messageBytesMax,
-                Optional.of(cookies),
-                failureTimeout);
+        return with(draft -> {
+            draft.cookie = Optional.empty();
+            draft.cookies = Optional.of(cookies);
+        });
     }
 
     /// Nodes that prove themselves to each other, and encrypt. The cookie counts as well.
     public ClusterConfig tls(Tls tls) {
-        return new ClusterConfig(
-                cluster,
-                host,
-                port,
-                hosts,
-                cookie,
-                Optional.of(tls),
-                insecure,
-                labels,
-                messageBytesMax,
-                cookies,
-                failureTimeout);
+        return with(draft -> draft.tls = Optional.of(tls));
     }
 
     public ClusterConfig insecure(boolean insecure) {
-        return new ClusterConfig(
-                cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, cookies, failureTimeout);
+        return with(draft -> draft.insecure = insecure);
     }
 
     /// Adds a label, such as `region` and `us-east`.
     public ClusterConfig label(String key, String value) {
-        SortedMap<String, String> more = new TreeMap<>(labels);
-        more.put(key, value);
-        return new ClusterConfig(
-                cluster, host, port, hosts, cookie, tls, insecure, more, messageBytesMax, cookies, failureTimeout);
+        return with(draft -> draft.labels.put(key, value));
     }
 
     public ClusterConfig messageBytesMax(int messageBytesMax) {
-        return new ClusterConfig(
-                cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, cookies, failureTimeout);
+        return with(draft -> draft.messageBytesMax = messageBytesMax);
     }
 
     /// Sets how long a node may be silent before this one suspects it: 5 to 60 seconds, 5 by default.
@@ -203,8 +173,13 @@ public record ClusterConfig(
     /// sends a quarter of the heartbeats, and takes four times as long to notice a crash or a cut. See
     /// `docs/operate/scaling.md`.
     public ClusterConfig failureTimeout(Duration failureTimeout) {
-        return new ClusterConfig(
-                cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, cookies, failureTimeout);
+        return with(draft -> draft.failureTimeout = failureTimeout);
+    }
+
+    private ClusterConfig with(Consumer<Draft> change) {
+        Draft draft = new Draft(this);
+        change.accept(draft);
+        return draft.build();
     }
 
     /// Returns this configuration if its values fit each other. [Cluster#join] and the other ways to make a cluster
@@ -284,6 +259,50 @@ public record ClusterConfig(
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException(
                     option + ": " + host + " is unknown; give an address of this machine, such as 127.0.0.1", e);
+        }
+    }
+
+    /// A mutable copy, so that each setter names only the components that it changes.
+    private static final class Draft {
+        String cluster;
+        String host;
+        int port;
+        List<String> hosts;
+        Optional<Cookie> cookie;
+        Optional<Tls> tls;
+        boolean insecure;
+        SortedMap<String, String> labels;
+        int messageBytesMax;
+        Optional<Cookies> cookies;
+        Duration failureTimeout;
+
+        Draft(ClusterConfig from) {
+            cluster = from.cluster;
+            host = from.host;
+            port = from.port;
+            hosts = from.hosts;
+            cookie = from.cookie;
+            tls = from.tls;
+            insecure = from.insecure;
+            labels = new TreeMap<>(from.labels);
+            messageBytesMax = from.messageBytesMax;
+            cookies = from.cookies;
+            failureTimeout = from.failureTimeout;
+        }
+
+        ClusterConfig build() {
+            return new ClusterConfig(
+                    cluster,
+                    host,
+                    port,
+                    hosts,
+                    cookie,
+                    tls,
+                    insecure,
+                    labels,
+                    messageBytesMax,
+                    cookies,
+                    failureTimeout);
         }
     }
 }

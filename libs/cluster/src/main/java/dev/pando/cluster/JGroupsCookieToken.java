@@ -12,6 +12,8 @@ import org.jgroups.auth.AuthToken;
 ///
 /// Public with a public constructor because JGroups makes one of each token it receives. JGroups also sends the name of
 /// this class, so the class cannot be renamed or moved: nodes of release 0.1 accept no other name.
+///
+/// @hidden
 public final class JGroupsCookieToken extends AuthToken {
 
     private static final int DIGEST_BYTES = 32;

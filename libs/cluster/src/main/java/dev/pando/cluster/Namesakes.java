@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
 /// order, it misses nothing. News of one that does not count is to be dropped: it is from before or after its time.
 ///
 /// @param <I> what a namesake says of itself when it is introduced
+/// @hidden
 public final class Namesakes<I> {
 
     private static final Logger log = LoggerFactory.getLogger(Cluster.class);

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A server that is killed is dead to all others at once, and is started again, while its thread may still finish what
 /// it is doing. So its successor waits for that, and whatever the former server would go on with is not done any more.
+///
+/// @hidden
 public final class Succession {
 
     /// What a server does with one message takes no longer, unless code of a user hangs.

@@ -18,6 +18,8 @@ public enum AnswerRetention {
     /// do not displace. For a sender that delivers from a durable queue, as `DurableTimers` does, and repeats its
     /// last requests after a crash. If a durable server ends with such a request open, its next process answers
     /// `null`.
+    ///
+    /// @hidden
     QUEUED;
 
     /// The number that represents this value on the wire and in stored answers. Release 0.2 sends none, which

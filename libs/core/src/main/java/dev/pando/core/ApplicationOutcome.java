@@ -18,7 +18,7 @@ sealed interface ApplicationOutcome {
     record Stopped() implements ApplicationOutcome {
         @Override
         public String toString() {
-            return "stopped in order";
+            return "shut down gracefully";
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 /// The state of a server on its way to another process, see [Handoff].
 ///
 /// @param answers the server's answers to requests with an id, oldest first
+/// @hidden
 public record Exported(Payload state, int version, List<Answered> answers) {
 
     public Exported {

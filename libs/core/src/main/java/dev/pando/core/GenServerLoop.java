@@ -1,10 +1,5 @@
 package dev.pando.core;
 
-import static java.util.Objects.requireNonNull;
-
-import dev.pando.core.wire.Payload;
-import dev.pando.core.wire.WireException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -12,7 +7,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs a [GenServer] as the body of a process.
+/// Runs a [GenServer] as the body of a process: dispatches each item to a callback, and applies the [Step].
+///
+/// **Problem.** Most servers need only that, and there may be a million of them. A few also deduplicate requests,
+/// store their state, move to another node or are passivated.
+///
+/// **Approach.** Each of those jobs has its own class: [Answers], [DurableState], [StateTransfer] with [Suspension],
+/// and [Passivation]. The loop creates an object only when the job arises, so a plain call costs a few null checks.
+///
+/// **Invariant.** A step's answer is recorded first, then the state is committed, and only then is the answer sent.
 final class GenServerLoop<M, S> implements Loop {
 
     private static final Logger log = LoggerFactory.getLogger(GenServer.class);
@@ -20,11 +23,10 @@ final class GenServerLoop<M, S> implements Loop {
     private final GenServer<M, S> server;
     private final Class<M> protocol;
     private final LocalProcess self;
-    private final @Nullable Handoff<S, Object> handoff;
     private @Nullable S state;
     private @Nullable Answers answers;
     private @Nullable DurableState<S> durable;
-    private @Nullable Suspension suspension;
+    private @Nullable Suspension<S> suspension;
 
     /// The id of the current request. It stays set if that request ends the server.
     private @Nullable Ref currentId;
@@ -32,42 +34,47 @@ final class GenServerLoop<M, S> implements Loop {
     /// The reason that the caller of that request gets instead of the server's exit reason.
     private @Nullable ExitReason currentFailure;
 
-    @SuppressWarnings("unchecked") // whether the types fit is seen when the state is
     GenServerLoop(GenServer<M, S> server, Class<M> protocol, LocalProcess self) {
         this.server = server;
         this.protocol = protocol;
         this.self = self;
-        this.handoff = server instanceof Handoff<?, ?> able ? (Handoff<S, Object>) able : null;
     }
 
     @Override
     public void begin() throws Exception {
-        if (server instanceof DurableServer<M, S> lasting) {
-            state = begin(lasting);
-            self.ready();
-            return;
-        }
-        Object inherited = handoff == null ? null : self.mailbox.poll(Inheritance.class::isInstance);
-        state = inherited instanceof Inheritance.Of(Exported exported) ? restore(exported) : server.init();
-        if (inherited instanceof Inheritance.Lost(ExitReason reason)) {
-            handle(new StateLost(reason));
+        if (server instanceof DurableServer<M, S> durableServer) {
+            beginDurable(durableServer);
+        } else if (server instanceof Handoff<?, ?>) {
+            beginMovable();
+        } else {
+            state = server.init();
         }
         self.ready();
     }
 
-    private S begin(DurableServer<M, S> lasting) throws Exception {
-        if (handoff != null) {
+    private void beginDurable(DurableServer<M, S> durableServer) throws Exception {
+        if (server instanceof Handoff<?, ?>) {
             throw new IllegalArgumentException(
                     server.getClass().getName() + " is a DurableServer and a Handoff: remove Handoff, since its state"
                             + " is read again wherever it starts");
         }
-        Durability durability = lasting.durability();
+        Durability durability = durableServer.durability();
         StoreSession.Opened opened =
                 StoreSession.open(durability, self.node.resources().get(StateStore.class), self);
-        DurableState<S> made = new DurableState<>(lasting, self, durability, opened.session());
+        DurableState<S> made = new DurableState<>(durableServer, self, durability, opened.session());
         durable = made;
         answers = made.answers();
-        return made.begin(opened.content());
+        state = made.begin(opened.content());
+    }
+
+    private void beginMovable() throws Exception {
+        Object inherited = self.mailbox.poll(Inheritance.class::isInstance);
+        state = inherited instanceof Inheritance.Of(Exported exported)
+                ? transfer().restore(exported, answers())
+                : server.init();
+        if (inherited instanceof Inheritance.Lost(ExitReason reason)) {
+            handle(new StateLost(reason));
+        }
     }
 
     @Override
@@ -108,7 +115,7 @@ final class GenServerLoop<M, S> implements Loop {
             case Exit(Pid from, ExitReason reason) when self.isParent(from) -> stopping(reason, before);
             case StopRequest(ExitReason reason) -> stopping(reason, before);
             case HandOver.Order order -> {
-                state = ordered(order, before);
+                handOver(order, before);
                 yield null;
             }
             case Passivation.Order order -> passivate(order, before);
@@ -164,24 +171,11 @@ final class GenServerLoop<M, S> implements Loop {
         try {
             return server.handle(accepted(message), before);
         } catch (ExitException e) {
-            if (currentId != null && self.exitRequest().isEmpty() && invitesRetry(e.reason())) {
+            if (currentId != null && self.exitRequest().isEmpty() && RetryReasons.invitesRetry(e.reason())) {
                 currentFailure = ExitReason.Crash.of(e);
             }
             throw e;
         }
-    }
-
-    private static boolean invitesRetry(ExitReason reason) {
-        return switch (reason) {
-            case ExitReason.Timeout _,
-                    ExitReason.NoProcess _,
-                    ExitReason.NoConnection _,
-                    ExitReason.NoQuorum _,
-                    ExitReason.Overloaded _,
-                    ExitReason.NameConflict _,
-                    ExitReason.Moved _ -> true;
-            default -> StateNotStored.in(reason).isPresent();
-        };
     }
 
     /// Whether the handler should run for a request. If not, the request has been answered or refused.
@@ -313,24 +307,12 @@ final class GenServerLoop<M, S> implements Loop {
     }
 
     /// The reason that the caller of an unanswered request gets after the server has ended.
-    ///
-    /// As in OTP, that is the server's exit reason. But a request with an id must not fail because of another
-    /// request, so its caller gets a reason that allows a retry.
     ExitReason unanswered(Request request, ExitReason end) {
         Ref id = request.id();
         if (id != null && id.equals(currentId)) {
             return Objects.requireNonNullElse(currentFailure, end);
         }
-        if (id == null || end instanceof ExitReason.Moved) {
-            return end;
-        }
-        if (durable != null && durable.isStored(request)) {
-            return durable.unanswered(end);
-        }
-        // If a durable server answered a request without storing it, the request changed nothing.
-        ReplyCache.Entry entry = answers == null ? null : answers.entry(id);
-        boolean mayHaveEffects = entry != null && (durable == null || entry.isOpen());
-        return mayHaveEffects ? end : new ExitReason.NoProcess(self.pid.toString());
+        return RetryReasons.ofBystander(request, end, self.pid, answers, durable);
     }
 
     @SuppressWarnings("ReferenceEquality") // an equal request may be waiting behind this one
@@ -360,14 +342,11 @@ final class GenServerLoop<M, S> implements Loop {
         return ExitReason.NotAccepted.of(server.getClass(), message.getClass());
     }
 
-    // ---- ending because there is nothing to do
+    // ---- passivation
 
     private Step.@Nullable Stop<S> passivate(Passivation.Order order, S last) {
-        boolean ends = self.mailbox.takenCount() == order.handled() + 1
-                && !self.awaitsSomething()
-                && (answers == null || !(durable != null ? answers.areOwed() : answers.areNeeded()));
-        self.node.send(order.asking(), new Passivation.Answer(self.pid, ends));
-        return ends ? stopping(ExitReason.normal(), last) : null;
+        boolean owesAnswers = answers != null && (durable != null ? answers.areOwed() : answers.areNeeded());
+        return Passivation.decide(self, order, owesAnswers) ? stopping(ExitReason.normal(), last) : null;
     }
 
     /// Ends the server with `Normal`, even if its `terminate` fails. Otherwise the calls that arrived meanwhile
@@ -384,156 +363,54 @@ final class GenServerLoop<M, S> implements Loop {
         throw ExitException.told(ExitReason.normal());
     }
 
-    // ---- going on as another process
+    // ---- moving to another node
 
-    /// The messages that arrived since the state was exported, and the successor that will get them.
-    private static final class Suspension {
-        final Ref id;
-        final ReleasedNames names;
-        final List<Object> waiting = new ArrayList<>();
-
-        @Nullable
-        Pid successor;
-
-        Suspension(Ref id, ReleasedNames names) {
-            this.names = names;
-            this.id = id;
-        }
+    private StateTransfer<S> transfer() {
+        return new StateTransfer<>(server, self);
     }
 
-    private S restore(Exported exported) throws Exception {
-        answers().restore(exported.answers());
-        return requireNonNull(handoff).restore(exported.state().value(), exported.version());
-    }
-
-    private S ordered(HandOver.Order order, S state) {
-        return switch (order) {
+    private void handOver(HandOver.Order order, S current) {
+        switch (order) {
             case HandOver.Order.Suspend(Ref id, Pid asking) -> {
-                HandOver.Suspended answer = new HandOver.Suspended(self.pid, id, export(state));
-                if (answer.outcome() instanceof HandOver.Outcome.Taken) {
-                    ReleasedNames names = new ReleasedNames(self);
-                    names.release();
-                    suspension = new Suspension(id, names);
+                HandOver.Outcome outcome = transfer().export(current, answers);
+                if (outcome instanceof HandOver.Outcome.Taken) {
+                    suspension = Suspension.begin(id, server, self);
                 }
-                self.node.send(asking, answer);
-                yield state;
+                self.node.send(asking, new HandOver.Suspended(self.pid, id, outcome));
             }
-            case HandOver.Order.Merge(Exported other) -> merged(other, state);
-            case HandOver.Order.Resume _, HandOver.Order.Release _ -> state;
-        };
-    }
-
-    private HandOver.Outcome export(S state) {
-        if (handoff == null) {
-            return new HandOver.Outcome.Refused(ExitReason.NotAccepted.of(server.getClass(), Handoff.class));
-        }
-        if (self.hasOpen() || (answers != null && answers.areOwed())) {
-            return new HandOver.Outcome.Refused(new ExitReason.Overloaded(self + " has calls open", 0));
-        }
-        try {
-            List<Exported.Answered> given = answers == null ? List.of() : answers.export();
-            return new HandOver.Outcome.Taken(
-                    new Exported(new Payload(handoff.export(state)), handoff.version(), given));
-        } catch (Exception | Error e) {
-            // The supervisor that asked for the state logs the consequence.
-            log.debug("{} could not export its state", self, e);
-            return new HandOver.Outcome.Refused(Node.reasonOf(e));
-        }
-    }
-
-    private S merged(Exported other, S state) {
-        if (handoff == null) {
-            return state;
-        }
-        try {
-            S merged = handoff.merge(state, other.state().value(), other.version());
-            answers().restore(other.answers());
-            return merged;
-        } catch (Exception | Error e) {
-            log.error("{} could not merge the state of another copy of it, which is lost", self, e);
-            return state;
+            case HandOver.Order.Merge(Exported other) -> state = transfer().merge(current, other, this::answers);
+            case HandOver.Order.Resume _, HandOver.Order.Release _ -> {}
         }
     }
 
     @SuppressWarnings("NullAway") // as in `handle`
-    private void suspended(Suspension since, Object item) throws Exception {
+    private void suspended(Suspension<S> since, Object item) throws Exception {
         switch (item) {
             case Request request
-            when request.message() instanceof StateRequest && since.successor == null -> call(request, state);
-            case HandOver.Order.Resume(Ref id) when since.successor == null && since.id.equals(id) -> resume(since);
+            when request.message() instanceof StateRequest && !since.hasMoved() -> call(request, state);
+            case HandOver.Order.Resume(Ref id)
+            when since.isPending(id) -> {
+                List<Object> deferred = since.resume();
+                suspension = null;
+                for (Object each : deferred) {
+                    handle(each);
+                }
+            }
             case HandOver.Order.Release(Ref id, Pid successor)
-            when since.successor == null && since.id.equals(id) -> release(since, successor);
-            case HandOver.Order.Resume _, HandOver.Order.Release _ -> {}
-            case Passivation.Order(int _, Pid asking) ->
-                self.node.send(asking, new Passivation.Answer(self.pid, false));
-            case Exit(Pid from, ExitReason reason) when self.isParent(from) -> stopped(since, reason);
-            case StopRequest(ExitReason reason) -> stopped(since, reason);
-            default -> {
-                if (since.successor != null) {
-                    passOn(since.successor, item);
-                } else {
-                    self.callbackBegins();
-                    since.waiting.add(item);
-                    if (item instanceof Request request) {
-                        self.node.calls().keep(self, request);
-                    }
-                }
+            when since.isPending(id) -> {
+                since.release(successor, state);
+                state = null;
+                answers = null;
             }
-        }
-    }
-
-    private void resume(Suspension since) throws Exception {
-        since.names.reclaim();
-        suspension = null;
-        for (Object item : since.waiting) {
-            handle(item);
+            case Exit(Pid from, ExitReason reason) when self.isParent(from) -> stopSuspended(since, reason);
+            case StopRequest(ExitReason reason) -> stopSuspended(since, reason);
+            default -> since.defer(item);
         }
     }
 
     @SuppressWarnings("NullAway") // as in `handle`
-    private void release(Suspension since, Pid successor) {
-        since.successor = successor;
-        try {
-            server.terminate(new ExitReason.Moved(successor), state);
-        } catch (Exception | Error e) {
-            log.error(
-                    "{} has moved to {}, but its terminate has failed on the old node",
-                    self,
-                    successor,
-                    e);
-        }
-        state = null;
-        answers = null;
-        since.waiting.forEach(item -> passOn(successor, item));
-        since.waiting.clear();
-        self.cancelOwnTimers();
-        ProcessTimer.own(self, HandOver.REDIRECT_PERIOD, new StopRequest(new ExitReason.Moved(successor)));
-    }
-
-    private void passOn(Pid successor, Object item) {
-        switch (item) {
-            case Request request -> self.node.calls().fail(request, new ExitReason.Moved(successor));
-            case Signal _, HandOver.Order _, TimerMessage _ -> {}
-            default -> {
-                try {
-                    self.node.send(successor, item);
-                } catch (WireException e) {
-                    log.warn(
-                            "{} has moved, and a message for it is lost because it cannot be sent to {}: {}",
-                            self,
-                            successor,
-                            e.getMessage());
-                }
-            }
-        }
-    }
-
-    @SuppressWarnings("NullAway") // as in `handle`
-    private void stopped(Suspension since, ExitReason reason) throws Exception {
-        Pid successor = since.successor;
-        if (successor != null) {
-            throw new ExitException(new ExitReason.Moved(successor));
-        }
+    private void stopSuspended(Suspension<S> since, ExitReason reason) throws Exception {
+        since.exitIfMoved();
         terminate(reason, state);
         throw new ExitException(reason);
     }

@@ -5,10 +5,11 @@ import java.util.function.Supplier;
 
 /// Lets a distributed supervisor replace a local server by another process. The server itself implements
 /// [Handoff].
-/// @hidden
 ///
 /// The supervisor calls [#suspend], and then [#release] once the successor runs, or else [#resume]. The server
 /// handles no message in between, so no message is handled twice. None of these methods blocks.
+///
+/// @hidden
 public final class HandOver {
 
     /// How long a process that has moved keeps redirecting senders that still use its pid.

@@ -11,6 +11,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /// A stamp is one `long`: milliseconds since 1970 in the upper 48 bits, a counter in the lower 16. This clock
 /// follows other clocks only up to a maximum skew, see [#tolerate]. Otherwise one wrong clock would push all other
 /// clocks ahead, and every stored stamp with them.
+///
+/// @hidden
 public final class HybridClock {
 
     /// The default for the maximum clock skew, see [#tolerate].

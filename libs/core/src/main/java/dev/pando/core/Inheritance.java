@@ -1,6 +1,7 @@
 package dev.pando.core;
 
 /// The state that a [Handoff] server inherits from its predecessor. It is the first item in the server's mailbox.
+///
 /// @hidden
 public sealed interface Inheritance {
 

@@ -4,6 +4,8 @@ package dev.pando.core;
 ///
 /// A process checks its leases before each message and in every method of [Self]. So it exits if its JVM was
 /// paused for longer than the lease.
+///
+/// @hidden
 public interface Lease {
 
     /// Whether the lease has not expired. The threads of all holders call this, so it must not block.

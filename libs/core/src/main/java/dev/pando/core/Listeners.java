@@ -6,10 +6,11 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 
 /// The local processes that a registry or supervisor notifies of changes. Thread-safe.
-/// @hidden
 ///
 /// A name is looked up anew for each notice, so that a restarted listener goes on; a pid is forgotten when its process
 /// has ended.
+///
+/// @hidden
 public final class Listeners {
 
     private final Node node;

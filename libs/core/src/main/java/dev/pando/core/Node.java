@@ -24,9 +24,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ```java
 /// try (Node node = Node.start("alpha")) {
-///     Pid echo = node.spawn(() -> IO.println("heard: " + Self.receive(String.class)));
-///     node.send(echo, "hello");
-///     node.stop(echo, Duration.ofSeconds(1));
+///     CompletableFuture<String> heard = new CompletableFuture<>();
+///     Pid listener = node.spawn(() -> heard.complete(Self.receive(String.class)));
+///     node.send(listener, "hello");
+///     IO.println("heard: " + heard.join());
 /// }
 /// ```
 ///
@@ -129,6 +130,9 @@ public final class Node implements AutoCloseable {
         return host;
     }
 
+    /// The clock that stamps the tokens of this node.
+    ///
+    /// @hidden
     public HybridClock hybridClock() {
         return hybridClock;
     }
@@ -428,6 +432,7 @@ public final class Node implements AutoCloseable {
     /// A node of release 0.2 or older cannot confirm a cast. It gets an ordinary one, and this returns at once.
     ///
     /// @throws ExitException as a call does
+    /// @hidden
     public void castOnce(Ref id, Pid to, Cast message, Duration timeout, Duration repeats) {
         requireNonNull(message, "message");
         try {
@@ -486,11 +491,15 @@ public final class Node implements AutoCloseable {
     // ---- for registries, clusters and other parts of the runtime
 
     /// Whether the process is of this incarnation of this node.
+    ///
+    /// @hidden
     public boolean isHere(Pid pid) {
         return pid.incarnation() == incarnation && pid.node().equals(name);
     }
 
     /// A token for a new claim.
+    ///
+    /// @hidden
     public Token nextToken() {
         return new Token(hybridClock.next(), name, incarnation);
     }
@@ -498,11 +507,14 @@ public final class Node implements AutoCloseable {
     /// A token for a new claim that must sort after an earlier claim of the same key.
     ///
     /// @param stamp the stamp of the earlier claim
+    /// @hidden
     public Token nextTokenAfter(long stamp) {
         return new Token(hybridClock.nextAfter(stamp), name, incarnation);
     }
 
     /// The keys that a local process holds, in the order of its claims; see [#grant]. Empty if it has ended.
+    ///
+    /// @hidden
     public List<Object> held(Pid pid) {
         LocalProcess process = here(pid);
         return process == null ? List.of() : process.heldKeys();
@@ -516,6 +528,8 @@ public final class Node implements AutoCloseable {
     /// Records that a local process holds a key, so that [Self#token] finds it. A registry passes its key as a
     /// [Via]. When the process ends, `ending` runs before links and monitors are notified. Returns `false`, and
     /// does not run `ending`, if the process has ended already.
+    ///
+    /// @hidden
     public boolean grant(Pid pid, Object key, Token token, Runnable ending) {
         LocalProcess process = here(pid);
         return process != null && process.hold(key, token, null, ending);
@@ -523,12 +537,16 @@ public final class Node implements AutoCloseable {
 
     /// As [#grant(Pid, Object, Token, Runnable)], for a key under a lease. Once the lease has expired, the process
     /// exits before it handles another message.
+    ///
+    /// @hidden
     public boolean grant(Pid pid, Object key, Token token, Lease lease, Runnable ending) {
         LocalProcess process = here(pid);
         return process != null && process.hold(key, token, lease, ending);
     }
 
     /// Removes a grant after the process has given up its key.
+    ///
+    /// @hidden
     public void revoke(Pid pid, Object key, Token token) {
         LocalProcess process = here(pid);
         if (process != null) {
@@ -552,6 +570,8 @@ public final class Node implements AutoCloseable {
     ///
     /// Ask before each message of a type that [dev.pando.core.wire.Requires] the feature. Send an older node what
     /// its own release understood.
+    ///
+    /// @hidden
     public boolean understands(NodeName peer, Feature feature) {
         return peer.equals(name) || distribution.understands(peer, feature);
     }
@@ -565,6 +585,7 @@ public final class Node implements AutoCloseable {
     /// Serializes a value, for code that stores it without knowing its type.
     ///
     /// @throws dev.pando.core.wire.WireException if the value is not serializable
+    /// @hidden
     public byte[] encode(Object value) {
         return distribution.codec().encode(value);
     }
@@ -574,6 +595,7 @@ public final class Node implements AutoCloseable {
     ///
     /// @throws dev.pando.core.wire.WireException if the key is not serializable, or contains a set or a map, which
     ///     have no defined order
+    /// @hidden
     public byte[] encodeKey(Object key) {
         return distribution.codec().encodeKey(key);
     }
@@ -581,6 +603,7 @@ public final class Node implements AutoCloseable {
     /// Deserializes the result of [#encode] or [#encodeKey] from this or another node.
     ///
     /// @throws dev.pando.core.wire.WireException if the type is not in this node's protocols
+    /// @hidden
     public Object decode(byte[] bytes) {
         return distribution.codec().decode(Object.class, bytes);
     }
@@ -588,6 +611,7 @@ public final class Node implements AutoCloseable {
     /// Connects the node to its transport. This may replace a transport that could not connect.
     ///
     /// @throws IllegalStateException if the node has a connected transport
+    /// @hidden
     public void attach(Transport transport) {
         distribution.attach(transport);
     }
@@ -598,6 +622,8 @@ public final class Node implements AutoCloseable {
     }
 
     /// Frames from other nodes that were refused since the start.
+    ///
+    /// @hidden
     public long refusedFrames() {
         return distribution.refused();
     }

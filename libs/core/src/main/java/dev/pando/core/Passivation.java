@@ -4,13 +4,14 @@ import java.util.OptionalInt;
 
 /// Lets a distributed supervisor end an idle local server. Users set `SupervisorOptions.passivateAfter` of
 /// `pando-horde`.
-/// @hidden
 ///
 /// The supervisor polls [#handled], which does not wake the server. When the number has not changed for long
 /// enough, it [asks][#ask] the server to end. The server decides, because only it knows whether work is pending.
 ///
 /// A server that ends runs its `terminate`, and exits with `Normal`. Calls that come after its decision fail with
 /// [ExitReason.NoProcess]: it has not handled them, so they can be sent again.
+///
+/// @hidden
 public final class Passivation {
 
     /// Asks the loop of a server to end.
@@ -45,4 +46,18 @@ public final class Passivation {
     }
 
     private Passivation() {}
+
+    /// Decides in the server's own process whether it ends, and notifies the supervisor.
+    ///
+    /// @param owesAnswers whether a caller may still retry a request whose answer would be lost
+    static boolean decide(LocalProcess server, Order order, boolean owesAnswers) {
+        // The order itself is the only item that the server may have taken since the supervisor's check.
+        boolean ends = server.mailbox.takenCount() == order.handled() + 1 && !server.awaitsSomething() && !owesAnswers;
+        answer(server, order, ends);
+        return ends;
+    }
+
+    static void answer(LocalProcess server, Order order, boolean ends) {
+        server.node.send(order.asking(), new Answer(server.pid, ends));
+    }
 }

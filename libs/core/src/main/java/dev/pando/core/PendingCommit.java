@@ -31,6 +31,7 @@ public final class PendingCommit {
     /// A check for [StateStore#delete]. A callback that deleted its own state would fence itself, and be retried.
     ///
     /// @throws IllegalStateException if the calling process has a commit pending for this state
+    /// @hidden
     public static void requireNone(StateStore store, String key) {
         if (current()
                 .filter(commit -> commit.store.equals(store) && commit.key.equals(key))

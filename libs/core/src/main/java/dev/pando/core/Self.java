@@ -248,6 +248,7 @@ public final class Self {
     /// As [#launch(Behaviour)], under a name, and with a key it already holds.
     ///
     /// @param inheritance the state of its predecessor; only for a server that implements [Handoff]
+    /// @hidden
     public static Pid launch(
             Behaviour behaviour, Optional<Name> name, Optional<Held> held, Optional<Inheritance> inheritance) {
         LocalProcess self = process();
@@ -263,6 +264,8 @@ public final class Self {
     }
 
     /// A key and the token under which a process holds it.
+    ///
+    /// @hidden
     public record Held(Object key, Token token) {}
 
     /// Links this process and another: when one ends, the other is sent its reason. Idempotent.

@@ -36,6 +36,7 @@
 /// `Calls` matches requests and replies, `Signals` carries links, monitors and exits, and
 /// `Distribution` connects all of that to other nodes. `GenServerLoop` runs a server. `Answers` deals with its repeated
 /// requests (`ReplyCache`, `OpenCall`), and `DurableState` commits its changes through a `StoreSession`.
+/// `StateTransfer` and `Suspension` move it to another node.
 @NullMarked
 package dev.pando.core;
 

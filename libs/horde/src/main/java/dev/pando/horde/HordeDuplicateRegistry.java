@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 /// ```java
 /// HordeDuplicateRegistry topics = HordeDuplicateRegistry.of(cluster, "topics");
 /// node.start(Supervisor.of(Strategy.REST_FOR_ONE, cluster, topics));
-/// topics.register("news", node.spawn(() -> IO.println(Self.receive(String.class))), "mail");
-/// topics.dispatch("news", all -> all.forEach(entry -> node.send(entry.pid(), "hello")));
+/// topics.register("alerts", node.spawn(() -> IO.println(Self.receive(String.class))), "mail");
+/// topics.dispatch("alerts", all -> all.forEach(entry -> node.send(entry.pid(), "hello")));
 /// ```
 ///
 /// A process can have several entries under one key, each with its own value. The node of a process decides on the

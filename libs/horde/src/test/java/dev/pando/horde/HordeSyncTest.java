@@ -318,8 +318,8 @@ class HordeSyncTest {
             Eventually.holds(() -> assertThat(registries.subList(1, 3)).allMatch(one -> one.count() == 10));
             assertThat(registries.get(0).count()).isEqualTo(11);
             assertThat(registries.get(0).value("secret")).contains(new Secret("text"));
-            Eventually.holds(() -> assertThat(logged.with("cannot tell other nodes of name 'secret'"))
-                    .hasSize(1));
+            Eventually.holds(() ->
+                    assertThat(logged.with("cannot replicate name 'secret'")).hasSize(1));
 
             registries.get(0).update("secret", holder.pid, _ -> "open");
 

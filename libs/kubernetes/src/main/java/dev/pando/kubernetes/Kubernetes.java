@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -152,190 +153,53 @@ public record Kubernetes(
     }
 
     public Kubernetes namespace(String namespace) {
-        return new Kubernetes(
-                nodeBasename,
-                selector,
-                Optional.of(namespace),
-                mode,
-                ipLookupMode,
-                serviceName,
-                clusterName,
-                master,
-                serviceAccountPath,
-                useCachedResources,
-                pollingInterval,
-                port,
-                notReadyAddresses);
+        return with(draft -> draft.namespace = Optional.of(namespace));
     }
 
     public Kubernetes mode(Mode mode) {
-        return new Kubernetes(
-                nodeBasename,
-                selector,
-                namespace,
-                mode,
-                ipLookupMode,
-                serviceName,
-                clusterName,
-                master,
-                serviceAccountPath,
-                useCachedResources,
-                pollingInterval,
-                port,
-                notReadyAddresses);
+        return with(draft -> draft.mode = mode);
     }
 
     public Kubernetes ipLookupMode(IpLookupMode ipLookupMode) {
-        return new Kubernetes(
-                nodeBasename,
-                selector,
-                namespace,
-                mode,
-                ipLookupMode,
-                serviceName,
-                clusterName,
-                master,
-                serviceAccountPath,
-                useCachedResources,
-                pollingInterval,
-                port,
-                notReadyAddresses);
+        return with(draft -> draft.ipLookupMode = ipLookupMode);
     }
 
     public Kubernetes serviceName(String serviceName) {
-        return new Kubernetes(
-                nodeBasename,
-                selector,
-                namespace,
-                mode,
-                ipLookupMode,
-                Optional.of(serviceName),
-                clusterName,
-                master,
-                serviceAccountPath,
-                useCachedResources,
-                pollingInterval,
-                port,
-                notReadyAddresses);
+        return with(draft -> draft.serviceName = Optional.of(serviceName));
     }
 
     public Kubernetes clusterName(String clusterName) {
-        return new Kubernetes(
-                nodeBasename,
-                selector,
-                namespace,
-                mode,
-                ipLookupMode,
-                serviceName,
-                clusterName,
-                master,
-                serviceAccountPath,
-                useCachedResources,
-                pollingInterval,
-                port,
-                notReadyAddresses);
+        return with(draft -> draft.clusterName = clusterName);
     }
 
     public Kubernetes master(URI master) {
-        return new Kubernetes(
-                nodeBasename,
-                selector,
-                namespace,
-                mode,
-                ipLookupMode,
-                serviceName,
-                clusterName,
-                Optional.of(master),
-                serviceAccountPath,
-                useCachedResources,
-                pollingInterval,
-                port,
-                notReadyAddresses);
+        return with(draft -> draft.master = Optional.of(master));
     }
 
     public Kubernetes serviceAccountPath(Path serviceAccountPath) {
-        return new Kubernetes(
-                nodeBasename,
-                selector,
-                namespace,
-                mode,
-                ipLookupMode,
-                serviceName,
-                clusterName,
-                master,
-                serviceAccountPath,
-                useCachedResources,
-                pollingInterval,
-                port,
-                notReadyAddresses);
+        return with(draft -> draft.serviceAccountPath = serviceAccountPath);
     }
 
     public Kubernetes useCachedResources(boolean useCachedResources) {
-        return new Kubernetes(
-                nodeBasename,
-                selector,
-                namespace,
-                mode,
-                ipLookupMode,
-                serviceName,
-                clusterName,
-                master,
-                serviceAccountPath,
-                useCachedResources,
-                pollingInterval,
-                port,
-                notReadyAddresses);
+        return with(draft -> draft.useCachedResources = useCachedResources);
     }
 
     public Kubernetes pollingInterval(Duration pollingInterval) {
-        return new Kubernetes(
-                nodeBasename,
-                selector,
-                namespace,
-                mode,
-                ipLookupMode,
-                serviceName,
-                clusterName,
-                master,
-                serviceAccountPath,
-                useCachedResources,
-                pollingInterval,
-                port,
-                notReadyAddresses);
+        return with(draft -> draft.pollingInterval = pollingInterval);
     }
 
     public Kubernetes port(int port) {
-        return new Kubernetes(
-                nodeBasename,
-                selector,
-                namespace,
-                mode,
-                ipLookupMode,
-                serviceName,
-                clusterName,
-                master,
-                serviceAccountPath,
-                useCachedResources,
-                pollingInterval,
-                port,
-                notReadyAddresses);
+        return with(draft -> draft.port = port);
     }
 
     public Kubernetes notReadyAddresses(boolean notReadyAddresses) {
-        return new Kubernetes(
-                nodeBasename,
-                selector,
-                namespace,
-                mode,
-                ipLookupMode,
-                serviceName,
-                clusterName,
-                master,
-                serviceAccountPath,
-                useCachedResources,
-                pollingInterval,
-                port,
-                notReadyAddresses);
+        return with(draft -> draft.notReadyAddresses = notReadyAddresses);
+    }
+
+    private Kubernetes with(Consumer<Draft> change) {
+        Draft draft = new Draft(this);
+        change.accept(draft);
+        return draft.build();
     }
 
     @Override
@@ -395,6 +259,56 @@ public record Kubernetes(
         if (!http || master.getHost() == null) {
             throw new IllegalArgumentException(
                     "master: " + master + " is not the address of an API server, such as https://10.0.0.1:6443");
+        }
+    }
+
+    /// A mutable copy, so that each setter names only the components that it changes.
+    private static final class Draft {
+        String nodeBasename;
+        String selector;
+        Optional<String> namespace;
+        Mode mode;
+        IpLookupMode ipLookupMode;
+        Optional<String> serviceName;
+        String clusterName;
+        Optional<URI> master;
+        Path serviceAccountPath;
+        boolean useCachedResources;
+        Duration pollingInterval;
+        int port;
+        boolean notReadyAddresses;
+
+        Draft(Kubernetes from) {
+            nodeBasename = from.nodeBasename;
+            selector = from.selector;
+            namespace = from.namespace;
+            mode = from.mode;
+            ipLookupMode = from.ipLookupMode;
+            serviceName = from.serviceName;
+            clusterName = from.clusterName;
+            master = from.master;
+            serviceAccountPath = from.serviceAccountPath;
+            useCachedResources = from.useCachedResources;
+            pollingInterval = from.pollingInterval;
+            port = from.port;
+            notReadyAddresses = from.notReadyAddresses;
+        }
+
+        Kubernetes build() {
+            return new Kubernetes(
+                    nodeBasename,
+                    selector,
+                    namespace,
+                    mode,
+                    ipLookupMode,
+                    serviceName,
+                    clusterName,
+                    master,
+                    serviceAccountPath,
+                    useCachedResources,
+                    pollingInterval,
+                    port,
+                    notReadyAddresses);
         }
     }
 }

@@ -10,11 +10,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Gives virtual threads a custom scheduler, for which the JDK has no public API.
-/// @hidden
 ///
 /// This works on a JDK with the internals of JDK 25 that was started with
 /// `--add-opens java.base/java.lang=ALL-UNNAMED`. Otherwise [#areOpen] returns `false`, and all other methods
 /// throw [IllegalStateException].
+///
+/// @hidden
 public final class JdkThreads {
 
     /// `Thread.NO_INHERIT_THREAD_LOCALS`.

@@ -15,7 +15,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Polls sockets on the carriers that run processes: an idle carrier waits for the sockets itself.
-/// @hidden
 ///
 /// The JDK wakes a virtual thread that waits for a socket through one or two other threads. A platform thread that
 /// reads must also wake a carrier for the receiver. Here the carrier that the socket wakes runs the reader, and
@@ -24,6 +23,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// One poller serves all sockets of a JVM. While it has sockets, the pool has one extra carrier, because one may
 /// always be blocked. See `docs/internals/adr/0025-carriers-wait-for-sockets.md`.
+///
+/// @hidden
 public final class SocketPoller {
 
     private static final Logger log = LoggerFactory.getLogger(SocketPoller.class);

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The names of types and fields that the peer has defined in one session, by number; the counterpart of
 /// [NamesSent]. Not thread-safe.
+///
 /// @hidden
 public final class NamesReceived {
 

@@ -7,10 +7,11 @@ import java.util.function.Predicate;
 
 /// The names of types and fields that this node has defined in one session. A frame that needs new names begins
 /// with their definitions, and later frames use their numbers. Thread-safe.
-/// @hidden
 ///
 /// A name counts as defined only once the session has accepted the defining frame, so any frame that uses its
 /// number is queued later. Until then, other threads define it again.
+///
+/// @hidden
 public final class NamesSent {
 
     private final AtomicLongArray told = new AtomicLongArray(DefinitionNumbers.COUNT_MAX / Long.SIZE + 1);

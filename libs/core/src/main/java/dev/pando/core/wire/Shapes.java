@@ -101,9 +101,7 @@ final class Shapes {
 
     private void addValue(ValueCodec<?> value) {
         if (byClass.containsKey(value.type())) {
-            throw refused(
-                    value.type().getName(),
-                    "has a wire form already, built in or from another ValueCodec");
+            throw refused(value.type().getName(), "has a wire form already, built in or from another ValueCodec");
         }
         add(new TextShape(value));
     }

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads and writes one stored state across builds: it applies migrations, and keeps the fields that this build
 /// does not know. A durable server does this for you. The bytes are an ordinary frame of a [Codec].
-/// @hidden
 ///
 /// Not thread-safe.
 ///
 /// @param <S> the type of the state
+/// @hidden
 public final class StateFormat<S> {
 
     /// The stored state as one type reads it.

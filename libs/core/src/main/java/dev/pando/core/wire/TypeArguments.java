@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Finds the type arguments that a class passes to one of its generic supertypes.
+///
+/// @hidden
 public final class TypeArguments {
 
     /// The class that `type` fills in for a parameter of `ancestor`: for `record Account() implements

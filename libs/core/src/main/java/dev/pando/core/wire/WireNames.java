@@ -1,6 +1,8 @@
 package dev.pando.core.wire;
 
 /// The names by which types are known on the wire and in stored data.
+///
+/// @hidden
 public final class WireNames {
 
     /// The name that the type's [WireName] gives, or that of its class.

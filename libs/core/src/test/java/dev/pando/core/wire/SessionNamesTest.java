@@ -194,14 +194,14 @@ class SessionNamesTest {
 
     @Test
     void aNumberThatWasNeverToldBreaksIt() {
-        isBroken(point(2 * 77 - 1), "name 77 was never told");
+        isBroken(point(2 * 77 - 1), "name 77 was never defined");
     }
 
     @Test
     void aNumberBeforeItsNameBreaksIt() {
         frame(TRIANGLE);
 
-        isBroken(frame(TRIANGLE), "was never told in this session");
+        isBroken(frame(TRIANGLE), "was never defined in this session");
     }
 
     @Test
@@ -221,7 +221,7 @@ class SessionNamesTest {
                 name(1, Tag.RECORD, Point.class.getName(), "x", "y", "z"),
                 joined(new byte[] {Tag.RECORD, 1, Tag.INT, 2, Tag.INT, 4}, new byte[] {Tag.ENUM, 9}));
 
-        isBroken(frame, "name 5 was never told");
+        isBroken(frame, "name 5 was never defined");
     }
 
     @Test
@@ -230,7 +230,7 @@ class SessionNamesTest {
             isBroken(name(number, Tag.RECORD, "a.B"), "from 1 to");
         }
         for (long reference : new long[] {-1, Long.MAX_VALUE, Long.MIN_VALUE + 1}) {
-            isBroken(point(reference), "was never told");
+            isBroken(point(reference), "was never defined");
         }
     }
 
@@ -239,7 +239,9 @@ class SessionNamesTest {
         read(joined(name(1, Tag.RECORD, Point.class.getName(), "x", "y"), point(1)));
         read(joined(name(1, Tag.RECORD, Point.class.getName(), "x", "y"), point(1)));
 
-        isBroken(joined(name(1, Tag.RECORD, Point.class.getName(), "y", "x"), point(1)), "was another one before");
+        isBroken(
+                joined(name(1, Tag.RECORD, Point.class.getName(), "y", "x"), point(1)),
+                "had another definition before");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.pando.cluster.internal.credentials;
 
-import dev.pando.cluster.Cluster;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -23,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /// their files change. [dev.pando.cluster.Tls] is its public side.
 public final class TlsContext {
 
-    private static final Logger log = LoggerFactory.getLogger(Cluster.class);
+    private static final Logger log = LoggerFactory.getLogger("dev.pando.cluster.Cluster");
     private static final String PROTOCOL = "TLSv1.3";
 
     private final WatchedFiles<Loaded> files;

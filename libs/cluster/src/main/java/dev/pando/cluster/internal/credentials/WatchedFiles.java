@@ -1,6 +1,5 @@
 package dev.pando.cluster.internal.credentials;
 
-import dev.pando.cluster.Cluster;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -17,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /// Contents are compared, not times: Kubernetes replaces a symbolic link above the files, and a copy may keep its time.
 public final class WatchedFiles<T> {
 
-    private static final Logger log = LoggerFactory.getLogger(Cluster.class);
+    private static final Logger log = LoggerFactory.getLogger("dev.pando.cluster.Cluster");
 
     private final List<Path> files;
     private final Supplier<T> reader;

@@ -28,9 +28,8 @@ final class Failover {
     private final Peers peers;
     private final Placer placer;
     private final LocalChildren children;
-    /// Both are present if the supervisor has a quorum.
-    private final Optional<QuorumGuard> guard;
-
+    private final Guard guard;
+    /// Present if the supervisor has a quorum.
     private final Optional<PendingTakeOvers> takeOvers;
     /// Orphans that no node is going to claim, and since when.
     private final Map<Payload, Long> unclaimed = new LinkedHashMap<>();
@@ -42,7 +41,7 @@ final class Failover {
             Peers peers,
             Placer placer,
             LocalChildren children,
-            Optional<QuorumGuard> guard,
+            Guard guard,
             Optional<PendingTakeOvers> takeOvers) {
         this.node = node;
         this.records = records;
@@ -73,13 +72,11 @@ final class Failover {
 
     /// Whether this node may run children.
     boolean hasQuorum() {
-        return guard.map(QuorumGuard::isMet).orElse(true);
+        return guard.refusal().isEmpty();
     }
 
     private boolean mayClaim(Optional<Entry> lost) {
-        return guard.map(one -> one.isMet()
-                        && lost.filter(entry -> !one.mayTakeOver(entry)).isEmpty())
-                .orElse(true);
+        return hasQuorum() && lost.map(guard::mayTakeOver).orElse(true);
     }
 
     /// Starts a child that this node has claimed from a lost node. With a quorum, waits until a majority of the
@@ -151,7 +148,7 @@ final class Failover {
                     .isPresent();
             if (!isClaimed) {
                 open.drop(key);
-            } else if (guard.orElseThrow().isApproved(takeOver)) {
+            } else if (guard.isApproved(takeOver)) {
                 open.drop(key);
                 children.startTakenOver(takeOver.orphan());
             }

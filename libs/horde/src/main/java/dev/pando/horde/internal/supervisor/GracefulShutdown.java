@@ -63,7 +63,6 @@ final class GracefulShutdown {
         peers.leave();
         records.mine().forEach(moves::wantIfLeaving);
         moves.advance();
-        answerIfDone();
     }
 
     /// Reverts [#begin], and returns the reason if that is not possible now.

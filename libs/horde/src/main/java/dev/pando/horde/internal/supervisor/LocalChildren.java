@@ -547,7 +547,7 @@ final class LocalChildren {
             guard.stop(pid, shutdown);
         });
         if (entry.state() == ChildState.STARTING && !local(entry.key()).hasRun) {
-            notStarted(entry, guard.refusal());
+            notStarted(entry, guard.noQuorum());
         } else {
             records.change(entry, ChildState.SUSPENDED, Optional.empty());
         }

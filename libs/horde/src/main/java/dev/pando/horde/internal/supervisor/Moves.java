@@ -88,9 +88,6 @@ final class Moves {
         void stays(Entry entry, Optional<Pid> pid, Optional<Inheritance> inheritance);
 
         boolean isLeaving();
-
-        /// A move is over: the child has gone or stays.
-        void settled();
     }
 
     private final Node node;
@@ -458,7 +455,11 @@ final class Moves {
     }
 
     private void stateLost(Move move, ExitReason reason) {
-        eventLog.add(Level.ERROR, LOST, move.key.value(), "it restarts without its state on another node: " + reason.describe());
+        eventLog.add(
+                Level.ERROR,
+                LOST,
+                move.key.value(),
+                "it restarts without its state on another node: " + reason.describe());
     }
 
     /// Offers a child again that all nodes have refused.
@@ -516,7 +517,6 @@ final class Moves {
         if (waiting != null) {
             waiting.forEach(Runnable::run);
         }
-        context.settled();
     }
 
     private @Nullable Move adopting(String id, Token token) {

@@ -40,7 +40,7 @@ final class Peers {
     private final Node node;
     private final Name name;
     private final Replica replica;
-    private final boolean tellsOfAll;
+    private final boolean listsAllChildren;
     private final long since;
     /// The resource types of this node.
     private final List<String> ours;
@@ -57,13 +57,13 @@ final class Peers {
     private final Set<Pid> left = new HashSet<>();
     private boolean leaving;
 
-    /// @param tellsOfAll whether the initial sync also lists the children of other nodes
+    /// @param listsAllChildren whether the initial sync also lists the children of other nodes
     /// @param envelope wraps a message in the server's protocol
-    Peers(Cluster cluster, Name name, Replica replica, boolean tellsOfAll, Function<Sync, Cast> envelope) {
+    Peers(Cluster cluster, Name name, Replica replica, boolean listsAllChildren, Function<Sync, Cast> envelope) {
         this.node = cluster.node();
         this.name = name;
         this.replica = replica;
-        this.tellsOfAll = tellsOfAll;
+        this.listsAllChildren = listsAllChildren;
         this.envelope = envelope;
         this.since = node.hybridClock().nextAfter(node.hybridClock().highest());
         this.ours = node.resources().types();
@@ -329,7 +329,7 @@ final class Peers {
             }
         }
         return replica.entries().stream()
-                .map(entry -> tellsOfAll || givenUp.contains(entry.key()) ? mentionable(entry) : entry)
+                .map(entry -> listsAllChildren || givenUp.contains(entry.key()) ? mentionable(entry) : entry)
                 .filter(this::isOurs)
                 .toList();
     }

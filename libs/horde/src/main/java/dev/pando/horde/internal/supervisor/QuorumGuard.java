@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /// A server that was paused for some seconds may not know that the other nodes have declared it lost. So it treats
 /// each node as absent until that node has answered a [SupervisorProtocol.Ping]. If it has to stop its children,
 /// they get only the time that is left until a failover may begin.
-final class QuorumGuard {
+final class QuorumGuard implements Guard {
 
     private static final Logger log = LoggerFactory.getLogger(DistributedSupervisor.class);
     /// A pause of this length triggers that check. It is shorter than the failure timeout of the other nodes.
@@ -69,14 +70,25 @@ final class QuorumGuard {
         return node.host().clock().nanos();
     }
 
-    // ---- what it lets the server do
+    // ---- permissions
 
-    /// Whether this node is a voter.
-    boolean isVoter() {
+    @Override
+    public boolean requiresQuorum() {
+        return true;
+    }
+
+    @Override
+    public boolean isVoter() {
         return quorum.voters().contains(node.name());
     }
 
-    boolean isMet() {
+    /// The reason with which this node refuses requests while it has no quorum; empty otherwise.
+    @Override
+    public Optional<ExitReason> refusal() {
+        return isMet() ? Optional.empty() : Optional.of(noQuorum());
+    }
+
+    private boolean isMet() {
         return detector.isMet();
     }
 
@@ -85,7 +97,8 @@ final class QuorumGuard {
     /// It may not just after a node has joined, because nodes with different views of the members would all claim
     /// the child. It may not within the margin after a node was lost either, because that node may have claimed
     /// the child unnoticed.
-    boolean mayTakeOver(Entry orphan) {
+    @Override
+    public boolean mayTakeOver(Entry orphan) {
         long now = now();
         boolean settled = metNanos.stream().allMatch(met -> now - met >= QuorumDetector.SETTLE_TIME.toNanos())
                 && lostNanos.values().stream()
@@ -96,7 +109,8 @@ final class QuorumGuard {
     /// Whether a child that was taken over may be started. A majority of the voters has to know the claim. And
     /// either the former owner is still unreachable from each of them, or the former owner knows the claim as well
     /// and has given the child up.
-    boolean isApproved(PendingTakeOvers.TakeOver takeOver) {
+    @Override
+    public boolean isApproved(PendingTakeOvers.TakeOver takeOver) {
         Set<NodeName> by = new LinkedHashSet<>(takeOver.by());
         Owner former = Owner.of(takeOver.orphan());
         boolean stoodBack = peers.has(former) && by.contains(former.node());
@@ -119,15 +133,16 @@ final class QuorumGuard {
     }
 
     /// The reason with which this node refuses to start children now.
-    ExitReason refusal() {
+    ExitReason noQuorum() {
         return new ExitReason.NoQuorum(node.name());
     }
 
-    // ---- who is there
+    // ---- membership
 
     /// Checks which voters are present and which owners are missing. Notifies the peers if the missing owners have
     /// changed.
-    QuorumDetector.Change look() {
+    @Override
+    public void check(Consumer<QuorumGuard> onLost, Consumer<QuorumGuard> onReached) {
         long now = now();
         sleptNanos = now - awakeNanos;
         if (sleptNanos >= PAUSE_THRESHOLD.toNanos()) {
@@ -144,43 +159,50 @@ final class QuorumGuard {
         FailureReports.Report report = reports.look(now, orphaned, peers::has);
         if (!report.equals(reported)) {
             reported = report;
-            tell(peers.servers());
+            report(peers.servers());
         }
-        QuorumDetector.Change change = detector.look(now, stopping.isEmpty());
-        if (change == QuorumDetector.Change.REACHED) {
-            waiting.keySet().forEach(from -> from.reply(true));
-            waiting.clear();
+        switch (detector.look(now, stopping.isEmpty())) {
+            case NONE -> {}
+            case LOST -> onLost.accept(this);
+            case REACHED -> {
+                waiting.keySet().forEach(from -> from.reply(true));
+                waiting.clear();
+                onReached.accept(this);
+            }
         }
-        return change;
     }
 
-    private void tell(List<Pid> servers) {
+    private void report(List<Pid> servers) {
         servers.forEach(server -> Self.cast(server, new SupervisorProtocol.ReportFailures(Self.pid(), reported)));
     }
 
-    void met(Pid server) {
+    @Override
+    public void met(Pid server) {
         metNanos = OptionalLong.of(now());
         lostNanos.remove(server.node());
         if (!reported.equals(FailureReports.Report.NOTHING)) {
-            tell(List.of(server));
+            report(List.of(server));
         }
     }
 
     /// Counts a peer as present once it has sent all its records or answered a `Ping`.
-    void here(Pid server) {
+    @Override
+    public void here(Pid server) {
         if (peers.knows(server)) {
             detector.came(server.node());
         }
     }
 
-    void lost(Pid server) {
+    @Override
+    public void lost(Pid server) {
         lostNanos.put(server.node(), now());
         detector.left(server.node());
         reports.left(server.node());
     }
 
     /// Notes that a server has really ended, as opposed to being unreachable.
-    void ended(Pid server) {
+    @Override
+    public void ended(Pid server) {
         lostNanos.remove(server.node());
         replica.ownedBy(server.node(), server.incarnation()).stream()
                 .map(entry -> entry.claim().token())
@@ -188,21 +210,24 @@ final class QuorumGuard {
                 .ifPresent(last -> dead.put(server.node(), last));
     }
 
-    void hear(SupervisorProtocol.ReportFailures missing) {
+    @Override
+    public void hear(SupervisorProtocol.ReportFailures missing) {
         if (peers.knows(missing.server())) {
             reports.hear(missing.server().node(), missing.statement());
         }
     }
 
     /// Answers a `Ping`.
-    void answer(Pid asker) {
+    @Override
+    public void answer(Pid asker) {
         if (peers.knows(asker)) {
             Self.cast(asker, new SupervisorProtocol.Pong(Self.pid()));
         }
     }
 
-    /// To be called every second, after [#look].
-    void tick() {
+    /// To be called every second, after [#check].
+    @Override
+    public void tick() {
         long now = now();
         awakeNanos = now;
         for (NodeName voter : quorum.voters()) {
@@ -219,7 +244,8 @@ final class QuorumGuard {
         }
     }
 
-    void await(From<Boolean> from, long budgetNanos) {
+    @Override
+    public void await(From<Boolean> from, long budgetNanos) {
         if (isMet()) {
             from.reply(true);
         } else {
@@ -243,7 +269,8 @@ final class QuorumGuard {
         Self.sendAfter(shutdown.compareTo(left) < 0 ? shutdown : left, new SupervisorProtocol.Overdue(pid));
     }
 
-    void stopped(Pid pid) {
+    @Override
+    public void stopped(Pid pid) {
         stopping.remove(pid);
     }
 

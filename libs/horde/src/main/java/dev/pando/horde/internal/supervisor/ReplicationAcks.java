@@ -64,7 +64,8 @@ final class ReplicationAcks {
             Self.cast(server, new SupervisorProtocol.Replicate(of, decision.update));
         } catch (WireException e) {
             log.error(
-                    "{} cannot send {} the record of a child that has started here, and would be lost with this node: {}",
+                    "{} cannot send {} the record of a child that has started here, and would be lost with this node:"
+                            + " {}",
                     Self.node(),
                     server.node(),
                     e.getMessage());

@@ -48,7 +48,10 @@ public record Server(
 
     @Override
     public Step<SupervisorState> handle(SupervisorProtocol message, SupervisorState state) {
-        succession.step(() -> state.handle(message));
+        succession.step(() -> {
+            state.handle(message);
+            state.afterMessage();
+        });
         return Step.noReply(state);
     }
 
@@ -61,11 +64,12 @@ public record Server(
                 case Down down -> state.down(down);
                 case NodeUp up -> state.nodeUp(up);
                 case HandOver.Suspended suspended -> state.suspended(suspended);
-                case IdleChildren.Due _ -> state.lookForIdle();
+                case IdleChildren.Due _ -> state.checkIdle();
                 case PausedChildren.Expired expired -> state.expired(expired);
                 case Passivation.Answer answer -> state.answered(answer);
                 case Notice _ -> {}
             }
+            state.afterMessage();
         });
         return Step.noReply(state);
     }

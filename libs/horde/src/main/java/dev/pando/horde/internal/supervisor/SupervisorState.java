@@ -71,7 +71,7 @@ final class SupervisorState implements Moves.Context {
     private final PendingStarts pending = new PendingStarts();
     private final LocalChildren children;
     private final FencedChildren fenced;
-    private final Optional<QuorumGuard> guard;
+    private final Guard guard;
     private final Failover failover;
     private final StartRouter router;
     private final GracefulShutdown shutdown;
@@ -84,13 +84,8 @@ final class SupervisorState implements Moves.Context {
         String supervisor = directory.supervisor();
         Optional<Quorum> quorum = options.placement().required();
         this.peers = new Peers(cluster, server, replica, quorum.isPresent(), SupervisorProtocol.Synced::new);
-        this.guard = quorum.map(needed -> new QuorumGuard(needed, node, peers, replica));
-        this.records = new RecordStore(
-                node,
-                replica,
-                peers,
-                directory,
-                guard.filter(QuorumGuard::isVoter).isPresent());
+        this.guard = quorum.isPresent() ? new QuorumGuard(quorum.get(), node, peers, replica) : Guard.NONE;
+        this.records = new RecordStore(node, replica, peers, directory, guard.isVoter());
         this.eventLog = new GroupedLog(
                 log, node, node.host().clock(), "child", "children", "of supervisor '" + supervisor + "'");
         this.placer = new Placer(cluster, options, peers, replica, eventLog);
@@ -158,7 +153,7 @@ final class SupervisorState implements Moves.Context {
                         .reply(new SupervisorMembers(
                                 peers.with(List.of()),
                                 peers.drained(),
-                                refusal().isEmpty()));
+                                guard.refusal().isEmpty()));
             case SupervisorProtocol.Move move -> move(move);
             case SupervisorProtocol.Redistribute redistribute ->
                 Self.from(redistribute).reply(rebalancer.redistribute(redistribute.dry()));
@@ -170,10 +165,7 @@ final class SupervisorState implements Moves.Context {
             case SupervisorProtocol.SuspendAgain(String id, long step) -> moves.suspendAgain(id, step);
             case SupervisorProtocol.MoveOverdue(String id, long step) -> moves.overdue(id, step);
             case SupervisorProtocol.Merge merge -> merges.receive(merge);
-            case SupervisorProtocol.Merged merged -> {
-                merges.confirmed(merged);
-                shutdown.answerIfDone();
-            }
+            case SupervisorProtocol.Merged merged -> merges.confirmed(merged);
             case SupervisorProtocol.Settled(long change) -> rebalancer.settled(change);
             case SupervisorProtocol.Rebalance _ -> rebalancer.step();
             case SupervisorProtocol.Synced(Sync.Leaving(Pid server)) -> {
@@ -189,28 +181,30 @@ final class SupervisorState implements Moves.Context {
             case SupervisorProtocol.Synced(Sync.Told told) -> told(told);
             case SupervisorProtocol.Replicate(Token of, Sync.News update) -> replicate(of, update);
             case SupervisorProtocol.Replicated(List<Token> of) -> of.forEach(this::replicated);
-            case SupervisorProtocol.WaitForQuorum wait -> waitForQuorum(wait);
-            case SupervisorProtocol.ReportFailures failures -> guard.ifPresent(one -> one.hear(failures));
-            case SupervisorProtocol.Ping(Pid asker) -> guard.ifPresent(one -> one.answer(asker));
-            case SupervisorProtocol.Pong(Pid there) -> guard.ifPresent(one -> one.here(there));
+            case SupervisorProtocol.WaitForQuorum wait -> guard.await(Self.from(wait), wait.budgetNanos());
+            case SupervisorProtocol.ReportFailures failures -> guard.hear(failures);
+            case SupervisorProtocol.Ping(Pid asker) -> guard.answer(asker);
+            case SupervisorProtocol.Pong(Pid there) -> guard.here(there);
             case SupervisorProtocol.Flush _ -> records.flush();
             case SupervisorProtocol.Tick _ -> tick();
             case SupervisorProtocol.Retry(String id, long version) -> children.retry(id, version);
             case SupervisorProtocol.ExportAgain(Pid pid) -> losers.exportAgain(pid);
-            case SupervisorProtocol.ExportOverdue(Pid pid) -> {
-                losers.overdue(pid);
-                shutdown.answerIfDone();
-            }
+            case SupervisorProtocol.ExportOverdue(Pid pid) -> losers.overdue(pid);
             case SupervisorProtocol.Overdue(Pid pid) -> Self.exit(pid, ExitReason.killed());
         }
     }
 
-    // ---- what callers ask
+    /// Runs after each message and signal, since any of them may have completed a drain.
+    void afterMessage() {
+        shutdown.answerIfDone();
+    }
+
+    // ---- requests of callers
 
     private void ensure(SupervisorProtocol.Ensure ensure) {
         From<Ensured> from = Self.from(ensure);
         Optional<Pid> running = records.running(new Payload(ensure.spec().id()));
-        Optional<ExitReason> refusal = refusal();
+        Optional<ExitReason> refusal = guard.refusal();
         if (running.isPresent()) {
             from.reply(new Ensured.Runs(running.get(), false));
         } else if (refusal.isPresent()) {
@@ -222,7 +216,7 @@ final class SupervisorState implements Moves.Context {
 
     private void terminate(From<Terminated> from, Payload key) {
         Optional<Entry> known = records.get(key);
-        if (refusal().isPresent()) {
+        if (guard.refusal().isPresent()) {
             from.reply(Terminated.NO_QUORUM);
         } else if (known.isEmpty()) {
             from.reply(Terminated.NOT_FOUND);
@@ -250,7 +244,12 @@ final class SupervisorState implements Moves.Context {
             }
         }
         return new SupervisorStatus(
-                peers.count() + 1, running, unsettled, crashed, lost, refusal().isEmpty());
+                peers.count() + 1,
+                running,
+                unsettled,
+                crashed,
+                lost,
+                guard.refusal().isEmpty());
     }
 
     private void move(SupervisorProtocol.Move move) {
@@ -290,21 +289,19 @@ final class SupervisorState implements Moves.Context {
     void ended(Pid pid, ExitReason reason) {
         losers.ended(pid);
         if (!children.ended(pid, reason)) {
-            guard.ifPresent(one -> one.stopped(pid));
+            guard.stopped(pid);
         }
     }
 
     void suspended(HandOver.Suspended suspended) {
-        if (losers.suspended(suspended)) {
-            shutdown.answerIfDone();
-        } else {
+        if (!losers.suspended(suspended)) {
             children.key(suspended.server())
                     .ifPresent(key -> moves.suspended(key, suspended.id(), suspended.outcome()));
         }
     }
 
     /// Checks which children are idle.
-    void lookForIdle() {
+    void checkIdle() {
         idle.look();
     }
 
@@ -345,7 +342,7 @@ final class SupervisorState implements Moves.Context {
             return;
         }
         hear(adopt.former());
-        if (adoptions.accept(adopt, refusal().isEmpty())) {
+        if (adoptions.accept(adopt, guard.refusal().isEmpty())) {
             children.startAdopted(adopt);
         }
     }
@@ -411,18 +408,13 @@ final class SupervisorState implements Moves.Context {
         }
     }
 
-    @Override
-    public void settled() {
-        shutdown.answerIfDone();
-    }
-
-    // ---- news from other nodes
+    // ---- updates from other nodes
 
     private void met(Sync.Introduction introduction) {
         peers.lost(introduction).ifPresent(this::lost);
         if (peers.met(introduction)) {
             rebalancer.membersChanged();
-            guard.ifPresent(one -> one.met(introduction.server()));
+            guard.met(introduction.server());
             settleAll();
         }
     }
@@ -431,7 +423,7 @@ final class SupervisorState implements Moves.Context {
         peers.told(told.server());
         records.told(told.server());
         fenced.synced(told.server());
-        guard.ifPresent(one -> one.here(told.server()));
+        guard.here(told.server());
         if (peers.isInformed()) {
             settleAll();
         }
@@ -457,7 +449,7 @@ final class SupervisorState implements Moves.Context {
     private void replicate(Token of, Sync.News update) {
         if (peers.knows(update.server())) {
             apply(update);
-            if (guard.isPresent()) {
+            if (guard.requiresQuorum()) {
                 // A node that is taking over a child must learn first that the child runs here.
                 peers.flush();
             }
@@ -528,7 +520,6 @@ final class SupervisorState implements Moves.Context {
         records.giveUp(mine);
         process.ifPresent(pid -> losers.add(mine, pid, winner, merged, moves.taken(mine.key())));
         moves.drop(mine.key());
-        shutdown.answerIfDone();
     }
 
     private void hear(Tombstone tombstone) {
@@ -536,14 +527,13 @@ final class SupervisorState implements Moves.Context {
             change.before().filter(records::isMine).ifPresent(mine -> {
                 children.endedElsewhere(mine);
                 moves.drop(mine.key());
-                shutdown.answerIfDone();
             });
             change.after().ifPresent(children::settle);
         });
         fenced.restart(tombstone.key());
     }
 
-    // ---- nodes that come and go
+    // ---- nodes that join and leave
 
     void nodeUp(NodeUp up) {
         peers.nodeUp(up);
@@ -553,8 +543,8 @@ final class SupervisorState implements Moves.Context {
         peers.lost(down).ifPresent(server -> {
             lost(server);
             if (!(down.reason() instanceof ExitReason.NoConnection)) {
-                guard.ifPresent(one -> one.ended(server));
-            } else if (guard.isEmpty()) {
+                guard.ended(server);
+            } else if (!guard.requiresQuorum()) {
                 // With a quorum, a child that another node takes over has been stopped here.
                 fenced.unreachable(server);
             }
@@ -578,7 +568,7 @@ final class SupervisorState implements Moves.Context {
         moves.lost(server);
         moves.advanceEarly();
         rebalancer.membersChanged();
-        guard.ifPresent(one -> one.lost(server));
+        guard.lost(server);
     }
 
     private void capacityChanged() {
@@ -597,14 +587,13 @@ final class SupervisorState implements Moves.Context {
         pending.expire(node.host().clock().nanos());
         records.askOverdue();
         checkQuorum();
-        guard.ifPresent(QuorumGuard::tick);
+        guard.tick();
         failover.askAgain();
         router.askOverdue();
         merges.tick().forEach(router::ask);
         idle.tick();
         names.tick();
         fenced.restartAll();
-        shutdown.answerIfDone();
         failover.claimOrphans();
         eventLog.tick();
         failover.forgetUnclaimed(TOMBSTONE_RETENTION);
@@ -615,24 +604,8 @@ final class SupervisorState implements Moves.Context {
 
     // ---- with a quorum only
 
-    /// The reason with which this node refuses requests while it has no quorum; empty otherwise.
-    private Optional<ExitReason> refusal() {
-        return guard.filter(one -> !one.isMet()).map(QuorumGuard::refusal);
-    }
-
-    private void waitForQuorum(SupervisorProtocol.WaitForQuorum wait) {
-        From<Boolean> from = Self.from(wait);
-        guard.ifPresentOrElse(one -> one.await(from, wait.budgetNanos()), () -> from.reply(true));
-    }
-
     private void checkQuorum() {
-        guard.ifPresent(one -> {
-            switch (one.look()) {
-                case NONE -> {}
-                case LOST -> suspendAll(one);
-                case REACHED -> resumeAll(one);
-            }
-        });
+        guard.check(this::suspendAll, this::resumeAll);
     }
 
     /// Stops all children here. Their records stay, and this node starts them again unless another
@@ -649,7 +622,7 @@ final class SupervisorState implements Moves.Context {
             moves.drop(entry.key());
             children.suspend(entry, one);
         });
-        pending.ids().forEach(id -> pending.refuse(id, one.refusal()));
+        pending.ids().forEach(id -> pending.refuse(id, one.noQuorum()));
     }
 
     private void resumeAll(QuorumGuard one) {

@@ -33,7 +33,7 @@
 ///   [dev.pando.horde.Placement] offers
 ///
 /// Quorum:
-/// - [QuorumGuard]: whether this node may run children, and take others over
+/// - [Guard], [QuorumGuard]: whether this node may run children, and take others over
 /// - [QuorumDetector], [FailureReports]: which voters this node sees, and which owners the voters cannot reach
 /// - [PendingTakeOvers]: take-overs that wait for a majority of the voters
 @NullMarked
