@@ -68,7 +68,8 @@ public final class Rules {
                     + " opens the JDK, and only the JUnit extension looks at tests (and JMH's own code at its"
                     + " parameters)");
 
-    /// What works behind the public types of a module uses them, too: `horde.internal.registry` those of `horde`.
+    /// Internal packages may use the public types of their module, as `horde.internal.registry` uses those of
+    /// `horde`.
     public static final ArchRule NO_CYCLES = slices().matching("dev.pando.(**)")
             .should()
             .beFreeOfCycles()
@@ -84,7 +85,7 @@ public final class Rules {
     public static final ArchRule QUIET_STREAMS =
             noClasses().should(ACCESS_STANDARD_STREAMS).as("a library never prints to System.out or System.err");
 
-    /// Whatever is not deterministic comes through a seam, so that a simulation replays exactly.
+    /// All non-determinism goes through `core.spi`, so that a simulation replays exactly.
     public static final ArchRule SEAMS = noClasses()
             .that(notWithin(
                     "dev\\.pando\\.core\\.spi\\.(JvmHost|GuardThread|StarvationGuard|Carriers|CarrierPool|SocketPoller"
@@ -95,7 +96,7 @@ public final class Rules {
             .and(notWithin("dev\\.pando\\.sql\\.Deadline"))
             // Only completes the futures that it returns.
             .and(notWithin("dev\\.pando\\.horde\\.Router"))
-            // What MicroRaft returns and takes; it is given the seams' threads, time and chance.
+            // MicroRaft's API uses these types. Its threads, time and randomness come from `core.spi`.
             .and(notWithin("dev\\.pando\\.global\\.internal\\.raft\\.RaftMember"))
             .should()
             .dependOnClassesThat(named(
@@ -125,7 +126,7 @@ public final class Rules {
                     .or(target("java.time.", "now"::equals))
                     .or(target("java.util.", "parallelStream"::equals))
                     .or(target("java.util.stream.", "parallel"::equals)))
-            .as("threads, time, chance and parking come from core.spi");
+            .as("threads, time, randomness and parking come from core.spi");
 
     /// Their iteration order is salted anew in each JVM, or hangs on a hash: use the linked or sorted collections.
     /// Empty ones are harmless, and so are the collectors that take a factory for the map.

@@ -36,7 +36,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
-/// An API server that keeps objects in memory and tells of their changes, with faults on demand.
+/// An API server that keeps objects in memory and reports their changes, with faults on demand.
 public final class ApiServer implements AutoCloseable {
 
     static final String NAMESPACE = "shop";

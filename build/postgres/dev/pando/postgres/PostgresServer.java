@@ -25,7 +25,7 @@ public final class PostgresServer implements AutoCloseable {
     /// The superuser, who needs no password on 127.0.0.1.
     public static final String USER = "postgres";
 
-    /// What to tell whoever has not got its programs.
+    /// The message for a machine without the programs.
     public static final String MISSING =
             "initdb and postgres of PostgreSQL are missing (Debian: apt-get install postgresql)";
 

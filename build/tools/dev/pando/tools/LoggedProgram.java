@@ -56,7 +56,8 @@ public record LoggedProgram(Process process, Path log) implements AutoCloseable 
         return new LoggedProgram(process, log);
     }
 
-    /// Stops the program with the signal that an operator or a platform sends, and returns when it has ended in order.
+    /// Stops the program with the signal that an operator or a platform sends, and returns when it has shut down
+    /// gracefully.
     public void stop() throws InterruptedException {
         process.destroy();
         assertThat(process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS))

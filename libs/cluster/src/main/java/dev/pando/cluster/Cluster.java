@@ -37,8 +37,8 @@ import java.util.function.Supplier;
 ///
 /// From then on the methods of [Node] and [dev.pando.core.Self] reach the processes of all nodes in [#nodes].
 ///
-/// Each node decides for itself who is in the cluster, from the engine's membership view and its own sessions.
-/// During a partition each side sees its own side. To find nodes without naming them use
+/// Each node decides for itself which nodes are in the cluster, from the engine's membership view and its own
+/// sessions. During a partition, each side sees only its own nodes. To find nodes without listing them, use
 /// [dev.pando.cluster.discovery.Topologies].
 public final class Cluster implements Supervisable {
 
@@ -71,8 +71,8 @@ public final class Cluster implements Supervisable {
     ///
     /// @throws IllegalArgumentException when values of the configuration do not fit each other, see
     ///     [ClusterConfig#checked]
-    /// @throws IllegalStateException when the node has a cluster already, unless it could not join that one;
-    ///     and when the class path has a version of JGroups that cannot be used
+    /// @throws IllegalStateException if the node already has a cluster, unless joining that one failed; or if the
+    ///     class path has an incompatible version of JGroups
     public static Cluster of(Node node, ClusterConfig config) {
         JGroupsVersion.check();
         ClusterConfig checked = config.checked();
@@ -96,16 +96,16 @@ public final class Cluster implements Supervisable {
         return of(node, engines, labels, Feature.all());
     }
 
-    /// As [#of(Node, Supplier, SortedMap)], for a node that has only some features, as one of an earlier release does.
-    /// For tests of rolling upgrades: it tells the others of no other feature, and uses none itself.
+    /// As [#of(Node, Supplier, SortedMap)], for tests of rolling upgrades. The node announces and uses only the
+    /// given features, like a node of an earlier release.
     public static Cluster of(
             Node node, Supplier<Engine> engines, SortedMap<String, String> labels, Set<Feature> features) {
         return new Cluster(
                 node, "", engines, labels, features, ClusterConfig.MESSAGE_BYTES_MAX, ClusterConfig.FAILURE_TIMEOUT);
     }
 
-    /// A JGroups engine that hears only whom its firewall admits, for tests of partitions; give it to
-    /// [#of(Node, Supplier)]. Whoever makes it may close it at any time, which ends its connections.
+    /// A JGroups engine behind a firewall, for tests of partitions; pass it to [#of(Node, Supplier)]. You may
+    /// close it at any time, which ends its connections.
     public static Engine engine(ClusterConfig config, Firewall firewall) {
         JGroupsVersion.check();
         return new JGroupsEngine(config.checked().forEngine(), firewall);
@@ -148,14 +148,13 @@ public final class Cluster implements Supervisable {
 
     // ---- connecting
 
-    /// Connects to the node that listens at an address, and with it to all that are in a cluster with it:
-    /// the two become one. Waits until there is a session with it; goes on looking for it afterwards, too,
-    /// when there is none.
+    /// Connects to the node at an address, and merges with its whole cluster. Waits until there is a session with
+    /// that node. After a timeout, the attempts continue in the background.
     ///
     /// @param endpoint `host:port`; `name@host:port` is understood
-    /// @return the node there, which may be this one; empty when the time is up, or the thread is
-    ///     interrupted. A node with another cookie, another cluster name, this node's own name or without the
-    ///     same TLS is not found, and the log says why
+    /// @return the node at that address, which may be this one; empty after a timeout or an interrupt. A node is
+    ///     not found if its cookie, cluster name or TLS settings differ, or if it has this node's name. The log
+    ///     says why
     /// @throws IllegalArgumentException when that is no address, or its host is unknown
     /// @throws IllegalStateException when the cluster's child has not been started
     public Optional<NodeName> connect(String endpoint, Duration timeout) {
@@ -177,8 +176,8 @@ public final class Cluster implements Supervisable {
         return sessions.connector().connect(address, timeout);
     }
 
-    /// Looks no longer for whoever listens at an address that was given to [#connect]. Ends no session. Does nothing
-    /// when the cluster's child does not run.
+    /// Stops the attempts to reach an address that was passed to [#connect]. Ends no session. Does nothing if the
+    /// cluster's child is not running.
     public void forget(InetSocketAddress address) {
         sessions.connector().forget(address);
     }
@@ -198,10 +197,9 @@ public final class Cluster implements Supervisable {
         return sessions.connector().connect(other, timeout);
     }
 
-    /// Ends the session with a node; both get a [NodeDown] with `DISCONNECTED`, and links, monitors and
-    /// calls between them end with `NoConnection`. Both stay in the cluster, and have no session until one
-    /// of them connects to the other, or one is out of the engine's view for a while, as in a partition.
-    /// Does not wait.
+    /// Ends the session with a node, without waiting. Both nodes get a [NodeDown] with `DISCONNECTED`. Links,
+    /// monitors and calls between them end with `NoConnection`. Both stay in the cluster. They have no session
+    /// until one connects to the other, or leaves the engine's view and returns, as in a partition.
     ///
     /// @return whether there was a session
     public boolean disconnect(NodeName other) {
@@ -217,8 +215,8 @@ public final class Cluster implements Supervisable {
         }
     }
 
-    /// Runs a job on a node, this one or another, in a process of its own, and waits for its result. When
-    /// the caller gives up, the job goes on.
+    /// Runs a job in its own process on this or another node, and waits for its result. The job continues if the
+    /// caller times out.
     ///
     /// @throws ExitException when there is no result: the reason for which the job failed, `Timeout` or
     ///     `NoConnection` (it may have been done), `NoProcess` when the node is not part of a cluster
@@ -242,7 +240,7 @@ public final class Cluster implements Supervisable {
 
     // ---- who is there
 
-    /// The other nodes with their labels and what has gone through their sessions, by name.
+    /// The other nodes with their labels and session counters, ordered by name.
     public List<PeerInfo> peers() {
         return sessions.peers();
     }
@@ -257,22 +255,22 @@ public final class Cluster implements Supervisable {
         return sessions.labels(of);
     }
 
-    /// Waits until so many nodes, this one included, are connected.
+    /// Waits until this many nodes, including this one, are connected.
     ///
     /// @return `false` when the time is up
     public boolean awaitMembers(int count, Duration timeout) {
         return sessions.connector().awaitNodes(count - 1, timeout);
     }
 
-    /// The node that installs new views of the engine, as this node sees it. As a rule it has been there for
-    /// longest, but one that has lost its link to another node lets a third one do it. For operators and tests;
-    /// nothing in Pando hangs on it.
+    /// The node that installs the engine's views, as this node sees it. That is usually the oldest member, but a
+    /// member that has lost a link yields the role to another. This is for operators and tests; nothing in Pando
+    /// depends on it.
     public Optional<NodeName> coordinator() {
         return sessions.oldest();
     }
 
-    /// Sends [NodeUp] and [NodeDown] to a process of this node from now on. Ask for [#nodes] afterwards to
-    /// know who was there before.
+    /// Sends [NodeUp] and [NodeDown] to a process of this node from now on. Call [#nodes] afterwards to learn
+    /// which nodes were connected before.
     ///
     /// @throws IllegalArgumentException when the process is of another node
     public void monitorNodes(Pid subscriber) {
@@ -283,13 +281,13 @@ public final class Cluster implements Supervisable {
         sessions.unsubscribe(subscriber);
     }
 
-    /// What was refused of what came over the network since the start, by its kind. Each kind is also logged, with its
-    /// origin, at most once a second.
+    /// How much network input was refused since the start, by kind. Each kind is also logged with its origin, at
+    /// most once a minute.
     public Map<Refusal, Long> refused() {
         return sessions.refused();
     }
 
-    /// How much of one kind was refused since the start.
+    /// How much input of one kind was refused since the start.
     public long refused(Refusal kind) {
         return sessions.refused(kind);
     }

@@ -15,19 +15,19 @@ import java.util.function.Consumer;
 
 /// How a node takes part in a cluster.
 ///
-/// Each value is checked when it is given. Values that have to fit each other are checked when the configuration is
-/// used, so they can be given in any order; see [#checked].
+/// Each value is validated when it is set. Combinations are validated when the configuration is used, so you can
+/// set values in any order; see [#checked].
 ///
 /// @param cluster nodes with another cluster name are not seen
 /// @param host the address to listen on
-/// @param port the port to listen on; `port + 100` is used too, to notice the death of a process at once
-/// @param hosts `host:port` of nodes to look for; `name@host:port` is understood. This node itself may be
-///     among them. Names are looked up again and again: a host may get its name, or another address, later
+/// @param port the port to listen on. The failure detector also uses `port + 100`, to detect the crash of a JVM at
+///     once
+/// @param hosts the seed nodes, as `host:port` or `name@host:port`. The list may include this node. Host names are
+///     resolved repeatedly, so they may appear or change their address later
 /// @param cookie the shared secret, which does not change while the node runs
-/// @param tls what the nodes prove themselves with, and encrypt; nothing when empty
+/// @param tls the certificates for mutual authentication and encryption; empty for no TLS
 /// @param insecure allows an address other than loopback without TLS
-/// @param labels what others may want to know of this node, such as its region; they see it with its
-///     membership
+/// @param labels metadata that other nodes see, such as this node's region
 /// @param messageBytesMax the largest encoded message that is sent, 1 KiB to 24 MiB; a larger one is
 ///     refused at its sender
 /// @param cookies the shared secret, which may change while the node runs. When this and `cookie` are empty, the node
@@ -93,7 +93,7 @@ public record ClusterConfig(
         this(cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, cookies, FAILURE_TIMEOUT);
     }
 
-    /// As it was before there were [#cookies].
+    /// Without [#cookies], as in earlier releases.
     public ClusterConfig(
             String cluster,
             String host,
@@ -148,7 +148,7 @@ public record ClusterConfig(
         });
     }
 
-    /// Nodes that prove themselves to each other, and encrypt. The cookie counts as well.
+    /// Enables mutual TLS. The cookie is still checked.
     public ClusterConfig tls(Tls tls) {
         return with(draft -> draft.tls = Optional.of(tls));
     }
@@ -168,10 +168,10 @@ public record ClusterConfig(
 
     /// Sets how long a node may be silent before this one suspects it: 5 to 60 seconds, 5 by default.
     ///
-    /// Raise it when healthy nodes lose each other because their machines or their network are overloaded. Give all
-    /// nodes the same. Heartbeats, failure detection and merges slow down in proportion. With 20 seconds a node
-    /// sends a quarter of the heartbeats, and takes four times as long to notice a crash or a cut. See
-    /// `docs/operate/scaling.md`.
+    /// Raise it when healthy nodes lose each other because their machines or their network are overloaded. Give
+    /// all nodes the same value. Heartbeats, failure detection and merges slow down in proportion. With 20 seconds
+    /// a node sends a quarter of the heartbeats, and takes four times as long to detect a crash or a partition.
+    /// See `docs/operate/scaling.md`.
     public ClusterConfig failureTimeout(Duration failureTimeout) {
         return with(draft -> draft.failureTimeout = failureTimeout);
     }
@@ -185,9 +185,8 @@ public record ClusterConfig(
     /// Returns this configuration if its values fit each other. [Cluster#join] and the other ways to make a cluster
     /// check this themselves.
     ///
-    /// @throws IllegalArgumentException when others can reach the address and there is neither `tls` nor
-    ///     `insecure`, or when `host` stands for all addresses of the machine: others would not know which to
-    ///     connect to
+    /// @throws IllegalArgumentException if other machines can reach the address and neither `tls` nor `insecure`
+    ///     is set. Also if `host` is a wildcard address, which other nodes cannot connect to
     public ClusterConfig checked() {
         InetAddress address = address();
         if (!address.isLoopbackAddress() && tls.isEmpty() && !insecure) {
@@ -219,7 +218,7 @@ public record ClusterConfig(
                 new Timeouts(failureTimeout));
     }
 
-    /// What the node shows and accepts.
+    /// The cookies that the node presents and accepts.
     ///
     /// @throws IllegalStateException when the user's own cookie is needed, and cannot be read or created
     Cookies secrets() {
@@ -230,14 +229,14 @@ public record ClusterConfig(
         return resolve(host, "host");
     }
 
-    /// Those that are looked for. Their names are not looked up here.
+    /// The seed nodes, unresolved.
     List<InetSocketAddress> seeds() {
         return hosts.stream().map(text -> parse("hosts", text)).toList();
     }
 
     /// An address whose host is not looked up.
     ///
-    /// @param option what the text was given for
+    /// @param option the name of the option, for the error message
     static InetSocketAddress parse(String option, String text) {
         String endpoint = text.substring(text.indexOf('@') + 1);
         int colon = endpoint.lastIndexOf(':');

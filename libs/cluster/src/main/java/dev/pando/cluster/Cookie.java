@@ -15,8 +15,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// The secret that the nodes of a cluster share, as Erlang's cookie. It keeps strangers and accidents out; it
-/// does not encrypt, and whoever can read the network can read it, so a network that is not trusted needs TLS.
+/// The shared secret of a cluster, like Erlang's cookie. It keeps out non-members and prevents accidental joins.
+/// It does not encrypt, and an attacker who can read the network can capture it. So use TLS on an untrusted
+/// network.
 ///
 /// @param secret at least 16 characters
 public record Cookie(String secret) {
@@ -67,10 +68,10 @@ public record Cookie(String secret) {
         }
     }
 
-    /// The cookie that a file says to show, and then those that it says to accept as well.
+    /// The cookie that a file says to present, followed by the other cookies that it accepts.
     ///
-    /// Whatever comes before the first `accept:` is one cookie, also on several lines. `openssl rand -base64 64`
-    /// writes two lines, and former releases take the whole file for one cookie.
+    /// All text before the first `accept:` is one cookie, also on several lines. `openssl rand -base64 64` writes
+    /// two lines, and former releases take the whole file for one cookie.
     ///
     /// @throws IllegalStateException when the file cannot be read, or holds too short a secret
     static List<Cookie> allOfFile(Path file) {
@@ -87,7 +88,7 @@ public record Cookie(String secret) {
         }
     }
 
-    /// Written beside and then linked, so that nobody ever reads half a cookie and the first one stays.
+    /// Writes a temporary file and then links it, so that no reader sees half a cookie and the first writer wins.
     private static void create(Path file) throws IOException {
         Path folder = file.toAbsolutePath().getParent();
         Files.createDirectories(folder);
@@ -110,7 +111,7 @@ public record Cookie(String secret) {
                 : new FileAttribute<?>[0];
     }
 
-    /// What is compared and sent in place of the secret.
+    /// The hash that is sent and compared instead of the secret.
     byte[] digest() {
         try {
             return MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8));

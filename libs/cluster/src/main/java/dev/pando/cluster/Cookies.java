@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// The cookies of a node while one replaces another: the first one is shown to other nodes, and each is accepted from
+/// The cookies of a node during a rotation. The node presents the first one to other nodes, and accepts all of
 /// them.
 ///
 /// ```java
@@ -14,12 +14,12 @@ import java.util.List;
 ///
 /// Change the cookie of a running cluster in three steps. Finish each step on all nodes before the next one:
 ///
-/// 1. Show the old cookie, and accept the new one as well.
-/// 2. Show the new cookie, and accept the old one as well.
-/// 3. Leave the old cookie out.
+/// 1. Present the old cookie, and also accept the new one.
+/// 2. Present the new cookie, and also accept the old one.
+/// 3. Remove the old cookie.
 ///
-/// Nodes that are connected stay connected. A cookie counts when a node joins, and when two parts of a cluster meet.
-/// Implement this to take cookies from elsewhere, such as a vault.
+/// Connected nodes stay connected. Cookies are checked when a node joins and when two parts of a cluster merge.
+/// Implement this interface to read cookies from another source, such as a vault.
 @FunctionalInterface
 public interface Cookies {
 
@@ -29,8 +29,8 @@ public interface Cookies {
 
     /// Cookies that do not change.
     ///
-    /// @param shown is accepted, too
-    /// @param accepted as well
+    /// @param shown the cookie to present, which is also accepted
+    /// @param accepted further cookies to accept
     static Cookies of(Cookie shown, Cookie... accepted) {
         List<Cookie> all = new ArrayList<>(List.of(shown));
         Collections.addAll(all, accepted);

@@ -5,8 +5,8 @@ import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import java.util.List;
 
-/// What whoever monitors groups is told. The notices of one monitor come in the order in which this node has
-/// learned of the changes; the snapshot taken at its start and all of them together are what the node knows.
+/// A change of a group, sent to its monitors. The notices of one monitor arrive in the order in which this node
+/// learned of the changes. Apply them to the monitor's initial snapshot to get this node's current view.
 public sealed interface GroupNotice extends Notice {
 
     /// The monitor, see [Groups#monitor].
@@ -15,12 +15,12 @@ public sealed interface GroupNotice extends Notice {
     /// The group that has changed.
     Object group();
 
-    /// The processes it is about; one that has joined twice is there twice.
+    /// The processes that joined or left. A process that has joined twice is listed twice.
     List<Pid> pids();
 
     /// Processes of one node are members from now on.
     record Joined(Ref ref, Object group, List<Pid> pids) implements GroupNotice {}
 
-    /// Processes of one node are no members any more: they have left or ended, or their node is out of reach.
+    /// Processes of one node are no longer members: they have left or ended, or their node is unreachable.
     record Left(Ref ref, Object group, List<Pid> pids) implements GroupNotice {}
 }

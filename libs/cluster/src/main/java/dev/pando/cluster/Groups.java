@@ -47,14 +47,14 @@ import java.util.function.Predicate;
 /// value, or a record or enum that all nodes have listed in their protocols. Scopes of different names share
 /// nothing.
 ///
-/// Each node decides about its own processes and tells the others. So what a node knows of another one can be
-/// some milliseconds old.
+/// Each node decides about its own processes and replicates the changes. So a node's view of remote members can be
+/// a few milliseconds old.
 ///
-/// Reading waits for nobody and copies nothing. Joining and leaving wait for no other process either, however
-/// large the group is.
+/// Reads never block and copy nothing. Joining and leaving do not wait for another process, however large the
+/// group is.
 public final class Groups implements Supervisable {
 
-    /// The scope unless told otherwise, as in OTP.
+    /// The default scope, as in OTP.
     public static final String SCOPE = "pg";
 
     private static final Pid NOBODY = new Pid(new NodeName("nobody", "nowhere.invalid"), 0, 0);
@@ -78,8 +78,8 @@ public final class Groups implements Supervisable {
         return of(cluster, SCOPE);
     }
 
-    /// The groups of a scope. Scopes of the same name on all nodes of a cluster are one; a node has at most one of
-    /// a name.
+    /// The groups of a scope. The scopes of the same name on all nodes share their groups. A node has at most one
+    /// scope of each name.
     public static Groups of(Cluster cluster, String scope) {
         return new Groups(cluster, scope);
     }
@@ -98,7 +98,7 @@ public final class Groups implements Supervisable {
         return groups;
     }
 
-    /// To be started after the cluster's. A start after a stop or a failure goes on with the members on this node.
+    /// Start it after the cluster. A restart after a stop or a failure keeps the members on this node.
     @Override
     public ChildSpec childSpec() {
         return ChildSpec.of(server.value(), behaviour()).name(server);
@@ -110,20 +110,21 @@ public final class Groups implements Supervisable {
 
     // ---- joining and leaving
 
-    /// Makes a process of this node a member, once more if it is one. [#members] on this node lists it when this
-    /// returns.
+    /// Adds a local process to a group. A process can join several times. [#members] on this node lists it when
+    /// this returns.
     ///
     /// @throws IllegalArgumentException when the process is on another node
-    /// @throws ExitException with `NoProcess` when the process has ended, or the scope was not started or has been
-    ///     stopped; that its server has failed is no obstacle
-    /// @throws dev.pando.core.wire.WireException when the group's name cannot travel
+    /// @throws ExitException with `NoProcess` if the process has ended, or the scope is not started. Joining still
+    ///     works while the scope's server restarts
+    /// @throws dev.pando.core.wire.WireException if the group's name is not serializable
     public void join(Object group, Pid pid) {
         if (join(group, List.of(pid)) == 0) {
             throw new ExitException(new ExitReason.NoProcess(pid.toString()));
         }
     }
 
-    /// As [#join(Object, Pid)] for many at once, each as often as it is there. Those that have ended are left out.
+    /// As [#join(Object, Pid)] for many processes. A pid that is listed twice joins twice. Processes that have
+    /// ended are skipped.
     ///
     /// @return how many have joined
     public int join(Object group, Collection<Pid> pids) {
@@ -134,8 +135,8 @@ public final class Groups implements Supervisable {
         return table.join(group, List.copyOf(pids));
     }
 
-    /// Ends one membership of a process of this node; one that has joined twice still is a member. [#members] on
-    /// this node lists it once less when this returns.
+    /// Ends one membership of a local process, so a process that has joined twice stays a member. [#members] on
+    /// this node shows the change when this returns.
     ///
     /// @return `false` when it was no member
     /// @throws IllegalArgumentException when the process is on another node
@@ -144,7 +145,7 @@ public final class Groups implements Supervisable {
         return leave(group, List.of(pid)) > 0;
     }
 
-    /// As [#leave(Object, Pid)] for many at once, each as often as it is there.
+    /// As [#leave(Object, Pid)] for many processes. A pid that is listed twice leaves twice.
     ///
     /// @return how many memberships have ended
     public int leave(Object group, Collection<Pid> pids) {
@@ -161,8 +162,8 @@ public final class Groups implements Supervisable {
         }
     }
 
-    /// Fails here and now, not where the servers would have to tell each other: has it encoded, for a process that
-    /// never was.
+    /// Encodes the change for a dummy pid, so that a name that is not serializable fails at the caller and not
+    /// during replication.
     private void requireSerializable(Object group) {
         var change = new GroupSync.Change(new Payload(group), true, List.of(Long.MAX_VALUE));
         node.cast(NOBODY, new GroupSync.News(NOBODY, List.of(change)));
@@ -170,9 +171,9 @@ public final class Groups implements Supervisable {
 
     // ---- reading
 
-    /// The members of a group on all nodes, node by node, and on each in the order of their starts; one that has
-    /// joined twice is there twice. Empty for a group that nobody has joined. The list does not change any more;
-    /// its size is known, and each of its elements is a few steps away.
+    /// The members of a group on all nodes, ordered by node and then by start. A process that has joined twice is
+    /// listed twice. The list is empty for an unknown group. It is immutable, with constant-time size and fast
+    /// access by index.
     public List<Pid> members(Object group) {
         return table.members(group);
     }
@@ -182,26 +183,27 @@ public final class Groups implements Supervisable {
         return table.members(group).only(node.name());
     }
 
-    /// The groups that have members, in the order in which this node got to know them. Looks at all groups.
+    /// The groups that have members, in the order in which this node learned of them. Scans all groups.
     public List<Object> groups() {
         return table.groups();
     }
 
-    /// The groups that have members on this node. Looks at all groups.
+    /// The groups that have members on this node. Scans all groups.
     public List<Object> localGroups() {
         return table.groups(node.name());
     }
 
     // ---- sending
 
-    /// Sends a message to each member of a group, as [Node#send] does: one that has joined twice gets it twice.
-    /// There is no promise that all get it; a bounded mailbox of this node that stays full is left out.
+    /// Sends a message to each member of a group, as [Node#send] does. A process that has joined twice gets it
+    /// twice. Delivery is not guaranteed: a local member whose bounded mailbox stays full is skipped.
     ///
-    /// @return to how many it was sent
-    /// @throws dev.pando.core.wire.WireException when the message cannot travel and has to; nobody gets it then
+    /// @return the number of messages sent
+    /// @throws dev.pando.core.wire.WireException if a member is remote and the message is not serializable; no
+    ///     member gets it then
     public int broadcast(Object group, Object message) {
         List<Pid> members = members(group);
-        // Those elsewhere first: whether the message can travel shows at the first of them.
+        // Remote members come first, so that a message that is not serializable fails before any member gets it.
         return send(members, pid -> !node.isHere(pid), message) + send(members, node::isHere, message);
     }
 
@@ -236,16 +238,16 @@ public final class Groups implements Supervisable {
 
     /// A group that is being monitored.
     ///
-    /// @param members those there were at the beginning, as [Groups#members] lists them; every change since is told
+    /// @param members the initial members, as [Groups#members] lists them. Every later change causes a notice
     public record Monitor(Ref ref, List<Pid> members) {}
 
     /// All groups of a scope, being monitored.
     ///
-    /// @param members those of each group there was at the beginning; every change since is told
+    /// @param members the initial members of each group. Every later change causes a notice
     public record ScopeMonitor(Ref ref, Map<Object, List<Pid>> members) {}
 
-    /// Has the calling process told of every change of a group from now on, with a [GroupNotice], until
-    /// [#demonitor] or its end. Each call is a monitor of its own. Goes on when the scope is started anew.
+    /// Sends the calling process a [GroupNotice] for every later change of a group, until [#demonitor] or its
+    /// exit. Each call creates a separate monitor, which survives a restart of the scope.
     public Monitor monitor(Object group) {
         Watching made = watch(Optional.of(group));
         return new Monitor(made.ref(), made.snapshot().getOrDefault(group, List.of()));
@@ -270,7 +272,7 @@ public final class Groups implements Supervisable {
         return new Watching(ref, snapshot);
     }
 
-    /// Ends a monitor of the calling process and removes its notices should some lie in the mailbox.
+    /// Ends a monitor of the calling process, and removes its notices from the mailbox.
     ///
     /// @return `false` when this process has no such monitor
     public boolean demonitor(Ref ref) {
@@ -298,11 +300,11 @@ public final class Groups implements Supervisable {
         return server.value();
     }
 
-    /// The process that speaks for this node, and listens to others.
+    /// The process that replicates this node's members and applies the updates of other nodes.
     private record Server(Groups groups) implements GenServer<GroupProtocol, GroupSynchronizer> {
         @Override
         public GroupSynchronizer init() {
-            // Or an orderly stop would not come to `terminate`.
+            // Otherwise a graceful shutdown would not run `terminate`.
             Self.trapExits(true);
             return groups.succession.begin(() -> {
                 GroupSynchronizer keeper = new GroupSynchronizer(groups.cluster, groups.server, groups.table);

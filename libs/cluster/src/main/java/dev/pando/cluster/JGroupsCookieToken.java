@@ -8,7 +8,7 @@ import java.util.List;
 import org.jgroups.Message;
 import org.jgroups.auth.AuthToken;
 
-/// Shows the cookie's digest to the member that lets a newcomer in, or merges two groups.
+/// Presents the cookie's digest to the member that admits a new node or merges two groups.
 ///
 /// Public with a public constructor because JGroups makes one of each token it receives. JGroups also sends the name of
 /// this class, so the class cannot be renamed or moved: nodes of release 0.1 accept no other name.
@@ -18,7 +18,7 @@ public final class JGroupsCookieToken extends AuthToken {
 
     private static final int DIGEST_BYTES = 32;
 
-    /// The first one is shown, all are accepted. A token that was received has one.
+    /// The first digest is presented, and all are accepted. A received token has exactly one.
     private volatile List<byte[]> digests = List.of(new byte[DIGEST_BYTES]);
 
     /// For JGroups.
@@ -53,7 +53,7 @@ public final class JGroupsCookieToken extends AuthToken {
         byte[] shown = other.digests.getFirst();
         boolean accepted = false;
         for (byte[] digest : digests) {
-            // All are compared, whichever fits: how long that takes tells nothing.
+            // Compares all digests, so that the timing does not reveal which one matches.
             accepted |= MessageDigest.isEqual(digest, shown);
         }
         return accepted;

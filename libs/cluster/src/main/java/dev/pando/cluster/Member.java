@@ -16,13 +16,13 @@ import dev.pando.core.wire.WireException;
 import java.util.Objects;
 import java.util.function.Supplier;
 
-/// The process that is a node's membership: it holds the engine for as long as it lives, and answers what
-/// other nodes ask this one as a whole.
+/// The process that represents a node's membership. It owns the engine while it lives, and answers requests that
+/// are addressed to the node as a whole.
 record Member(Sessions sessions, Supplier<Engine> engines) implements GenServer<Member.Request, Engine> {
 
     static final Name NAME = new Name("pando.cluster");
 
-    /// What nodes say to each other here.
+    /// The messages between these processes.
     static final Protocols PROTOCOLS = Protocols.of(Ping.class, Failed.class);
 
     sealed interface Request permits Ping, Job {}
@@ -30,7 +30,7 @@ record Member(Sessions sessions, Supplier<Engine> engines) implements GenServer<
     /// Asks whether the node answers.
     record Ping() implements Call<Boolean>, Request {}
 
-    /// The answer to a job that has none.
+    /// The answer for a job that has failed.
     record Failed(ExitReason reason) {}
 
     @Override
@@ -66,7 +66,7 @@ record Member(Sessions sessions, Supplier<Engine> engines) implements GenServer<
         try {
             return Objects.requireNonNull(
                     job.run(),
-                    () -> job.getClass().getName() + " returned null; use Optional for a result that may lack");
+                    () -> job.getClass().getName() + " returned null; use Optional for a result that may be absent");
         } catch (ExitException e) {
             return new Failed(e.reason());
         } catch (Throwable e) {

@@ -18,15 +18,15 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The servers of one name on the other nodes of a cluster, as a server of that name knows them. For protocols
-/// that are built on ordinary messages between namesakes; confined to the server's process.
+/// Tracks the peers of a server: the servers of the same name on the other nodes. It supports replication
+/// protocols that use ordinary messages. Confined to the server's process.
 ///
-/// A namesake counts from its introduction until it or the session with its node is down, or its node introduces
-/// another one. Servers introduce themselves to a node when they see it come, and in return when they are
-/// introduced to; each is then to be told all, and afterwards what changes. Since all of it goes the same way in
-/// order, it misses nothing. News of one that does not count is to be dropped: it is from before or after its time.
+/// A peer is current from its introduction until it ends, its session ends, or its node introduces another server.
+/// A server introduces itself when a node joins, and in reply to an introduction. It then sends the peer its full
+/// state, followed by deltas. These messages arrive in order, so the peer misses none. Drop updates from a server
+/// that is not current.
 ///
-/// @param <I> what a namesake says of itself when it is introduced
+/// @param <I> the content of a peer's introduction
 /// @hidden
 public final class Namesakes<I> {
 
@@ -37,9 +37,9 @@ public final class Namesakes<I> {
     private final Supplier<? extends Cast> introduction;
     private final Map<NodeName, Namesake<I>> known = new TreeMap<>();
 
-    /// One server of the name.
+    /// One peer.
     ///
-    /// @param <I> what it has said of itself
+    /// @param <I> the content of its introduction
     public record Namesake<I>(Pid server, Ref monitor, I introduction) {}
 
     /// @param introduction makes the message with which this server introduces itself
@@ -51,7 +51,7 @@ public final class Namesakes<I> {
 
     /// Subscribes to [NodeUp] and [NodeDown] and introduces this server to all nodes; called once, at its start.
     ///
-    /// @return the nodes that are there
+    /// @return the connected nodes
     public List<NodeName> start() {
         cluster.monitorNodes(Self.pid());
         List<NodeName> there = cluster.nodes();
@@ -59,7 +59,7 @@ public final class Namesakes<I> {
         return there;
     }
 
-    /// Introduces this server to a node that has come.
+    /// Introduces this server to a node that has joined.
     public void nodeUp(NodeUp up) {
         introduce(up.node());
     }
@@ -68,8 +68,8 @@ public final class Namesakes<I> {
         Self.cast(name.on(to), introduction.get());
     }
 
-    /// Makes the acquaintance of a server, which is then to be told all; `false` when it is known already. The one
-    /// that it takes the place of has to be forgotten first, see [#replacedBy].
+    /// Adds a peer, which must then be sent the full state; `false` if it is known already. Forget its predecessor
+    /// first, see [#replacedBy].
     public boolean met(Pid server, I said) {
         if (knows(server)) {
             return false;
@@ -79,7 +79,7 @@ public final class Namesakes<I> {
         return true;
     }
 
-    /// Forgets the namesake whose place another server takes: its end may be heard of only after that.
+    /// Forgets the peer that a new server replaces. The `Down` of that peer may arrive later.
     public Optional<Namesake<I>> replacedBy(Pid server) {
         Optional<Namesake<I>> lost =
                 get(server.node()).filter(one -> !one.server().equals(server));
@@ -90,7 +90,7 @@ public final class Namesakes<I> {
         return lost;
     }
 
-    /// Forgets the namesake that a `Down` is about.
+    /// Forgets the peer that a `Down` is about.
     public Optional<Namesake<I>> lost(Down down) {
         Optional<Namesake<I>> lost = known.values().stream()
                 .filter(one -> one.monitor().equals(down.ref()))
@@ -99,35 +99,35 @@ public final class Namesakes<I> {
         return lost;
     }
 
-    /// Whether a server is one that counts.
+    /// Whether a server is a current peer.
     public boolean knows(Pid server) {
         return get(server.node()).filter(one -> one.server().equals(server)).isPresent();
     }
 
-    /// The namesake on a node.
+    /// The peer on a node.
     public Optional<Namesake<I>> get(NodeName node) {
         return Optional.ofNullable(known.get(node));
     }
 
-    /// All that count, in order of their nodes' names.
+    /// All current peers, ordered by node name.
     public List<Namesake<I>> all() {
         return List.copyOf(known.values());
     }
 
-    /// The same as pids.
+    /// The pids of all current peers.
     public List<Pid> servers() {
         return known.values().stream().map(Namesake::server).toList();
     }
 
-    /// How many there are.
+    /// The number of current peers.
     public int count() {
         return known.size();
     }
 
-    /// Tells servers of many things, in order: so many with one message, and fewer when that is too large to
-    /// travel. What cannot travel alone either is left out, and logged. Waits while the queue to a node is full.
+    /// Sends items to servers in order, in batches of the given size. A batch that is too large is split. An item
+    /// that cannot be sent alone is skipped and logged. Blocks while the queue to a node is full.
     ///
-    /// @param <T> the things
+    /// @param <T> the type of the items
     public <T> void tell(Collection<Pid> servers, List<T> things, int most, Function<List<T>, ? extends Cast> message) {
         for (int from = 0; from < things.size(); from += most) {
             tell(servers, things.subList(from, Math.min(things.size(), from + most)), message);
@@ -141,7 +141,7 @@ public final class Namesakes<I> {
         } catch (WireException e) {
             int half = things.size() / 2;
             if (half == 0) {
-                log.error("{} cannot tell other nodes of a change in {}: {}", Self.node(), name, e.getMessage());
+                log.error("{} cannot replicate a change in {}: {}", Self.node(), name, e.getMessage());
             } else {
                 tell(servers, things.subList(0, half), message);
                 tell(servers, things.subList(half, things.size()), message);

@@ -3,7 +3,7 @@ package dev.pando.cluster;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps the token that a node shows in step with its [Cookies], which may change while it runs.
+/// Keeps the token that a node presents in sync with its [Cookies], which may change at run time.
 final class NodeCookies {
 
     private static final Logger log = LoggerFactory.getLogger(Cluster.class);

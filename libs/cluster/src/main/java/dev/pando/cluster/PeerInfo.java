@@ -3,9 +3,9 @@ package dev.pando.cluster;
 import dev.pando.core.NodeName;
 import java.util.SortedMap;
 
-/// Another node, and what has gone through the session with it since it began.
+/// Another node, with the counters of the current session.
 ///
-/// @param incarnation tells this start of the node from others; later ones have higher numbers
+/// @param incarnation distinguishes this start of the node from others; later ones have higher numbers
 /// @param labels that the node carries
 /// @param signalsSent messages, calls, replies, links and the like that were handed to the engine
 /// @param bytesSent of these signals
@@ -13,7 +13,8 @@ import java.util.SortedMap;
 /// @param bytesReceived of these signals
 /// @param signalsQueued that wait to be handed to the engine
 /// @param bytesQueued of these signals
-/// @param sendersWaiting threads that are held up because the queue is full, or is not empty when the node leaves
+/// @param sendersWaiting the threads that are blocked because the queue is full, or that wait for it to drain
+///     while the node leaves
 public record PeerInfo(
         NodeName node,
         long incarnation,

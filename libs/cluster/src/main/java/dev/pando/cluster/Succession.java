@@ -6,15 +6,15 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps servers that follow one another from changing at the same time what they share with callers on their node.
+/// Keeps a restarted server and its killed predecessor from changing their shared data concurrently.
 ///
-/// A server that is killed is dead to all others at once, and is started again, while its thread may still finish what
-/// it is doing. So its successor waits for that, and whatever the former server would go on with is not done any more.
+/// A killed server counts as dead at once and is restarted, while its thread may still finish its current step. So
+/// the successor waits for that step, and any further step of the predecessor is skipped.
 ///
 /// @hidden
 public final class Succession {
 
-    /// What a server does with one message takes no longer, unless code of a user hangs.
+    /// A server handles one message within this time, unless user code hangs.
     private static final Duration MESSAGE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
@@ -32,7 +32,7 @@ public final class Succession {
         this.limit = limit;
     }
 
-    /// Has the calling server take over and begin.
+    /// Makes the calling server the current one, and runs its initialisation.
     ///
     /// @throws IllegalStateException when the former one is still busy after 5 seconds
     public <T> T begin(Supplier<T> first) {
@@ -51,7 +51,7 @@ public final class Succession {
         }
     }
 
-    /// Does what the calling server has to do next, unless another one has taken over.
+    /// Runs one step of the calling server, unless a successor has taken over.
     public void step(Runnable what) {
         if (enter(Self.pid())) {
             try {

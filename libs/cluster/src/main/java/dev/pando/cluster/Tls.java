@@ -3,13 +3,13 @@ package dev.pando.cluster;
 import dev.pando.cluster.internal.credentials.TlsContext;
 import java.nio.file.Path;
 
-/// What a node proves itself with to the others, and whom it believes: TLS 1.3 in which both sides show a certificate.
+/// The certificates of a node for mutual TLS 1.3: its own, and those of the CAs that it trusts.
 ///
-/// Whoever has a certificate of the CA, and its key, may connect, from whatever address: use a CA that signs nothing
-/// but nodes.
+/// Any client with a certificate of the CA and its key may connect, from any address. So use a CA that signs only
+/// nodes.
 ///
-/// A node reads the files again when they change, and uses the new ones for new connections. Open connections stay.
-/// Files that cannot be read, or do not fit together, do not count: the former ones stay in use, and the log says why.
+/// A node reloads the files when they change, and uses them for new connections. Open connections stay. If the new
+/// files are unreadable or do not match, the old ones stay in use and the log says why.
 public final class Tls {
 
     private final TlsContext context;
@@ -22,7 +22,7 @@ public final class Tls {
     ///
     /// @param certificate the node's certificate, and those between it and the CA if there are any
     /// @param key its private key in PKCS#8 (`BEGIN PRIVATE KEY`), not encrypted
-    /// @param ca the certificates of those who may sign nodes
+    /// @param ca the certificates of the trusted CAs
     /// @throws IllegalStateException when a file cannot be read, does not hold what it should or has expired, and
     ///     when they do not fit together; the message names the file and says what to do
     public static Tls pem(Path certificate, Path key, Path ca) {
@@ -32,7 +32,7 @@ public final class Tls {
     /// From PKCS#12 files, as `keytool` writes them.
     ///
     /// @param keyStore holds the node's private key and its certificate
-    /// @param trustStore holds the certificates of those who may sign nodes; may be the same file
+    /// @param trustStore holds the certificates of the trusted CAs; may be the same file
     /// @param password of both, and of the key
     /// @throws IllegalStateException as [#pem], and when the password is wrong
     public static Tls pkcs12(Path keyStore, Path trustStore, String password) {

@@ -1,13 +1,12 @@
 /// Connects nodes, so that the processes of one can reach those of the others.
 ///
-/// Start with [dev.pando.cluster.Cluster]: join, connect, see who is there.
+/// Start with [dev.pando.cluster.Cluster]: join, connect, list the nodes.
 ///
 /// - **Configuration**: `ClusterConfig`, with `Cookie` or `Cookies` as shared secret, and `Tls`.
-/// - **Who is there**: `NodeUp` and `NodeDown` are sent to subscribers, `PeerInfo` has the counters of a
-///   connection.
-/// - **Groups of processes**: `Groups`, and `GroupNotice` for those who monitor a group.
+/// - **Membership**: `NodeUp` and `NodeDown` are sent to subscribers, `PeerInfo` has the counters of a connection.
+/// - **Groups of processes**: `Groups`, and `GroupNotice` for the monitors of a group.
 /// - **Work on other nodes**: `Job`.
-/// - **To build servers that know each other on all nodes**: `Namesakes` and `Succession`.
+/// - **For Pando's own replicated servers**: `Namesakes` and `Succession`.
 ///
 /// Nodes are found by [dev.pando.cluster.discovery], and [dev.pando.cluster.spi] is what another engine
 /// implements. The packages below `internal` are no API: `sessions` between nodes, the engine on `jgroups`, the

@@ -303,12 +303,12 @@ class ClusterIT {
         LocalCluster.assertTogether(List.of(a, b));
         Pid echo = b.node().start(new Echo());
 
-        Party stranger = local.join(local.config(2).cookie(Cookie.random()), "stranger");
+        Party outsider = local.join(local.config(2).cookie(Cookie.random()), "outsider");
 
         Waits.until(
                 "it is refused",
                 () -> a.cluster().refused(Refusal.COOKIE) + b.cluster().refused(Refusal.COOKIE) > 0);
-        assertThat(stranger.cluster().nodes()).isEmpty();
+        assertThat(outsider.cluster().nodes()).isEmpty();
         assertThat(a.cluster().nodes()).containsExactly(b.name());
         assertThat(a.node().call(echo, new Echo.Say("x"))).isEqualTo("x0");
     }

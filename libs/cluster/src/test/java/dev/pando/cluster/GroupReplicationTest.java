@@ -163,13 +163,13 @@ class GroupReplicationTest extends GroupsFixture {
         Waits.untilEqual("members", List.of(), () -> List.copyOf(others.members("g")));
     }
 
-    // ---- what namesakes tell
+    // ---- updates of peers
 
     /// A node with groups, one without, and how to speak to the first one's server from the second.
     private final class Stage {
         final Party party = party("a");
         final Node other;
-        final List<Pid> strangers;
+        final List<Pid> outsiders;
         private final FaultyEngine engine = new FaultyEngine("b");
 
         Stage() {
@@ -180,7 +180,7 @@ class GroupReplicationTest extends GroupsFixture {
             FaultyEngine.meet(party.engine(), engine);
             assertThat(cluster.awaitMembers(2, Waits.DEADLINE)).isTrue();
             assertThat(party.cluster().awaitMembers(2, Waits.DEADLINE)).isTrue();
-            strangers = List.of(stranger(other, cluster), stranger(other, cluster));
+            outsiders = List.of(outsider(other, cluster), outsider(other, cluster));
         }
 
         void says(GroupSync... all) {
@@ -207,14 +207,14 @@ class GroupReplicationTest extends GroupsFixture {
     @Test
     void updatesOfAServerThatWasNotIntroducedAreDropped() {
         Stage stage = new Stage();
-        Pid server = stage.strangers.get(0);
+        Pid server = stage.outsiders.get(0);
 
         stage.says(
                 new GroupSync.News(server, List.of(joins("g", 1L))),
                 new GroupSync.Told(server),
                 new GroupSync.Introduction(server),
                 new GroupSync.News(server, List.of(joins("g", 2L))),
-                new GroupSync.News(stage.strangers.get(1), List.of(joins("g", 3L))),
+                new GroupSync.News(stage.outsiders.get(1), List.of(joins("g", 3L))),
                 new GroupSync.Told(server));
 
         stage.untilMembers("g", 2);
@@ -224,8 +224,8 @@ class GroupReplicationTest extends GroupsFixture {
     @Test
     void aFullCopyTakesThePlaceOfAllThatWasKnown() throws InterruptedException {
         Stage stage = new Stage();
-        Pid server = stage.strangers.get(0);
-        Pid next = stage.strangers.get(1);
+        Pid server = stage.outsiders.get(0);
+        Pid next = stage.outsiders.get(1);
         stage.says(
                 new GroupSync.Introduction(server),
                 new GroupSync.News(server, List.of(joins("g", 1L, 2L, 2L, 3L), joins("h", 4L))),
@@ -258,7 +258,7 @@ class GroupReplicationTest extends GroupsFixture {
     @Test
     void nonsenseOfAPeerHurtsNobody() {
         Stage stage = new Stage();
-        Pid server = stage.strangers.get(0);
+        Pid server = stage.outsiders.get(0);
         stage.says(
                 new GroupSync.Introduction(server),
                 new GroupSync.Introduction(server),
@@ -273,7 +273,7 @@ class GroupReplicationTest extends GroupsFixture {
     }
 
     /// A process that has the name of the groups' server on a node without groups.
-    private static Pid stranger(Node node, Cluster cluster) {
+    private static Pid outsider(Node node, Cluster cluster) {
         assertThat(cluster.nodes()).isNotEmpty();
         node.addProtocols(Protocols.of(GroupSync.class));
         ProcessBody body = GroupsFixture::idle;

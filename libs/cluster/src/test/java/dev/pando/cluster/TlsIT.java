@@ -114,9 +114,9 @@ class TlsIT {
     void aNodeOfAnotherCaIsNotSeen() {
         List<Party> parties = two();
 
-        Party stranger = local.join(local.config(2).tls(foreign.pem()), "stranger");
+        Party outsider = local.join(local.config(2).tls(foreign.pem()), "outsider");
 
-        assertThat(stranger.cluster().nodes()).isEmpty();
+        assertThat(outsider.cluster().nodes()).isEmpty();
         Waits.until(
                 "its connections are counted",
                 () -> parties.getFirst().cluster().refused(Refusal.TLS) > 0);
@@ -128,12 +128,12 @@ class TlsIT {
     @Test
     void withTlsTheCookieStillCounts() {
         List<Party> parties = two();
-        Party stranger = local.join(local.config(2).tls(one.pem()).cookie(Cookie.random()), "stranger");
+        Party outsider = local.join(local.config(2).tls(one.pem()).cookie(Cookie.random()), "outsider");
 
         Waits.until(
                 "it is refused",
                 () -> parties.stream().anyMatch(party -> party.cluster().refused(Refusal.COOKIE) > 0));
-        assertThat(stranger.cluster().nodes()).isEmpty();
+        assertThat(outsider.cluster().nodes()).isEmpty();
         assertTalking(parties);
     }
 

@@ -220,7 +220,7 @@ class TlsTest {
     }
 
     @Test
-    void aCertificateThatIsNotRenewedIsToldOfBeforeItEndsAndWhenItHasEnded() throws IOException {
+    void aCertificateThatIsNotRenewedIsReportedBeforeItEndsAndWhenItHasEnded() throws IOException {
         Tls tls = good.pem();
         try (LogLines log = new LogLines()) {
             Instant now = Instant.now();

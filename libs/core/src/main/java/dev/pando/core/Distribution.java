@@ -112,8 +112,9 @@ final class Distribution implements Transport.Inbound {
             }
         }
 
-        /// Whether an unreadable frame is addressed to a process that does not exist here. It is then treated like
-        /// any message to a missing process, because a node need not register protocols that only other nodes use.
+        /// Whether an unreadable frame is addressed to a process that does not exist here. It is then
+        /// treated like any message to a missing process, because a node need not register protocols that
+        /// only other nodes use.
         private boolean isForNobody(byte[] bytes, int from, int end) {
             Codec mine = codec.get();
             Optional<RemoteSignal.To> sent =

@@ -55,7 +55,7 @@ final class ApplicationTest {
         }
     }
 
-    // ---- stopped in order
+    // ---- shut down gracefully
 
     @Test
     void aSignalStopsTheTreeInReverseOrderAndHaltsWithZero() {

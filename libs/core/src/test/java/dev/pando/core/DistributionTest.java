@@ -356,7 +356,7 @@ final class DistributionTest {
         ((From<String>) Self.receive(From.class)).reply(text);
     }
 
-    // ---- what does not travel
+    // ---- values that are not serializable
 
     @Test
     void aMessageOfAnUnlistedTypeIsRefusedAtTheSenderByName() {
@@ -506,7 +506,7 @@ final class DistributionTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> aReasonThatCannotTravelIsToldAsTextToEverybody() {
+    Stream<DynamicTest> aReasonThatIsNotSerializableReachesEverybodyAsText() {
         return Stream.of(
                         ExitReason.Other.of(new Unlisted()),
                         ExitReason.Other.of("x".repeat(2 * Network.SIGNAL_BYTES_MAX)),
@@ -549,12 +549,12 @@ final class DistributionTest {
         Pid desk = beta.start(new Desk());
         Codec codec = PROTOCOLS.codec();
         Ref ref = new Ref(alpha.name(), alpha.incarnation(), 999_999);
-        Pid stranger = new Pid(alpha.name(), alpha.incarnation(), 999_999);
+        Pid outsider = new Pid(alpha.name(), alpha.incarnation(), 999_999);
         List<byte[]> frames = Stream.of(
                         new RemoteSignal.Send(DESK, new Payload("text")),
                         new RemoteSignal.Request(
                                 ref,
-                                stranger,
+                                outsider,
                                 new Payload(new Desk.Count()),
                                 1_000,
                                 List.of(),
@@ -564,12 +564,12 @@ final class DistributionTest {
                         new RemoteSignal.Reply(ref, new Payload(1)),
                         new RemoteSignal.Failed(ref, FAILED),
                         new RemoteSignal.Forget(ref),
-                        new RemoteSignal.Link(stranger, stranger),
-                        new RemoteSignal.Unlink(stranger, stranger),
-                        new RemoteSignal.ExitSignal(stranger, stranger, FAILED, true),
-                        new RemoteSignal.Monitor(ref, stranger, DESK),
+                        new RemoteSignal.Link(outsider, outsider),
+                        new RemoteSignal.Unlink(outsider, outsider),
+                        new RemoteSignal.ExitSignal(outsider, outsider, FAILED, true),
+                        new RemoteSignal.Monitor(ref, outsider, DESK),
                         new RemoteSignal.Demonitor(ref, DESK),
-                        new RemoteSignal.Ended(ref, stranger, FAILED))
+                        new RemoteSignal.Ended(ref, outsider, FAILED))
                 .map(codec::encode)
                 .toList();
         Random random = new Random(7);

@@ -158,7 +158,7 @@ final class DuplicateRegistryTest {
     // ---- ends
 
     @Test
-    void entriesAreGoneBeforeAnybodyIsToldOfTheEnd() {
+    void entriesAreGoneBeforeTheExitIsReported() {
         Steps.run(node, () -> {
             for (int i = 0; i < 300; i++) {
                 Pid holder = holder();

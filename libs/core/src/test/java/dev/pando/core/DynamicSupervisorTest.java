@@ -40,7 +40,7 @@ final class DynamicSupervisorTest {
         node.close();
     }
 
-    /// Exits as it is told, and tells of its start.
+    /// Exits on request, and reports its start.
     record Worker(Runnable started) implements GenServer<Worker.Leave, Integer> {
 
         record Leave(ExitReason reason) implements Cast {}

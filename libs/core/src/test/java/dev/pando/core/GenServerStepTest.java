@@ -117,7 +117,7 @@ final class GenServerStepTest {
         assertThat(Steps.poll(watching.journal())).isEqualTo("continued");
     }
 
-    /// Is told of an end from its `init` on, and does nothing about it.
+    /// Is notified of an exit from its `init` on, and does nothing about it.
     record Indifferent(Pid ended) implements GenServer<Account.Balance, Integer> {
         @Override
         public Integer init() {

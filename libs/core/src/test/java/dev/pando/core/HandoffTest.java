@@ -132,7 +132,7 @@ final class HandoffTest {
         }
     }
 
-    /// Its state travels as it is.
+    /// Its state is serializable as it is.
     record Counter() implements GenServer<Counter.Next, Integer>, Handoff.AsIs<Integer> {
 
         record Next() implements Call<Integer> {}

@@ -104,7 +104,7 @@ final class LocalRegistryTest {
     }
 
     @Test
-    void aKeyIsFreeBeforeAnybodyIsToldOfTheEnd() {
+    void aKeyIsFreeBeforeTheExitIsReported() {
         Steps.run(node, () -> {
             for (int i = 0; i < TestEffort.rounds(300); i++) {
                 Pid holder = holder();

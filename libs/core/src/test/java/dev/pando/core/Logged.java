@@ -27,7 +27,7 @@ final class Logged implements AutoCloseable {
         logger.addAppender(appender);
     }
 
-    /// The lines that tell of a process or node, and not of those of tests that run at the same time.
+    /// The lines about a process or node, without those of tests that run at the same time.
     List<String> of(Object subject) {
         return lines.stream().filter(line -> line.contains(subject.toString())).toList();
     }

@@ -196,7 +196,7 @@ final class MailboxBoundTest {
         assertThat(Steps.get(downs, "downs")).isEqualTo(3 * MAX);
     }
 
-    /// Is told of more ends than may wait, while it is at its first message.
+    /// Is notified of more exits than may wait, while it is at its first message.
     private record Watching(CountDownLatch go, CompletableFuture<Integer> downs)
             implements GenServer<Watching.Nothing, Integer> {
 

@@ -77,7 +77,7 @@ public final class ProcessLincheckTest {
     }
 
     @Test
-    void aLinkTellsOfAnEndOnceAndNotAfterItIsTakenBack() {
+    void aLinkReportsAnExitOnceAndNotAfterItIsTakenBack() {
         Interleavings.check(
                 Pair.class,
                 PairModel.class,

@@ -327,7 +327,7 @@ final class ProcessTest {
     }
 
     @Test
-    void aNameIsFreeBeforeAnybodyIsToldOfTheEnd() {
+    void aNameIsFreeBeforeTheExitIsReported() {
         Steps.run(node, () -> {
             for (int i = 0; i < 200; i++) {
                 Pid holder = Self.startLink((ProcessBody) () -> Self.receive(String.class), Optional.of(ADA));

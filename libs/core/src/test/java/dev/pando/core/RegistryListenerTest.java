@@ -173,9 +173,9 @@ final class RegistryListenerTest {
                 .hasMessageContaining(elsewhere.toString());
     }
 
-    /// One after the other, since each is told of with a token that is higher than the one before.
+    /// One after the other, since each is reported with a token that is higher than the one before.
     @Test
-    void theHoldersOfAKeyAreToldOfOneAfterTheOtherHoweverTheyRace() {
+    void theHoldersOfAKeyAreReportedOneAfterTheOtherHoweverTheyRace() {
         Steps.run(node, () -> {
             unique.listen(Self.pid());
             churn(300, (random, pid) -> {

@@ -177,7 +177,7 @@ final class Steps {
         until("the start of the race", go::get);
     }
 
-    /// Waits for what nobody is told of, awake but without keeping the carrier from others.
+    /// Polls for a condition that sends no notice, awake but without keeping the carrier from others.
     @SuppressWarnings("ThreadPriorityCheck")
     static void until(String what, BooleanSupplier holds) {
         long end = System.nanoTime() + LIMIT.toNanos();

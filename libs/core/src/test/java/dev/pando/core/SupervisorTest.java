@@ -117,7 +117,7 @@ final class SupervisorTest {
             @Override
             public void terminate(ExitReason reason, Integer state) {
                 Self.sleep(SHORT_WAIT);
-                journal.add("told of the first: " + first.terminated.size());
+                journal.add("notified of the first: " + first.terminated.size());
             }
         };
         Pid supervisor =
@@ -125,7 +125,7 @@ final class SupervisorTest {
 
         node.stop(supervisor, LIMIT);
 
-        assertThat(journal).containsExactly("told of the first: 0");
+        assertThat(journal).containsExactly("notified of the first: 0");
         assertThat(first.terminated).containsExactly(new Pliable.Terminated(ExitReason.shutdown(), 0));
     }
 

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ToDoubleFunction;
 
-/// How a registry stands, as gauges of Micrometer: `new GlobalMeters(names).bindTo(meters)`. Needs `micrometer-core`,
-/// which whoever has a [MeterRegistry] has.
+/// The status of a registry as Micrometer gauges: `new GlobalMeters(names).bindTo(meters)`. Needs
+/// `micrometer-core` on the class path.
 ///
-/// Each is what this node knows, under `pando.global.…` and tagged with the names of the `node` and the `registry`.
-/// They are removed when the registry stops on this node.
+/// Each gauge shows this node's view. They are named `pando.global.…` and tagged with the names of the `node` and
+/// the `registry`. They are removed when the registry stops on this node.
 public record GlobalMeters(GlobalRegistry names) implements MeterBinder {
 
     private static final double NANOS = 1e9;
@@ -66,7 +66,7 @@ public record GlobalMeters(GlobalRegistry names) implements MeterBinder {
             ToDoubleFunction<GlobalStatus> value) {
         String id = "pando.global." + name;
         Tags tags = Tags.of("node", names.view().cluster().node().name().toString(), "registry", names.name());
-        // Micrometer would keep the one of an earlier start of this node that did not stop in order.
+        // Micrometer would keep the gauge of an earlier start of this node that did not shut down gracefully.
         meters.find(id).tags(tags).meters().forEach(meters::remove);
         bound.add(Gauge.builder(id, names, registry -> value.applyAsDouble(registry.status()))
                 .description(description)

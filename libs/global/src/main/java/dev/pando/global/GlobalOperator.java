@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /// ```
 public final class GlobalOperator {
 
-    /// A node that is cut off has fallen behind, and knows no leader.
+    /// A partitioned node has fallen behind, and knows no leader.
     private static final Comparator<GlobalStatus> MOST_RECENT = Comparator.comparingInt(GlobalStatus::term)
             .thenComparing(status -> status.leader().isPresent())
             .thenComparingLong(GlobalStatus::commitIndex);
@@ -59,7 +59,7 @@ public final class GlobalOperator {
         return new GlobalOperator(cluster, registry);
     }
 
-    /// How the registry is doing, as far as the node with the latest news knows.
+    /// The status of the registry, from the most up-to-date node.
     ///
     /// @param timeout how long to wait for the nodes. The call takes as long if one of them does not answer
     /// @return empty when no node in reach runs the registry
@@ -134,7 +134,7 @@ public final class GlobalOperator {
         }
     }
 
-    /// What those say who vote.
+    /// The states of the voters that answer.
     private Map<NodeName, VoterState> standings(Duration timeout) {
         Name voter = VoterServer.name(registry);
         Map<NodeName, VoterState> there = new TreeMap<>();

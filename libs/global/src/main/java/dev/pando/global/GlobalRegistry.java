@@ -55,13 +55,13 @@ import org.jspecify.annotations.Nullable;
 /// that hold names exit with `NoQuorum` before the lease ends. The majority grants these names to others only
 /// afterwards.
 ///
-/// **Tokens.** A process checks the lease before it handles a message. But code that ignores interrupts can run
-/// on, and messages that were sent before can still arrive. So each grant has a [Token] that is higher than all
-/// earlier ones, of any name. Pass it to the databases and services that the process changes, and have them refuse
-/// lower tokens. For SQL databases, `TokenFence` in `pando-sql` does that.
+/// **Fencing tokens.** A process checks the lease before it handles a message. But code that ignores interrupts
+/// can run on, and messages that were sent before can still arrive. So each grant has a [Token] that is higher
+/// than all earlier ones, of any name. Pass it to the databases and services that the process changes, and have
+/// them refuse lower tokens. For SQL databases, `TokenFence` in `pando-sql` does that.
 ///
-/// [#lookup], [#value], [#via] and [#entries] read the copy of this node, and never wait. The copy is a moment
-/// old, and older on a side without a majority.
+/// [#lookup], [#value], [#via] and [#entries] read the copy of this node, and never wait. The copy is slightly
+/// stale, and more so on a side without a majority.
 ///
 /// Never run two nodes with the same name at the same time. When the later one registers a name, the voters free
 /// all names of the earlier one.
@@ -159,7 +159,7 @@ public final class GlobalRegistry implements Registry, Supervisable {
         return register(key, pid, value, DEFAULT_TIMEOUT);
     }
 
-    /// Does the same as [#register(Object, Pid, Object)], with another limit than 5 seconds.
+    /// As [#register(Object, Pid, Object)], with a timeout.
     public Registration register(Object key, Pid pid, Object value, Duration timeout) {
         return HandOver.register(via(key), pid, () -> claim(key, pid, value, false, timeout));
     }
@@ -211,7 +211,7 @@ public final class GlobalRegistry implements Registry, Supervisable {
         return node.call(server.on(on), request, request.limit().plus(GRACE));
     }
 
-    /// Tells this node of a change that another node has made, so that the caller finds it here.
+    /// Applies a change that another node has made, so that the caller reads its own write here.
     private void learn(NodeName by, Change change) {
         if (!by.equals(node.name())) {
             node.call(server, new RegistryMessage.Learn(change));
@@ -227,7 +227,7 @@ public final class GlobalRegistry implements Registry, Supervisable {
         released(pid.node(), call(pid.node(), new RegistryMessage.Release(encoded(key), pid, DEFAULT_TIMEOUT)));
     }
 
-    /// Frees a key, whichever process holds it. For operators: the holder is not told, and continues.
+    /// Frees a key, whichever process holds it. For operators: the holder is not notified, and continues.
     ///
     /// @return whether a process held it
     /// @throws ExitException as [#unregister(Object, Pid)]
@@ -275,7 +275,8 @@ public final class GlobalRegistry implements Registry, Supervisable {
 
     // ---- queries
 
-    /// Asks a majority who holds a key. The answer includes every change that was finished before this call.
+    /// A linearizable read: asks a majority for the holder of a key. The answer includes every change that was
+    /// finished before this call.
     ///
     /// @param timeout how long to wait for a majority
     /// @throws ExitException with `NoQuorum` when no majority has answered in time
@@ -315,7 +316,7 @@ public final class GlobalRegistry implements Registry, Supervisable {
                 .toList();
     }
 
-    /// How the registry is doing, as far as this node knows. Never blocks.
+    /// The status of the registry, as this node knows it. Never blocks.
     public GlobalStatus status() {
         return view.status();
     }

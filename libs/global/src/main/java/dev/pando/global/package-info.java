@@ -2,9 +2,9 @@
 ///
 /// Start here: [GlobalRegistry] registers names and finds them.
 ///
-/// - [GlobalConfig]: who votes, how long a lease is, and where voters keep their logs
-/// - [GlobalStatus] and [GlobalMeters]: how a registry is doing, as a record and as gauges of Micrometer
-/// - [GlobalOperator]: what operators do from any node of the cluster, such as giving up lost voters
+/// - [GlobalConfig]: the voters, the lease, and where voters keep their logs
+/// - [GlobalStatus] and [GlobalMeters]: the status of a registry, as a record and as gauges of Micrometer
+/// - [GlobalOperator]: operations from any node of the cluster, such as removing lost voters
 @NullMarked
 package dev.pando.global;
 

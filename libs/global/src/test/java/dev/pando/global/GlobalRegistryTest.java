@@ -197,7 +197,7 @@ class GlobalRegistryTest {
 
             assertThat(council.refused(1, () -> council.registry(1).register(new Foreign("x"), second, 1)))
                     .asString()
-                    .contains("must be something that this node speaks");
+                    .contains("must be in this node's Protocols");
 
             assertThat(council.on(1, () -> council.registry(1).register(new Foreign("x"), first, 1)))
                     .isInstanceOf(Registered.class);
@@ -256,13 +256,13 @@ class GlobalRegistryTest {
             int leader = council.leader();
             council.on(1, () -> council.registryOf(1, "here", council.disks::open));
             GlobalOperator operator = GlobalOperator.of(council.cluster(4), "here");
-            GlobalOperator stranger = GlobalOperator.of(council.cluster(4), "nowhere");
+            GlobalOperator outsider = GlobalOperator.of(council.cluster(4), "nowhere");
 
             council.nodes.runFor(Duration.ofSeconds(5));
             assertThat(council.on(4, () -> operator.status(LIMIT)).flatMap(GlobalStatus::leader))
                     .contains(NodeName.of("n1"));
-            assertThat(council.on(4, () -> stranger.status(LIMIT))).isEmpty();
-            assertThat(council.refused(4, () -> stranger.addVoter(NodeName.of("n1"), LIMIT)))
+            assertThat(council.on(4, () -> outsider.status(LIMIT))).isEmpty();
+            assertThat(council.refused(4, () -> outsider.addVoter(NodeName.of("n1"), LIMIT)))
                     .isInstanceOf(ExitReason.NoProcess.class);
 
             assertThat(council.on(

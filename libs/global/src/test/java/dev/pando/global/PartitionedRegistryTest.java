@@ -639,7 +639,7 @@ class PartitionedRegistryTest {
             council.nodes.partition(List.of("n4"));
             council.on(1, () -> council.registry(1).reregister("taken", next, "value"));
             council.on(1, () -> council.registry(1).unregister("freed"));
-            // Until no session is left that could still bring the news; not until the lease is over.
+            // Until no session is left that could still bring the update; not until the lease is over.
             council.until(() -> council.nodes.member("n4").cluster().nodes().isEmpty(), LIMIT);
             council.nodes.heal();
 
@@ -706,7 +706,7 @@ class PartitionedRegistryTest {
     }
 
     @Test
-    void aNodeFindsTheVotersThatHaveTakenThePlaceOfAllItWasToldOf() {
+    void aNodeFindsTheVotersThatHaveTakenThePlaceOfAllConfiguredOnes() {
         try (Council council = new Council(1, 6, 3)) {
             council.leader();
             for (int i = 1; i <= 3; i++) {

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Random faults, drawn from a seed; how the threads fall into step is left to chance.
+/// Random faults, drawn from a seed; how the threads fall into step is not controlled.
 class ChaosTest {
 
     private static final int CHILDREN = 60;

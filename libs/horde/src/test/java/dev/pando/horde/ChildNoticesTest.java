@@ -42,7 +42,7 @@ class ChildNoticesTest {
     }
 
     @Test
-    void theNodeOfAChildTellsOfEachStepOfItsLife() {
+    void theNodeOfAChildReportsEachStepOfItsLife() {
         try (Herd herd = new Herd(2, Worker.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             String id = Supervisors.placedOn(herd, 1, 1).getFirst();
@@ -64,7 +64,7 @@ class ChildNoticesTest {
     }
 
     @Test
-    void anotherNodeTellsOfALossAndOfWhereTheChildGoesOn() {
+    void anotherNodeReportsALossAndWhereTheChildGoesOn() {
         try (Herd herd = new Herd(3, Worker.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             String id = Supervisors.placedOn(herd, 2, 1).getFirst();

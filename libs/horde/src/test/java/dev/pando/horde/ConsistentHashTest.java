@@ -46,7 +46,7 @@ class ConsistentHashTest {
                 .allMatch(share -> share >= 950 && share <= 1050);
     }
 
-    /// For three nodes the mean of chi-square is 2 when each id falls on a node by pure chance.
+    /// For three nodes the mean of chi-square is 2 when each id falls on a node at random.
     @Test
     void sharesVaryNoMoreThanRandomnessExplains() {
         double sum = 0;

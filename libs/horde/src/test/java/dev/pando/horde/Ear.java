@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/// A process that listens to a registry, and notes what it is told of each key.
+/// A process that listens to a registry, and notes the notices of each key.
 final class Ear {
 
     final Pid pid;

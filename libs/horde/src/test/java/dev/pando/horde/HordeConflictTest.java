@@ -30,7 +30,7 @@ class HordeConflictTest {
                 .toList();
     }
 
-    /// Has a name claimed on both sides of a cut, and heals it.
+    /// Has a name claimed on both sides of a partition, and heals it.
     private static final class Conflict {
         final Holder older;
         final Holder newer;
@@ -216,7 +216,7 @@ class HordeConflictTest {
         ConflictPolicy failing = (_, _) -> {
             throw new IllegalStateException("cannot decide");
         };
-        ConflictPolicy strange = (one, _) -> new RegistryEntry(one.key(), one.pid(), "stranger", one.token());
+        ConflictPolicy strange = (one, _) -> new RegistryEntry(one.key(), one.pid(), "outsider", one.token());
         for (ConflictPolicy policy : List.of(failing, strange)) {
             try (Logged logged = new Logged();
                     Herd herd = new Herd(3)) {

@@ -156,9 +156,9 @@ class HordeFiguresTest implements Setup<HordeFiguresTest.Horde> {
 
         double seconds = (nodes.simulation().nanos() - start) / 1e9;
         // A start takes a request and an answer by itself.
-        long news = said(nodes) - before - 2L * count;
+        long updates = said(nodes) - before - 2L * count;
         // All three nodes tell the two others, and the caller's confirms to both what it has heard of.
-        assertThat(news / seconds).isBetween(50.0, 1.1 * 8 * 50);
+        assertThat(updates / seconds).isBetween(50.0, 1.1 * 8 * 50);
     }
 
     private static long said(SimulatedNodes<Horde> nodes) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /// How nodes come to know the same names, and what they go through meanwhile.
 class HordeSyncTest {
 
-    /// What no node speaks.
+    /// A type that no node has registered.
     record Secret(String text) {}
 
     private static void register(HordeRegistry registry, String prefix, Holder holder, int count) {
@@ -258,9 +258,9 @@ class HordeSyncTest {
     void whoWasNotIntroducedIsNotListenedTo() {
         try (Herd herd = new Herd(2)) {
             List<HordeRegistry> registries = Names.on(herd);
-            Pid stranger = new Holder(herd.node(1)).pid;
+            Pid outsider = new Holder(herd.node(1)).pid;
             for (Cast message :
-                    RegistryInternals.messages(stranger, herd.node(1).nextToken())) {
+                    RegistryInternals.messages(outsider, herd.node(1).nextToken())) {
                 herd.node(1).cast(Names.SERVER.on(herd.node(0).name()), message);
             }
 
@@ -271,7 +271,7 @@ class HordeSyncTest {
         }
     }
 
-    // ---- what cannot travel
+    // ---- values that are not serializable
 
     @Test
     void whatIsNotSerializableIsRefusedWhereItIsGiven() {
@@ -378,7 +378,7 @@ class HordeSyncTest {
             register(registries.get(0), "n", holder, 5);
             merge(registries.get(0), "secret", holder, new Secret("text"));
             Eventually.holds(() -> assertThat(registries.get(1).count()).isEqualTo(5));
-            Eventually.holds(() -> assertThat(logged.with("cannot tell")).hasSize(1));
+            Eventually.holds(() -> assertThat(logged.with("cannot replicate")).hasSize(1));
 
             for (int i = 0; i < 3; i++) {
                 Names.tick(registries);
@@ -388,7 +388,7 @@ class HordeSyncTest {
             }
 
             assertNoRepairs(registries);
-            assertThat(logged.with("cannot tell")).hasSize(1);
+            assertThat(logged.with("cannot replicate")).hasSize(1);
         }
     }
 

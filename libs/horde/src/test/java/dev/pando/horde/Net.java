@@ -152,7 +152,7 @@ final class Net {
         showViews();
     }
 
-    /// Mends all links.
+    /// Heals all links.
     synchronized void heal() {
         cuts.clear();
         showViews();

@@ -140,7 +140,7 @@ class OperatorLogTest {
 
         stopAll();
         List<String> stop = lines();
-        assertThat(warnings(stop)).as("stopped in order").isEmpty();
+        assertThat(warnings(stop)).as("shut down gracefully").isEmpty();
         assertThat(stop).filteredOn(line -> line.endsWith("leaves its cluster")).hasSize(3);
     }
 

@@ -137,7 +137,7 @@ class PlacementTest {
         assertThat(Placement.random().place(id, draw, candidates.reversed())).isEqualTo(drawn);
     }
 
-    /// For three nodes chi-square exceeds 13.8 once in a thousand times by pure chance.
+    /// For three nodes chi-square exceeds 13.8 once in a thousand times at random.
     @Test
     void eachDrawAndEachChildMayGoToAnyNode() {
         List<Candidate> candidates = List.of(candidate(0, "here", 0), candidate(1, "here", 0), candidate(2, "here", 0));
@@ -159,7 +159,7 @@ class PlacementTest {
         }
     }
 
-    /// Otherwise redistribution moves children that run where chance has put them, again and again.
+    /// Otherwise redistribution moves children that run where a random draw has put them, again and again.
     @Test
     void aPlacementWithFurtherConditionsStillSaysThatItDrawsAnew() {
         Quorum quorum = Quorum.of(NodeName.of("a"));

@@ -173,7 +173,7 @@ class TakeOverTest {
 
             Supervisors.awaitOneEach(herd, supervisors, 150);
             assertThat(herd.census.ends())
-                    .as("its children were stopped in order first")
+                    .as("its children were shut down gracefully first")
                     .allMatch(
                             end -> end.pid().node().equals(herd.name(0)) && DistributedSupervisor.isMove(end.reason()))
                     .hasSizeGreaterThan(20);

@@ -5,7 +5,7 @@ import dev.pando.core.ExitReason;
 import dev.pando.core.GenServer;
 import dev.pando.core.Step;
 
-/// A child whose `init` fails with a reason that no node speaks.
+/// A child whose `init` fails with a reason that no node can serialize.
 record Unspeakable(String id) implements GenServer<Worker.Message, Integer> {
 
     record Secret(String text) {}

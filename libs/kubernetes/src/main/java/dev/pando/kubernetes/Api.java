@@ -12,11 +12,11 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Map;
 
-/// Which API server is asked, as whom, and for which namespace.
+/// The API server, the credentials and the namespace for lookups.
 record Api(URI master, ServiceAccount account, String namespace, KubernetesClient client) implements AutoCloseable {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-    /// When the client gives a request up that nobody waits for any more.
+    /// The client abandons a request after this time, by which its caller has given up.
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
 
     /// @throws IOException when a file of the service account is needed and cannot be read
@@ -41,8 +41,7 @@ record Api(URI master, ServiceAccount account, String namespace, KubernetesClien
                 : URI.create("https://" + new Endpoint(host, Integer.parseInt(port)));
     }
 
-    /// Nothing is taken from a user's kubeconfig, and nothing is asked twice: the topology asks
-    /// again.
+    /// Creates a client that ignores the user's kubeconfig and never retries, because the topology does.
     private static KubernetesClient connect(URI master, ServiceAccount account, String namespace) {
         ConfigBuilder config = new ConfigBuilder(Config.empty())
                 .withMasterUrl(master.toString())

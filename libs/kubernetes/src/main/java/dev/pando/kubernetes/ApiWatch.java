@@ -65,7 +65,7 @@ final class ApiWatch<T> implements AutoCloseable {
         try (Watch _ = opening.apply(watcher(ended))) {
             failing = false;
             if (!first) {
-                // What happened while there was no watch is not told by the next one.
+                // The new watch does not report the changes that happened while there was none.
                 seat.changed().run();
             }
             first = false;

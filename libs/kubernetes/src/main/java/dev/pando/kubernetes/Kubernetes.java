@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 /// `notReadyAddresses`, or `publishNotReadyAddresses` in the service, or look up
 /// [IpLookupMode#PODS], which takes pods ready or not.
 ///
-/// **Addresses.** A pod that has an IPv4 and an IPv6 address is answered once: with the kind that
-/// this node listens on, and with IPv4 when that is a name.
+/// **Addresses.** A dual-stack pod is listed once, with the address family on which this node listens. If this
+/// node listens on a host name, IPv4 is used.
 ///
 /// @param nodeBasename the part before the `@` that nodes of the cluster share. Addresses do not
 ///     depend on it; a node with another name is warned
@@ -50,7 +50,7 @@ import org.slf4j.LoggerFactory;
 ///     the server is checked against the JVM's own certificates; it is never left unchecked
 /// @param useCachedResources takes an answer from the API server's memory, which may be a little
 ///     old but spares etcd
-/// @param pollingInterval how long after an answer it is asked again
+/// @param pollingInterval the time between two lookups
 /// @param port where the nodes listen
 /// @param notReadyAddresses takes pods behind the service that are not ready, too
 public record Kubernetes(

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// Asks the API, and is told of changes from the first answer on.
+/// Polls the API, and also watches it after the first answer.
 final class KubernetesDiscovery<T extends HasMetadata> implements Discovery {
 
     private final Kubernetes options;
@@ -29,7 +29,7 @@ final class KubernetesDiscovery<T extends HasMetadata> implements Discovery {
     private final Api api;
     private final Source<T> source;
 
-    /// The members of each object in the last answer; what the watch tells is compared with them.
+    /// The members of each object in the last answer. Watch events are compared with them.
     private volatile Map<String, Set<Member>> known = Map.of();
 
     private @Nullable ApiWatch<T> watch;
@@ -56,8 +56,8 @@ final class KubernetesDiscovery<T extends HasMetadata> implements Discovery {
         return endpoints;
     }
 
-    /// The client has no limit for a single request, so another thread waits for it, and is told
-    /// to stop.
+    /// The client has no timeout per request, so the request runs on another thread, which is interrupted at the
+    /// timeout.
     private List<T> list(Duration timeout) throws IOException, InterruptedException {
         ListOptions query = query();
         if (options.useCachedResources()) {

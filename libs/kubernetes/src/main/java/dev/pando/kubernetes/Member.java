@@ -59,8 +59,8 @@ record Member(String pod, String address, Optional<String> hostname) {
         return address.replace('.', '-').replace(':', '-');
     }
 
-    /// A condition that is not told counts as the usual one. A service that publishes addresses
-    /// before they are ready calls terminating ones ready, too.
+    /// A missing condition has its default value. A service that publishes unready addresses also reports
+    /// terminating pods as ready.
     private static boolean usable(Endpoint endpoint, boolean notReady) {
         ObjectReference target = endpoint.getTargetRef();
         Optional<EndpointConditions> conditions = Optional.ofNullable(endpoint.getConditions());

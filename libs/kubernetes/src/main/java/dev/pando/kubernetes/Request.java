@@ -17,10 +17,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
-/// What is asked of the API, for those who read that it failed.
+/// Describes a request to the API, for error messages.
 record Request(String verb, IpLookupMode lookup, Api api) {
 
-    /// All that is ever asked.
+    /// All verbs that this library uses.
     static final List<String> VERBS = List.of("list", "watch");
 
     private static final Pattern USER = Pattern.compile("User \"([^\"]+)\"");

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// What Kubernetes lets a pod prove and know of itself: files in a folder, which it renews.
+/// The credentials and namespace of a pod: files in a folder that Kubernetes renews.
 record ServiceAccount(Path folder) {
 
     Path tokenFile() {

@@ -86,7 +86,7 @@ final class FailuresTest {
     }
 
     @Test
-    void whoIsNotKnownIsToldOfTheToken() throws IOException {
+    void anUnauthorizedErrorNamesTheToken() throws IOException {
         server.fail(401, "Unauthorized");
         failed(seats.strategy(server)).hasMessageContaining("there is no token in " + folder.resolve("token"));
 

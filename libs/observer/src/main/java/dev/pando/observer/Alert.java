@@ -7,41 +7,40 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What a [ClusterMonitor] has seen from its node; in a partition each side sees its own.
+/// An event that a [ClusterMonitor] has observed from its node. During a partition, each side reports its own
+/// view.
 public sealed interface Alert {
 
     /// A session with a node has begun.
     ///
-    /// @param away how long there was none; empty for a node that is new here
+    /// @param away how long the node was disconnected; empty for a new node
     record NodeJoined(NodeName node, How how, Optional<Duration> away) implements Alert {}
 
-    /// What a node that has joined is to this one.
+    /// Whether a joining node was known before.
     enum How {
         /// It was not here before, or very long ago.
         NEW,
-        /// It was here before, and has been started anew.
+        /// It was known before, and has been restarted.
         RESTARTED,
         /// It was here before, and has been running all the time.
         RETURNED
     }
 
-    /// A session with a node has ended. `LEFT` is an orderly end; after `RESTARTED` and `RENEWED`
-    /// the next session begins at once.
+    /// A session with a node has ended. `LEFT` is a graceful shutdown; after `RESTARTED` and `RENEWED` the next
+    /// session begins at once.
     record NodeLost(NodeName node, NodeDown.Reason reason) implements Alert {}
 
-    /// Nodes that were out of reach, and have been running all the time, are back: parts of the
-    /// cluster have become one again. Told once for all that come within two seconds, and after
-    /// their [NodeJoined].
+    /// A partition has healed: nodes that were unreachable, but kept running, are back. One alert covers all nodes
+    /// that return within two seconds, and follows their [NodeJoined].
     ///
-    /// @param away how long the one was that was away longest
+    /// @param away the longest time for which one of them was unreachable
     record Healed(List<NodeName> nodes, Duration away) implements Alert {
         public Healed {
             nodes = List.copyOf(nodes);
         }
     }
 
-    /// There have been fewer nodes than expected for longer than the grace. Told once, until
-    /// [Restored].
+    /// There have been fewer nodes than expected for longer than the grace period. Raised once, until [Restored].
     ///
     /// @param seen how many there are, this one included
     record BelowExpected(int seen, int expected, Instant since) implements Alert {}

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/// Logs what a monitor tells: each line has an `event` and its parts as keys and values, and says
-/// the same in words. Values are numbers and text, times are in milliseconds.
+/// Logs the alerts of a monitor. Each line has an `event` with structured keys and values, and the same
+/// information as text. Times are in milliseconds.
 final class AlertLog {
 
     private static final Logger log = LoggerFactory.getLogger(ClusterMonitor.class);
@@ -89,7 +89,7 @@ final class AlertLog {
     private static String words(NodeDown.Reason reason) {
         return switch (reason) {
             case UNREACHABLE -> "it does not answer";
-            case LEFT -> "one of the two has left the cluster in order";
+            case LEFT -> "one of the two has left the cluster gracefully";
             case DISCONNECTED -> "one of the two has disconnected";
             case RESTARTED -> "it was restarted";
             case RENEWED -> "their connection was lost, and a new one follows";

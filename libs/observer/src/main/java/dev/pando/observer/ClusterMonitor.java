@@ -26,12 +26,11 @@ import dev.pando.core.Supervisable;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 
-/// Watches the cluster from one node: logs who comes and goes, keeps meters, and calls hooks.
+/// Watches the cluster from one node: logs joins and losses, keeps meters, and calls hooks.
 ///
-/// Whatever it tells is an [Alert]. Each is logged with keys and values, counted where there is a
-/// counter, and given to the hooks of the [MonitorConfig]. That nothing happens for long is no
-/// alert; that there are fewer nodes than expected for long is one. Those who are there when it
-/// starts have not joined for it, and what happens while it does not run is not told.
+/// Each event is an [Alert]. It is logged with keys and values, counted if it has a counter, and passed to the
+/// hooks of the [MonitorConfig]. Having fewer nodes than expected for too long is an alert, too. The monitor
+/// raises no alerts for nodes that were connected before it started, or for events while it is not running.
 ///
 /// Each meter has the tag `node`, the name of this node, so that several nodes can share a
 /// registry:
@@ -50,14 +49,14 @@ import java.time.Duration;
 /// | `pando.peer.signals.queued`, `pando.peer.bytes.queued` | `peer` | what waits to be sent |
 /// | `pando.peer.senders.waiting` | `peer` | threads that are held up by that |
 ///
-/// Meters of a peer are there while there is a session with it, for 100 peers at most. All are removed when the
-/// monitor is stopped in order; when it fails, the next start goes on with them.
+/// The meters of a peer exist while there is a session with it, for at most 100 peers. A graceful shutdown of the
+/// monitor removes all meters. After a crash, the restarted monitor continues with them.
 public final class ClusterMonitor implements Supervisable {
 
     /// The monitor of a node; `NAME.on(other)` is that of another one.
     public static final Name NAME = new Name("pando.observer");
 
-    /// What the caller of [Distribution] waits longer than the monitor.
+    /// How much longer the caller of [Distribution] waits than the monitor.
     private static final Duration REPLY_MARGIN = Duration.ofSeconds(1);
 
     private final Cluster cluster;
@@ -108,7 +107,7 @@ public final class ClusterMonitor implements Supervisable {
 
     // ---- the protocol
 
-    /// What a monitor can be asked, also from other nodes.
+    /// The requests that a monitor accepts, also from other nodes.
     public sealed interface Message permits Distribution, Look, Internal {}
 
     /// Asks the monitors of all nodes that this one has a session with how many processes they
@@ -125,7 +124,7 @@ public final class ClusterMonitor implements Supervisable {
     /// Asks how the node sees its cluster.
     public record Look() implements Message, Call<Health> {}
 
-    /// What monitors tell each other, and themselves.
+    /// The internal messages between monitors, and their timers.
     sealed interface Internal extends Message {}
 
     /// Asks how many processes the node has.
@@ -134,7 +133,7 @@ public final class ClusterMonitor implements Supervisable {
     /// There may still be fewer nodes than expected.
     record GraceIsOver(long sinceNanos) implements Internal, Cast {}
 
-    /// Whoever comes back now comes back by itself.
+    /// Ends the window in which returning nodes count as one heal.
     record AllAreBack() implements Internal, Cast {}
 
     /// A call of a hook may still run.
@@ -144,7 +143,8 @@ public final class ClusterMonitor implements Supervisable {
     private record Server(ClusterMonitor monitor) implements GenServer<Message, MonitorState> {
         @Override
         public MonitorState init() {
-            // Or a hook that throws would end the monitor, and an orderly stop would not come to `terminate`.
+            // Otherwise a hook that throws would end the monitor, and a graceful shutdown would not run
+            // `terminate`.
             Self.trapExits(true);
             return MonitorState.begin(monitor.cluster, monitor.config, monitor.meters);
         }

@@ -31,7 +31,7 @@ final class HookCalls {
         this.limit = limit;
     }
 
-    /// The newest are worth most: they say how it is now.
+    /// Queues an alert. If the queue is full the oldest is dropped, because the newest show the current state.
     void tell(Alert alert) {
         if (waiting.size() == WAITING_MAX) {
             AlertLog.hookMissed(node, waiting.remove());
@@ -48,7 +48,7 @@ final class HookCalls {
         }
     }
 
-    /// Kills a call that has had its time.
+    /// Kills a call that has timed out.
     void slow(Pid pid) {
         if (isRunning(pid)) {
             Self.exit(pid, ExitReason.killed());

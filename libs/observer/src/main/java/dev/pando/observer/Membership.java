@@ -21,12 +21,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Who is there and who was, and what of its changes is to be told. Knows neither processes nor a
-/// clock; confined to one process.
+/// Tracks current and former members, and turns their changes into alerts. It has no processes and no clock;
+/// confined to one process.
 final class Membership {
 
-    /// Nodes that are gone are known for as long as they are among so many; they may never come
-    /// back.
+    /// At most this many departed nodes are remembered, because they may never come back.
     static final int GONE_MAX = 1_000;
 
     /// @param incarnation of its last session
@@ -43,7 +42,7 @@ final class Membership {
     private final SortedMap<NodeName, Long> present;
     /// In the order in which they went.
     private final Map<NodeName, Gone> gone = new LinkedHashMap<>();
-    /// Those that are back, and for how long they were away, until that is told.
+    /// The nodes that have returned and how long they were unreachable, until that is reported.
     private final SortedMap<NodeName, Duration> returned = new TreeMap<>();
 
     private Optional<Shortage> shortage = Optional.empty();
@@ -71,7 +70,7 @@ final class Membership {
         return shortage.map(Shortage::sinceNanos);
     }
 
-    /// Whether [#healed] has something to tell, once all that come back together are there.
+    /// Whether [#healed] will have an alert once the heal window ends.
     boolean isHealing() {
         return !returned.isEmpty();
     }
@@ -101,7 +100,7 @@ final class Membership {
         return new NodeJoined(up.node(), same ? How.RETURNED : How.RESTARTED, Optional.of(away));
     }
 
-    /// One of a session that had ended before the start is no news.
+    /// Ignores the end of a session that had ended before the monitor started.
     Optional<Alert> down(NodeDown down, long nowNanos) {
         if (!present.remove(down.node(), down.incarnation())) {
             return Optional.empty();
@@ -119,7 +118,7 @@ final class Membership {
         }
     }
 
-    /// Those that have come back together.
+    /// The alert for the nodes that have returned together.
     Optional<Alert> healed() {
         if (returned.isEmpty()) {
             return Optional.empty();

@@ -5,12 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// What a [ClusterMonitor] expects of its cluster, and whom it tells.
+/// The expected size of the cluster, and the hooks, for a [ClusterMonitor].
 ///
 /// @param expected how many nodes there should be, this one included
-/// @param grace for how long there may be fewer before that is an alert; give it more time than a
-///     node takes to start anew
-/// @param hooks what is called with each alert, see [#onAlert]
+/// @param grace how long there may be fewer nodes before an alert. Make it longer than a restart of a node
+/// @param hooks the callbacks for each alert, see [#onAlert]
 /// @param hookLimit how long one call of a hook may take before it is killed
 public record MonitorConfig(int expected, Duration grace, List<Consumer<Alert>> hooks, Duration hookLimit) {
 
@@ -34,7 +33,7 @@ public record MonitorConfig(int expected, Duration grace, List<Consumer<Alert>> 
         }
     }
 
-    /// So many nodes, and no hooks.
+    /// Expects this many nodes, and has no hooks.
     public static MonitorConfig of(int expected) {
         return new MonitorConfig(expected, GRACE, List.of(), HOOK_LIMIT);
     }

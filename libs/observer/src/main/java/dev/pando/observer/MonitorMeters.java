@@ -27,8 +27,8 @@ import java.util.function.ToDoubleFunction;
 
 /// The meters of one monitor. They outlive a crash of its process: the next one goes on with them.
 ///
-/// Changed by the monitor's process under the lock, since one that was killed may run on for a
-/// moment beside its successor. Values are read without it by whoever collects them, in any thread.
+/// Changed by the monitor's process under the lock, since one that was killed may run on for a moment beside its
+/// successor. Values are read without it by the collecting threads.
 final class MonitorMeters {
 
     /// One collection asks for many numbers of each peer; these are read at once.
@@ -78,7 +78,7 @@ final class MonitorMeters {
 
     // ---- what the monitor tells
 
-    /// Goes on with what an earlier process of the monitor has left.
+    /// Continues with the meters of an earlier process of the monitor.
     synchronized void begin() {
         if (own.isEmpty()) {
             registerOwn();
@@ -105,7 +105,7 @@ final class MonitorMeters {
         }
     }
 
-    /// What there is now.
+    /// Updates the meters to the current state.
     synchronized void see(List<NodeName> others, boolean below) {
         reading.set(Optional.empty());
         shortage = shortage.next(below, clock.nanos());
@@ -224,7 +224,7 @@ final class MonitorMeters {
         return shortage.nanos(clock.nanos()) / SECOND;
     }
 
-    /// Of the session that there is now; no number between two.
+    /// Reads a value of the current session; NaN between sessions.
     private double read(NodeName peer, ToDoubleFunction<PeerInfo> value) {
         return Optional.ofNullable(reading().peers().get(peer))
                 .map(value::applyAsDouble)

@@ -20,10 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// What one process of a monitor knows, and what it does about it. Lives in that process.
+/// The state and logic of one monitor process. Confined to that process.
 final class MonitorState {
 
-    /// Within it come the sessions with all nodes that a merge of the engine brings back.
+    /// All sessions that a merge of the engine restores begin within this time.
     private static final Duration HEAL_WINDOW = Duration.ofSeconds(2);
 
     private final Cluster cluster;

@@ -94,7 +94,7 @@ final class ClusterMonitorTest {
         });
     }
 
-    /// Three that have found each other, and have told of nothing yet.
+    /// Three that have found each other, and have raised no alert yet.
     private static SimulatedNodes<Party> three(long seed) {
         return three(seed, UnaryOperator.identity());
     }

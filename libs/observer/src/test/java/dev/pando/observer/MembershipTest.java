@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// What is told of what comes and goes. Times are in nanoseconds, and small.
+/// The alerts for nodes that join and leave. Times are in nanoseconds, and small.
 final class MembershipTest {
 
     private static final NodeName A = NodeName.of("a");

@@ -53,7 +53,7 @@ final class Spans {
         try (Scope _ = parent.with(span).makeCurrent()) {
             work.run();
         } catch (Throwable e) {
-            // A server that stops in order throws, too.
+            // A graceful shutdown of a server also throws.
             if (!(e instanceof ExitException exit) || exit.reason().abnormal()) {
                 fail(span, e);
             }
@@ -63,8 +63,8 @@ final class Spans {
         }
     }
 
-    /// Marks the span of work that has failed. The text of an exception may have personal data, so only its type is
-    /// told.
+    /// Marks the span of work that has failed. The text of an exception may have personal data, so only its type
+    /// is recorded.
     static void fail(Span span, Throwable thrown) {
         span.setStatus(StatusCode.ERROR).setAttribute(ERROR, type(thrown));
     }

@@ -51,7 +51,7 @@ final class Traces implements Tracing {
         return of(fields.containsKey(LATER_FIELD) ? context.with(LATER, true) : context);
     }
 
-    /// Baggage travels without a trace, too.
+    /// Baggage is propagated even without a trace.
     private @Nullable MessageContext of(Context context) {
         boolean isEmpty = Span.fromContextOrNull(context) == null && Baggage.fromContextOrNull(context) == null;
         return isEmpty ? null : new MessageContext(this, context);
@@ -61,8 +61,8 @@ final class Traces implements Tracing {
         return tracer.spanBuilder(name).setSpanKind(kind).setParent(parent);
     }
 
-    /// What was asked for in one trace stays in it. For several traces it is a trace of its own, with a link to each
-    /// place where it was asked for.
+    /// A batch for a single trace stays in that trace. A batch for several traces gets its own trace, with a link
+    /// to each request.
     @Override
     public <X extends Throwable> void together(String name, List<TraceContext> contexts, Work<X> work) throws X {
         List<Context> parents = contexts.stream()

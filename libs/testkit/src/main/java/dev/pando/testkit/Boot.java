@@ -3,9 +3,9 @@ package dev.pando.testkit;
 import dev.pando.cluster.Cluster;
 import dev.pando.core.Node;
 
-/// What a node of a cluster under test does when it starts, once it has joined: as the main method of a service would.
+/// The startup code of a node under test. It runs after the node has joined, like the main method of a service.
 ///
-/// @param <A> what the test wants to have at hand of each node
+/// @param <A> the handle that the test gets for each node
 @FunctionalInterface
 public interface Boot<A> {
 

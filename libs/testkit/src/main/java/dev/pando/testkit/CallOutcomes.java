@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Looks whether every call has ended, with a reply or a reason, and within its deadline.
+/// Checks that every call has ended within its deadline, with a reply or a failure.
 public final class CallOutcomes {
 
     /// A call as its caller saw it.
     ///
-    /// @param what for people
+    /// @param what a description for the report
     /// @param endedNanos empty when it has not ended
     /// @param failure the reason for which there was no reply; empty when there was one
     public record Made(
@@ -19,8 +19,8 @@ public final class CallOutcomes {
 
     /// Checks calls.
     ///
-    /// @param nowNanos when one looks
-    /// @param slack how much later than its deadline the caller may have come to run
+    /// @param nowNanos the time of the check
+    /// @param slack how much later than its deadline the caller may have been scheduled
     public static Verdict check(List<Made> calls, long nowNanos, Duration slack) {
         List<String> violations = new ArrayList<>();
         for (Made call : calls) {

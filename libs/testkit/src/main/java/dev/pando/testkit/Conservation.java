@@ -6,13 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Looks whether all money that came in is recorded, once, and no other.
+/// Checks that every amount that came in is recorded exactly once, and that nothing else is.
 public final class Conservation {
 
     /// Checks amounts by their keys.
     ///
-    /// @param in what was given, by its key
-    /// @param recorded what the sink holds; a key may come twice, which is what must not be
+    /// @param in the amounts that came in, by key
+    /// @param recorded the sink's records. A key that appears twice is a violation
     public static Verdict check(Map<String, BigDecimal> in, List<Map.Entry<String, BigDecimal>> recorded) {
         List<String> violations = new ArrayList<>();
         Map<String, BigDecimal> found = new LinkedHashMap<>();

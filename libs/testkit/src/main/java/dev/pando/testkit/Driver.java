@@ -2,7 +2,7 @@ package dev.pando.testkit;
 
 import dev.pando.core.spi.JdkThreads;
 
-/// How the baton of a [Kernel] travels between its threads. One for each simulation.
+/// Passes the baton of a [Kernel] between its threads. Each simulation has one.
 sealed interface Driver permits BatonDriver, ExecutorDriver {
 
     /// The thread on which time moves and actions run, not started yet.
@@ -17,7 +17,7 @@ sealed interface Driver permits BatonDriver, ExecutorDriver {
     /// Whether a thread that gives the baton away leaves it to the kernel's thread to give it to the next.
     boolean comesBack();
 
-    /// Runs whoever has been given the baton, on the kernel's thread, until they have given it away.
+    /// Runs the holder of the baton on the kernel's thread, until it gives the baton away.
     void runs();
 
     /// The quicker one where this JVM allows it: with `--add-opens java.base/java.lang=ALL-UNNAMED`. Both give the same

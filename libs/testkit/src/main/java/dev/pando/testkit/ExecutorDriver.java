@@ -8,13 +8,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// Virtual threads whose scheduler is this driver: they run on the kernel's thread, a platform thread, one after the
-/// other. Half as fast again as the baton; but the JDK's way to make such threads is not public.
+/// Virtual threads whose scheduler is this driver: they run on the kernel's thread, a platform thread, one after
+/// the other. It is 1.5 times as fast as the baton; but the JDK's way to make such threads is not public.
 final class ExecutorDriver implements Driver, Executor {
 
     private static final long CHECK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /// What can go on. As a rule put there on the kernel's thread, where also those run that wake others.
+    /// The runnable steps. They are usually added on the kernel's thread.
     private final Queue<Runnable> steps = new ConcurrentLinkedQueue<>();
     private @Nullable Kernel kernel;
     private @Nullable Thread thread;
@@ -47,8 +47,8 @@ final class ExecutorDriver implements Driver, Executor {
         return true;
     }
 
-    /// One that blocks for a moment does so for a reason of the JVM's, such as a class that another simulation is just
-    /// loading. Nobody else runs meanwhile, so the order stays.
+    /// A thread that blocks briefly does so inside the JVM, for example on a class that another simulation is
+    /// loading. No other thread runs meanwhile, so the order is unchanged.
     @Override
     public void runs() {
         Watchdog watchdog = new Watchdog(CHECK_INTERVAL_NANOS, System.nanoTime());

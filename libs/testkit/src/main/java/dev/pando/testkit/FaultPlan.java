@@ -7,9 +7,9 @@ import java.util.random.RandomGenerator;
 
 /// Faults that are drawn at random.
 ///
-/// Each begins within the window. Pauses, flapping and suspicions end within it too; cuts, slow ways and drifting
-/// clocks last. At most one machine crashes in a plan, so that what two machines know is not lost; it starts
-/// again about when the window ends, at the latest. Everything may overlap.
+/// Each begins within the window. Pauses, flapping and suspicions end within it too; partitions, slow links and
+/// drifting clocks last. At most one machine crashes in a plan, so that data replicated on two machines survives;
+/// it starts again about when the window ends, at the latest. Everything may overlap.
 ///
 /// @param faults in the order of their beginnings
 record FaultPlan(List<Fault> faults) {
@@ -40,7 +40,7 @@ record FaultPlan(List<Fault> faults) {
         faults = List.copyOf(faults);
     }
 
-    /// @param kinds those that may be drawn, cuts among them
+    /// @param kinds the kinds that may be drawn, including partitions
     static FaultPlan draw(RandomGenerator random, List<Kind> kinds, List<String> machines, int count, Duration window) {
         List<Fault> faults = new ArrayList<>();
         boolean crashed = false;

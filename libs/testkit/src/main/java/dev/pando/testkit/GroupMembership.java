@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Looks, after everything has healed, whether each node has the living members of a group, each once, and no others.
+/// Checks that, after all faults have healed, each node lists exactly the living members of a group, each once.
 public final class GroupMembership {
 
     /// Checks what nodes list.

@@ -13,20 +13,19 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs the threads of a simulation one at a time, in an order that is drawn from the seed, and its time.
 ///
-/// Each is a virtual thread of the JVM that runs only while it holds the *baton*. It gives it away when it parks, gives
-/// way or ends: to one that is ready, chosen by chance, and when there is none to the kernel's own thread. That lets
-/// time jump to the next action and runs it, or gives the baton back to the thread of the test. Whatever the fields say
-/// is read and written by the holder alone; the hand-over is a volatile write and a read. How the baton travels is the
-/// [Driver]'s business, and changes nothing of the order.
+/// Each thread is a virtual thread that runs only while it holds the *baton*. When it parks, yields or ends, it
+/// passes the baton to a randomly chosen runnable thread. If there is none, the kernel's thread advances time to
+/// the next action and runs it, or returns the baton to the test. Only the holder accesses the fields, and the
+/// hand-over is a volatile write and read. The [Driver] implements the hand-over, and does not affect the order.
 ///
-/// Between two of these points nobody else runs, so races inside of a step are not explored; that is what model
-/// checkers are for.
+/// No other thread runs between two of these points, so races within a step are not explored. Model checkers cover
+/// those.
 final class Kernel {
 
     /// The classes that the threads waiting for a `ReentrantLock` or a `ReentrantReadWriteLock` name as their blocker.
     private static final String REENTRANT_LOCKS = "java.util.concurrent.locks.Reentrant";
 
-    /// Real time after which the driver looks whether the run still moves.
+    /// The real time after which the driver checks that the run makes progress.
     private static final long CHECK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final int STEPS_PER_INSTANT = 1_000_000;
@@ -152,9 +151,8 @@ final class Kernel {
             seen = now;
             Fiber fiber = running;
             Thread thread = fiber == null ? kernel : fiber.thread;
-            // A thread that was given the baton, and has not taken it, waits for a processor, or for whoever gave it
-            // and is
-            // to wake it.
+            // A thread that was given the baton and has not taken it is waiting for a processor, or for its
+            // wake-up.
             boolean given = kernelBaton || (fiber != null && fiber.baton);
             Thread.State state = given ? Thread.State.RUNNABLE : stateOf(thread);
             if (watchdog.isOver(state, System.nanoTime()) && !driverBaton) {
@@ -172,8 +170,8 @@ final class Kernel {
         return fiber != null && !fiber.baton;
     }
 
-    /// For the driver, which has found that the running thread waits for something that is not of the simulation: ends
-    /// the run when it has done so for too long, and returns whether it has.
+    /// Called by the driver when the running thread is blocked outside the simulation. Ends the run if that has
+    /// lasted too long, and returns whether it did.
     boolean isLost(Watchdog watchdog) {
         Fiber fiber = running;
         if (fiber == null || !watchdog.isOver(stateOf(fiber.thread), System.nanoTime())) {
@@ -183,8 +181,7 @@ final class Kernel {
         return true;
     }
 
-    /// A thread that waits for a lock counts as blocked: as with a monitor, whoever holds it may be without a
-    /// processor.
+    /// A thread that waits for a lock counts as blocked, because the lock's holder may be waiting for a processor.
     private static Thread.State stateOf(Thread thread) {
         Object blocker = LockSupport.getBlocker(thread);
         boolean isLock = blocker != null && blocker.getClass().getName().startsWith(REENTRANT_LOCKS);
@@ -406,12 +403,12 @@ final class Kernel {
         ready.add(fiber);
     }
 
-    /// Puts threads that a machine has held back where they may be chosen.
+    /// Makes the threads that a machine has held back runnable again.
     void release(Iterable<Fiber> held) {
         held.forEach(this::makeReady);
     }
 
-    /// Takes the threads of a machine that are about to run out of the choice.
+    /// Suspends the runnable threads of a machine.
     void holdBack(Machine machine) {
         ready.removeIf(fiber -> {
             boolean held = fiber.machine == machine;

@@ -14,15 +14,15 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Looks for an order of a history's operations that a single copy could have answered with, each at one moment between
-/// its invocation and its return.
+/// Checks that a history is linearizable: its operations can be ordered so that each takes effect atomically
+/// between its invocation and its return.
 ///
-/// The algorithm is that of Wing and Gong, with Lowe's memory of what has been tried. It takes exponential time at
-/// worst, in the number of operations that overlap. An operation whose outcome nobody knows may have taken effect
-/// at any time after its invocation, or never.
+/// The algorithm is that of Wing and Gong, with Lowe's memoization. It takes exponential time at worst, in the
+/// number of operations that overlap. An operation with an unknown outcome may have taken effect at any time after
+/// its invocation, or never.
 public final class Linearizability {
 
-    /// What a single copy does.
+    /// The sequential specification.
     ///
     /// @param <S> its state; a value that does not change, with `equals` and `hashCode`
     public interface Model<S, I, O> {
@@ -40,8 +40,8 @@ public final class Linearizability {
         return new Search<>(model, history).verdict();
     }
 
-    /// Checks the operations of each key apart, which is as good as checking them together when no operation
-    /// touches two keys (Herlihy and Wing), and far quicker.
+    /// Checks each key separately. That is equivalent to checking them together if no operation touches two keys
+    /// (Herlihy and Wing), and far quicker.
     public static <K, S, I, O> Verdict check(
             Model<S, I, O> model, List<Operation<I, O>> history, Function<I, K> keyOf) {
         Map<K, List<Operation<I, O>>> byKey = new LinkedHashMap<>();

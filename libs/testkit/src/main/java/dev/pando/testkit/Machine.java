@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// What one node runs on: its share of the simulation's threads, a clock and a stream of chance of its own.
+/// The simulated machine of one node: its threads, its clock and its random stream.
 ///
-/// It can stand still for a while, as a process that is stopped or collects garbage: nothing of it runs, and what was
-/// due meanwhile happens late, in its order. After a crash nothing of it runs any more.
+/// It can pause, as a JVM does under SIGSTOP or garbage collection. Nothing on it runs then, and overdue timers
+/// fire afterwards in order. After a crash nothing on it runs again.
 final class Machine implements Scheduler {
 
     private enum State {

@@ -2,10 +2,10 @@ package dev.pando.testkit;
 
 import java.util.Optional;
 
-/// Something that a client has asked for, and what came of it.
+/// A client's operation and its outcome.
 ///
 /// @param client whose operation it is; a client has one at a time
-/// @param output empty when nobody knows whether it took effect, as after a timeout
+/// @param output empty if it is unknown whether the operation took effect, as after a timeout
 /// @param invokedNanos when it was asked for
 /// @param returnedNanos when the answer was there; for an unknown one, when the client gave up
 public record Operation<I, O>(String client, I input, Optional<O> output, long invokedNanos, long returnedNanos) {

@@ -3,8 +3,8 @@ package dev.pando.testkit;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/// Streams of chance that are split off one seed by name, so that what one part of a run draws does not shift what
-/// another draws.
+/// Random streams that are derived from one seed by name, so that the draws of one part of a run do not affect
+/// another.
 record RandomStreams(long seed) {
 
     private static final long GOLDEN = 0x9E37_79B9_7F4A_7C15L;

@@ -32,11 +32,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Nodes over JGroups in this JVM, on free ports of 127.0.0.1.
 ///
-/// A cut drops what one side sends where it arrives; each side notices by the silence, as over a real
-/// cable. Whatever waits looks every few milliseconds, and the faults that are due happen in between,
-/// on the thread of the test. The seed draws the faults; the rest is as real as it gets.
+/// A partition drops frames at the receiver, and each side detects the silence, as with a pulled cable. Waits poll
+/// every few milliseconds, and due faults are injected in between, on the test's thread. The seed determines only
+/// the faults.
 ///
-/// @param <A> what a test wants to have at hand of each node
+/// @param <A> the handle that the test gets for each node
 final class RealNodes<A> extends TestCluster<A> {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
@@ -60,15 +60,14 @@ final class RealNodes<A> extends TestCluster<A> {
             this.node = node;
         }
 
-        /// Nobody hears of it any more, and it hears of nobody; its processes are killed, and its
-        /// sockets closed while the test goes on.
+        /// Isolates the node and kills its processes. Its sockets are closed in the background.
         void crash() {
             off = true;
             node.processes().forEach(process -> node.exit(process.pid(), ExitReason.killed()));
             ending = Thread.ofVirtual().start(this::end);
         }
 
-        /// Closes the node while the test goes on. The others hear it until it has left.
+        /// Closes the node in the background. It stays connected until it has left.
         void shutDown() {
             ending = Thread.ofVirtual().start(() -> {
                 end();
@@ -235,7 +234,7 @@ final class RealNodes<A> extends TestCluster<A> {
 
     @Override
     void heal(Collection<String> side, Collection<String> other) {
-        note("network", "mends", side + " and " + other);
+        note("network", "heals", side + " and " + other);
         side.forEach(one -> other.forEach(two -> {
             cuts.remove(new Cut(one, two));
             cuts.remove(new Cut(two, one));

@@ -9,7 +9,7 @@ import java.util.Optional;
 /// @param <V> the values; with `equals` and `hashCode`
 public final class Register<V> implements Linearizability.Model<Optional<V>, Register.Input<V>, Register.Output<V>> {
 
-    /// What is asked of it.
+    /// An operation on the register.
     public sealed interface Input<V> {
         /// Which register; equal for the same one.
         Object key();
@@ -26,7 +26,7 @@ public final class Register<V> implements Linearizability.Model<Optional<V>, Reg
     /// Writes when the value is as expected.
     public record CompareAndSet<V>(Object key, Optional<V> expected, Optional<V> value) implements Input<V> {}
 
-    /// What it answers.
+    /// The result of an operation.
     public sealed interface Output<V> {}
 
     /// To a read.

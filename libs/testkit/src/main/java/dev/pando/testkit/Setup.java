@@ -6,16 +6,15 @@ import dev.pando.core.Protocols;
 import dev.pando.core.Resources;
 import java.util.function.Supplier;
 
-/// All that the nodes of a cluster under test have in common: what they speak, have, and do when they
-/// start.
+/// The common setup of the nodes under test: their protocols, resources and startup code.
 ///
-/// @param <A> what the test wants to have at hand of each node
+/// @param <A> the handle that the test gets for each node
 public interface Setup<A> extends Boot<A> {
 
-    /// What the nodes speak.
+    /// The protocols of the nodes.
     Protocols protocols();
 
-    /// What the processes of a node find there; asked for at each start of a node.
+    /// The resources of a node. Called at each start of a node.
     default Resources resources() {
         return Resources.none();
     }

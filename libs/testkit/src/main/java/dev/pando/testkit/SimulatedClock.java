@@ -21,7 +21,7 @@ final class SimulatedClock implements Clock {
         this.kernel = kernel;
     }
 
-    /// Makes it gain so many millionths from now on; a negative number makes it lose.
+    /// Sets the drift in parts per million. A negative number makes the clock slow.
     void drift(long ppm) {
         if (Math.abs(ppm) > DRIFT_MAX) {
             throw new IllegalArgumentException(
@@ -48,7 +48,7 @@ final class SimulatedClock implements Clock {
         return EPOCH.plusNanos(nanos() + aheadNanos);
     }
 
-    /// When it is that late by this clock, in the time of the run; never too early.
+    /// Converts a time of this clock into the time of the run, rounding up.
     long kernelNanos(long deadlineNanos) {
         long left = deadlineNanos - nanos();
         if (left <= 0) {

@@ -100,8 +100,9 @@ final class SimulatedClusterExtension implements TestTemplateInvocationContextPr
                     .findInstance(Setup.class)
                     .map(found -> (Setup<?>) found)
                     .orElseThrow(() -> new ExtensionConfigurationException(
-                            context.getRequiredTestClass().getName() + " has a @SimulatedCluster test, so it, or a"
-                                    + " class around it, must implement Setup: what its nodes speak and start"));
+                            context.getRequiredTestClass().getName()
+                                    + " has a @SimulatedCluster test, so it, or a class around it, must"
+                                    + " implement Setup: the protocols and the boot of its nodes"));
             cluster = invocation.engine.start(invocation.seed, invocation.nodes, setup);
         }
 

@@ -22,25 +22,24 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The network between the machines of a simulation, and what their engines make of it.
+/// The network between the machines of a simulation, and the behaviour of their engines.
 ///
-/// Frames of one member to another arrive in order, after a delay that is drawn; none is lost while both keep each
-/// other in their views, so a short cut only delays. What is on its way to a member that leaves the sender's view is
-/// lost, and so is what arrives from a member that the receiver does not have in its view. Only so much may be on its
-/// way: whoever sends more waits, until some has arrived or the other has left its view.
+/// Frames between two members arrive in order, after a random delay. None is lost while both keep each other in
+/// their views, so a short partition only delays them. Frames in transit are lost if the receiver leaves the
+/// sender's view, or the sender is not in the receiver's view. The frames in transit are bounded: a sender blocks
+/// until some have arrived or the receiver has left its view.
 ///
-/// Each member makes its own view of whom it hears: a change comes to each at another time. One that cannot hear
-/// another notices by silence, after five to seven seconds; a crash closes connections, which is noticed in half a
-/// second. After a cut in one direction, or a short one, one side may give up the other and not the other way round.
-/// It sends no more heartbeats then, so the other side follows five seconds later. These times are those of the engine
-/// of production. Beyond that a member may be suspected falsely by one other, a view may come again with the same
-/// members, as after a merge, and the oldest member may crash when half of the others have its view.
+/// Each member has its own view, and detects a change at its own time. It detects silence after 5 to 7 seconds,
+/// and a crash after half a second. After a one-way or short partition, only one side may drop the other. It then
+/// stops its heartbeats, so the other side follows 5 seconds later. These times match the production engine. In
+/// addition, a member may be suspected falsely, a view may repeat as after a merge, and the oldest member may
+/// crash when only half of the others have its view.
 ///
-/// Members find each other by themselves, unless they are strangers: then each finds only whom it seeks, and who is
-/// with that one, and knows nobody any more who has left its view.
+/// Members find each other by themselves, unless discovery is required. Then each finds only the members that it
+/// seeks and their groups, and forgets those that leave its view.
 ///
-/// When told to, an engine also does what it should not: it throws at what it is to send, holds it up for a while, or
-/// loses it though both keep each other in their views.
+/// On request an engine also misbehaves: it throws on a send, stalls, or loses frames although both members keep
+/// each other in their views.
 final class SimulatedNetwork {
 
     private static final Duration DELAY_MIN = Duration.ofNanos(50_000);
@@ -48,7 +47,7 @@ final class SimulatedNetwork {
     private static final int ON_THE_WAY_MAX = 4;
     private static final int PORT = 7800;
 
-    /// What makes members look around, and how long each takes to notice.
+    /// The events that make members recompute their views, and how long each takes to be detected.
     private enum Change {
         JOINED(Duration.ofMillis(1), Duration.ofMillis(50)),
         LEFT(Duration.ofMillis(1), Duration.ofMillis(50)),
@@ -73,7 +72,7 @@ final class SimulatedNetwork {
     private final Set<Way> suspicions = new LinkedHashSet<>();
     /// In the order in which the machines came.
     private final List<String> addresses = new ArrayList<>();
-    /// Who knows whom, both ways, where they are strangers.
+    /// Which machines know each other, if discovery is required.
     private final Set<Way> acquaintances = new LinkedHashSet<>();
     private boolean discoveryRequired;
     private int numbers;
@@ -142,7 +141,7 @@ final class SimulatedNetwork {
         }
     }
 
-    /// From now on members find only whom they seek.
+    /// From now on members find only the members that they seek.
     void requireDiscovery() {
         discoveryRequired = true;
     }
@@ -245,7 +244,7 @@ final class SimulatedNetwork {
         kernel.at(kernel.nanos() + time.toNanos(), () -> port(from).ifPresent(Port::wakeSenders));
     }
 
-    /// Has one member take another for lost, for a while and for no reason; the other does not learn of it.
+    /// Makes one member falsely suspect another for a while. The other one is not notified.
     void suspect(String by, String whom, Duration time) {
         Way way = new Way(whom, by);
         suspicions.add(way);
@@ -256,15 +255,15 @@ final class SimulatedNetwork {
         });
     }
 
-    /// Has each member be told once more who is there, as by a merge that changes nothing.
+    /// Delivers the current view to each member again, like a merge that changes nothing.
     void repeatViews() {
         for (Port port : joined) {
             kernel.at(kernel.nanos() + between(Change.LEFT.min, Change.LEFT.max), port::repeat);
         }
     }
 
-    /// Has the oldest member exclude another, for no reason, and crash when some of the members have that view; which
-    /// ones is drawn. The crash itself is the caller's, at the time that is returned.
+    /// Makes the oldest member falsely exclude another one, in a view that reaches only a random subset of the
+    /// members. The caller must crash it at the returned time.
     long excludeInHaste(String excluded) {
         long crash = kernel.nanos() + between(Change.LEFT.min, Change.LEFT.max);
         for (Port port : joined) {
@@ -305,7 +304,7 @@ final class SimulatedNetwork {
 
     // ---- membership
 
-    /// Has each member look around when it notices, each at a time of its own.
+    /// Schedules each member's next view for the time at which it detects the change.
     private void changed(Change change) {
         for (Port port : joined) {
             notices(port, change);

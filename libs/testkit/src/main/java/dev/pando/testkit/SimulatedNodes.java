@@ -12,9 +12,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/// Nodes of one [Simulation]. A condition that is waited for is looked at whenever nobody can run.
+/// The nodes of one [Simulation]. An awaited condition is checked whenever no process can run.
 ///
-/// @param <A> what a test wants to have at hand of each node
+/// @param <A> the handle that the test gets for each node
 public final class SimulatedNodes<A> extends TestCluster<A> {
 
     private final Simulation simulation;
@@ -27,7 +27,7 @@ public final class SimulatedNodes<A> extends TestCluster<A> {
     /// Starts so many nodes and returns when all have booted and see each other. Closing it closes the
     /// simulation.
     ///
-    /// @param protocols what the nodes speak
+    /// @param protocols the protocols of the nodes
     /// @param resources asked for at each start of a node
     /// @throws SimulationFailure when a boot fails, or they do not within a minute of virtual time
     public static <A> SimulatedNodes<A> start(

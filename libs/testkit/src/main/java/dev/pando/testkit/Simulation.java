@@ -38,15 +38,15 @@ import org.jspecify.annotations.Nullable;
 /// To test a whole cluster under faults use [SimulatedCluster].
 ///
 /// Exactly one process runs at a time. Another one can go on only where a process waits, sends, starts another or
-/// gives way. Time stands still while any process can run, and jumps to the next timer when none can. A minute of
-/// a cluster takes milliseconds.
+/// yields. Time stands still while any process can run, and jumps to the next timer when none can. A minute of a
+/// cluster takes milliseconds.
 ///
-/// Everything happens inside of [#run], [#call], [#runFor] and [#until], which the thread of the test calls one
-/// at a time. A process must wait with the methods of [dev.pando.core.Self] only: one that blocks in a lock, a
-/// socket or `Thread.sleep` ends the run, and is named. What happens in a run must depend on nothing but the
-/// seed: no identity hashes, no salted collections, no other source of chance, no threads of your own.
+/// Everything happens inside [#run], [#call], [#runFor] and [#until], which the test's thread calls one at a time.
+/// A process may wait only in the methods of [dev.pando.core.Self]. If it blocks on a lock, a socket or
+/// `Thread.sleep`, the run fails and names it. A run must depend only on the seed, so avoid identity hashes,
+/// salted collections, other sources of randomness, and your own threads.
 ///
-/// Not safe for several threads.
+/// Not thread-safe.
 public final class Simulation implements AutoCloseable {
 
     private static final String SEED = "pando.seed";
@@ -119,7 +119,7 @@ public final class Simulation implements AutoCloseable {
 
     // ---- machines
 
-    /// The seams of a machine, for whatever runs on them; made when it is asked for first.
+    /// The [dev.pando.core.spi.Host] of a machine, which is created on first use.
     public Host host(String machine) {
         return machine(machine).host();
     }
@@ -250,14 +250,14 @@ public final class Simulation implements AutoCloseable {
         return known(name).isCrashed();
     }
 
-    /// Cuts the network between two sides, in both directions. What is on its way arrives when the cut is mended in
-    /// time, that is before either side has noticed; that takes five to seven seconds.
+    /// Partitions the network between two sides, in both directions. Frames in transit still arrive if the
+    /// partition heals before either side detects it, which takes 5 to 7 seconds.
     public void cut(Collection<String> side, Collection<String> other) {
         cutOneWay(side, other);
         cutOneWay(other, side);
     }
 
-    /// Cuts one direction: `to` hears nothing of `from` any more, which still hears of `to`.
+    /// Blocks one direction: `to` receives nothing from `from`, but `from` still receives from `to`.
     public void cutOneWay(Collection<String> from, Collection<String> to) {
         from.forEach(this::known);
         to.forEach(this::known);
@@ -278,7 +278,7 @@ public final class Simulation implements AutoCloseable {
         network.heal(side, other);
     }
 
-    /// Delays what goes from one machine to another by so much more.
+    /// Adds latency from one machine to another.
     public void slow(String from, String to, Duration by) {
         known(from);
         known(to);
@@ -286,7 +286,7 @@ public final class Simulation implements AutoCloseable {
         network.slow(from, to, by);
     }
 
-    /// Has the engine of one machine throw at the next so many frames that it is to send to another.
+    /// Makes the engine of one machine throw on the given number of its next frames to another.
     public void refuse(String from, String to, int frames) {
         known(from);
         known(to);
@@ -294,8 +294,8 @@ public final class Simulation implements AutoCloseable {
         network.refuse(from, to, frames);
     }
 
-    /// Loses for a while what one machine sends to another, though both keep each other in their views: what an engine
-    /// must not do. Sessions end when they find that something is missing, which is when something comes after it.
+    /// Drops the frames from one machine to another for a while, although both keep each other in their views.
+    /// That violates the engine's contract. A session ends when a later frame reveals the gap.
     public void lose(String from, String to, Duration time) {
         known(from);
         known(to);
@@ -303,8 +303,8 @@ public final class Simulation implements AutoCloseable {
         network.lose(from, to, time);
     }
 
-    /// Has the engine of one machine take no frames for another for a while: who sends waits, as for a receiver that is
-    /// slow.
+    /// Makes the engine of one machine accept no frames for another for a while. Senders block, as with a slow
+    /// receiver.
     public void stall(String from, String to, Duration time) {
         known(from);
         known(to);
@@ -312,8 +312,8 @@ public final class Simulation implements AutoCloseable {
         network.stall(from, to, time);
     }
 
-    /// Has one machine take another for lost, for a while and for no reason. The other is not told, and
-    /// notices after five seconds that it hears nothing more.
+    /// Makes one machine falsely suspect another for a while. The other one is not notified, and detects the
+    /// silence after 5 seconds.
     public void suspect(String by, String whom, Duration time) {
         known(by);
         known(whom);
@@ -321,14 +321,14 @@ public final class Simulation implements AutoCloseable {
         network.suspect(by, whom, time);
     }
 
-    /// Has every engine report once more who is there, as by a merge that changes nothing.
+    /// Makes every engine report its view again, like a merge that changes nothing.
     public void repeatViews() {
         note("network", "repeats views", "");
         network.repeatViews();
     }
 
-    /// Has the oldest member of the cluster exclude another one for no reason, and crash when some of the others have
-    /// heard of that, and some never will.
+    /// Makes the oldest member falsely exclude another one, and crash when only some members have received that
+    /// view.
     ///
     /// @return the machine that crashes, within 50 milliseconds; empty when nobody has joined, or when it is the
     /// one to be excluded
@@ -346,8 +346,8 @@ public final class Simulation implements AutoCloseable {
         return oldest;
     }
 
-    /// Has something happen at a time from now, in virtual time, on no machine. It must not wait for anything.
-    /// It does not happen once the simulation is being closed.
+    /// Schedules an action after a delay in virtual time, on no machine. The action must not block. It does not
+    /// run once the simulation is closing.
     public void after(Duration time, Runnable action) {
         at(kernel.nanos() + time.toNanos(), action);
     }
@@ -361,15 +361,14 @@ public final class Simulation implements AutoCloseable {
         });
     }
 
-    /// Mends all cuts, makes no way slow any more, and has all engines work as they should. Members that had lost each
-    /// other meet again within a few
-    /// seconds.
+    /// Heals all partitions, removes added latency, and ends all engine faults. Members that had lost each other
+    /// reconnect within a few seconds.
     public void heal() {
         note("network", "heals", "");
         network.heal();
     }
 
-    /// Makes a machine's clock gain so many millionths from now on, or lose by a negative number.
+    /// Sets the drift of a machine's clock in parts per million. A negative number makes the clock slow.
     ///
     /// @throws IllegalArgumentException beyond 100,000, which is a tenth
     public void drift(String name, long ppm) {
@@ -390,7 +389,7 @@ public final class Simulation implements AutoCloseable {
         advance(time, () -> false);
     }
 
-    /// Lets time pass until a condition holds, which is looked at whenever nobody can run.
+    /// Lets time pass until a condition holds. It is checked whenever no process can run.
     ///
     /// @return `false` when the time is up and it does not
     /// @throws SimulationFailure as [#runFor]
@@ -403,7 +402,7 @@ public final class Simulation implements AutoCloseable {
         kernel.run(kernel.nanos() + time.toNanos(), condition);
     }
 
-    /// Runs steps as a process of a node, and waits for their end. What they throw is thrown here.
+    /// Runs steps in a process of a node, and waits for their end. Their exceptions are rethrown here.
     public void run(Node node, ProcessBody steps) {
         call(node, () -> {
             steps.run();
@@ -457,9 +456,8 @@ public final class Simulation implements AutoCloseable {
         }
     }
 
-    /// Closes the nodes, those of crashed machines too – each by itself, in virtual time, after everything else – and
-    /// sees to it that no thread is left. A run that has failed leaves its threads behind.
-    /// Closing it again does nothing.
+    /// Closes all nodes in virtual time, those of crashed machines last, and checks that no thread is left. A run
+    /// that has failed leaves its threads behind. Closing it again does nothing.
     ///
     /// @throws SimulationFailure when threads are left; they are named
     @Override

@@ -2,7 +2,7 @@ package dev.pando.testkit;
 
 import org.jspecify.annotations.Nullable;
 
-/// A simulated run that cannot go on, or that has left something behind; the message says who and where.
+/// A simulated run is stuck or has leaked threads. The message names the thread and its location.
 public final class SimulationFailure extends AssertionError {
 
     private static final long serialVersionUID = 1;

@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Looks, after everything has healed, whether each key has one owner that lives, all nodes know it, and none is lost.
+/// Checks that, after all faults have healed, each key has exactly one living owner and all nodes know it.
 public final class SingleOwner {
 
     /// Checks what lives and what is known.
     ///
     /// @param expected the keys that must not be lost
-    /// @param living the owners that live, by key; several of one key are what must not be
-    /// @param known whom each node takes for the owner of each key
+    /// @param living the living owners by key. More than one for a key is a violation
+    /// @param known the owner of each key, as each node sees it
     /// @param <K> the keys
     /// @param <P> the owners; with `equals`
     public static <K, P> Verdict check(

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// A folder for what the nodes of one run keep, such as the logs of voters. It is named after this process, so that a
-/// later run can remove it when this one is killed.
+/// A folder for the files of the nodes of one run, such as the logs of voters. It is named after this process, so
+/// that a later run can remove it when this one is killed.
 public final class TemporaryFolder implements AutoCloseable {
 
     private static final Path ROOT = Path.of(System.getProperty("java.io.tmpdir"));
@@ -26,8 +26,8 @@ public final class TemporaryFolder implements AutoCloseable {
         this.path = path;
     }
 
-    /// Makes an empty one that only this user can read, and removes those that the user's runs left behind which could
-    /// not do so themselves.
+    /// Creates an empty folder that only this user can read, and removes the folders that the user's killed runs
+    /// have left behind.
     ///
     /// @param what it is for, in lower-case letters
     /// @throws IOException when the system's folder for temporary files cannot be used

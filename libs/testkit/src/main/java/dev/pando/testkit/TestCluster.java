@@ -23,17 +23,17 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// A cluster under test: nodes `n1`, `n2`, … on each of which a [Boot] has started what is tested.
+/// A cluster under test: nodes `n1`, `n2`, …, each of which has run a [Boot].
 ///
-/// The same test runs in simulated time or on real nodes over JGroups, all in this JVM: what is here
-/// works on both. Only the simulator replays a run; on real nodes time is real, and processes run at
-/// the same time as the test.
+/// The same test runs in simulated time or on real nodes over JGroups, all in this JVM: the methods of this class
+/// work on both. Only the simulator replays a run; on real nodes time is real, and processes run at the same time
+/// as the test.
 ///
-/// A test has two phases. In the first, faults are scripted or drawn, and what must *never* happen is
-/// looked for. Then [#heal] ends them all, and [#converge] wants what must be so *in the end* within a
-/// bound. Not safe for several threads.
+/// A test has two phases. First it injects scripted or random faults, and checks safety: what must *never* happen.
+/// Then [#heal] ends all faults, and [#converge] checks liveness: what must *eventually* hold, within a bound. Not
+/// thread-safe.
 ///
-/// @param <A> what a test wants to have at hand of each node
+/// @param <A> the handle that the test gets for each node
 public abstract sealed class TestCluster<A> implements AutoCloseable permits SimulatedNodes, RealNodes {
 
     private static final Duration BOOT_TIMEOUT = Duration.ofSeconds(60);
@@ -51,7 +51,7 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
 
     /// One start of a node.
     ///
-    /// @param <A> what was started on it
+    /// @param <A> the result of its boot
     public static final class Member<A> {
 
         private final String name;
@@ -83,7 +83,7 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
             return app != null;
         }
 
-        /// What its [Boot] has returned.
+        /// The result of its [Boot].
         ///
         /// @throws IllegalStateException before it has booted
         public A app() {
@@ -133,8 +133,7 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
 
     abstract Cluster cluster(Node node);
 
-    /// Cuts one direction: `to` hears nothing of `from` any more, which still hears of `to`. Lasts
-    /// until [#heal].
+    /// Blocks one direction until [#heal]: `to` receives nothing from `from`, but `from` still receives from `to`.
     public abstract void cutOneWay(Collection<String> from, Collection<String> to);
 
     /// Cuts both directions.
@@ -152,14 +151,14 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
     /// Whether a node that is to crash or shut down has done so.
     abstract boolean isDown(String name);
 
-    /// What can be drawn.
+    /// The kinds of faults that can be drawn.
     abstract List<FaultPlan.Kind> kinds();
 
     abstract void after(Duration time, Runnable action);
 
     abstract Trace trace();
 
-    /// The properties that run the same again.
+    /// The system properties that replay this run.
     abstract String again();
 
     /// The simulation that the nodes run in, for what only a simulation can do.
@@ -167,7 +166,7 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
     /// @throws UnsupportedOperationException on real nodes; JUnit reports the test as aborted
     public abstract Simulation simulation();
 
-    /// The seed that chance comes from.
+    /// The seed of all random choices.
     public abstract long seed();
 
     /// A seeded random generator for the test. Each name has an independent stream.
@@ -190,7 +189,7 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
     /// @throws SimulationFailure as [#runFor]
     public abstract boolean until(BooleanSupplier condition, Duration time);
 
-    /// Runs steps as a process of a node, and waits for their end. What they throw is thrown here.
+    /// Runs steps in a process of a node, and waits for their end. Their exceptions are rethrown here.
     ///
     /// @throws SimulationFailure as [#runFor], and when the steps do not end: within an hour of
     ///     virtual time, or a minute of real time
@@ -348,15 +347,15 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
 
     // ---- faults
 
-    /// Cuts off these nodes from all others, until [#heal].
+    /// Partitions these nodes from all others, until [#heal].
     public final void partition(Collection<String> side) {
         List<String> others =
                 members.keySet().stream().filter(name -> !side.contains(name)).toList();
         cut(side, others);
     }
 
-    /// Ends a node as a power failure does: no process of it ends in order. On real nodes, code that
-    /// does not heed its interrupt goes on, cut off from the others.
+    /// Crashes a node as a power failure does, without a graceful shutdown. On real nodes, code that ignores its
+    /// interrupt keeps running, isolated from the others.
     public final void crash(String name) {
         member(name);
         if (stopped.contains(name) ? !isDown(name) : crashed.add(name)) {
@@ -379,11 +378,11 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
         simulation().pause(name, time);
     }
 
-    /// Draws so many faults from the seed and lets them happen within a time, which passes: cuts in
-    /// both directions or one, flapping, slow links, pauses, false suspicions, views that repeat,
-    /// clocks that drift and are set, and at most one crash, of any node or of the oldest in the middle
-    /// of a view. On real nodes: cuts, flapping and a crash. Cuts last until [#heal]; flapping mends
-    /// what it has cut, and with that a cut that lay there before.
+    /// Draws this many faults from the seed, injects them within a period, and lets that period pass. The faults
+    /// are two-way and one-way partitions, flapping, slow links, pauses, false suspicions, repeated views, and
+    /// clock drift and jumps. At most one node crashes: any node, or the oldest in the middle of a view change.
+    /// Real nodes get only partitions, flapping and a crash. Partitions last until [#heal], but flapping heals its
+    /// links, including an earlier partition of them.
     ///
     /// @return the nodes that have crashed on the way
     public final Set<String> faults(int count, Duration window) {
@@ -463,8 +462,8 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
 
     /// Lets time pass until a checker finds nothing wrong any more.
     ///
-    /// @throws SimulationFailure when it still does at the end of the time; with what is wrong, the
-    ///     last events, and how to run the same again
+    /// @throws SimulationFailure if it still finds violations at the timeout. The message has the violations, the
+    ///     last events, and how to replay the run
     public final void converge(Duration bound, Supplier<Verdict> checker) {
         List<Verdict> last = new ArrayList<>();
         boolean sound = until(
@@ -494,7 +493,7 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
         }
     }
 
-    /// What a test has thrown, with the seed and the last events, unless they were told already.
+    /// Adds the seed and the last events to a test's exception, unless it has them already.
     final SimulationFailure told(Throwable thrown) {
         return told != null && told == thrown ? told : failure(thrown.toString(), thrown);
     }

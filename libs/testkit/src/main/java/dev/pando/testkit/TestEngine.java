@@ -27,7 +27,7 @@ enum TestEngine {
     /// Starts a cluster whose nodes see each other.
     <A> TestCluster<A> start(long seed, int nodes, Setup<A> setup) {
         return switch (this) {
-            // There are few events, and the one seed that fails wants them.
+            // Always trace: there are few events, and a failing seed needs them.
             case SIMULATOR -> SimulatedNodes.start(Simulation.traced(seed), nodes, setup);
             case JGROUPS -> RealNodes.start(seed, nodes, setup);
         };

@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The timers and dead letters of one application in memory. Each method does what its namesake in [TimerStore] says.
-/// Not thread-safe.
+/// The timers and dead letters of one application in memory. Each method implements the method of the same name in
+/// [TimerStore]. Not thread-safe.
 final class TimerRows {
 
     private static final long NO_HOLDER = 0;

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Looks whether a sink has kept to one order of tokens for each key: what it accepted never goes back to a token lower
-/// than one it accepted before.
+/// Checks that a sink honours fencing tokens: for each key, it never accepted a token lower than one that it had
+/// accepted before.
 public final class TokenOrder {
 
     /// An effect that a sink was asked for.

@@ -3,11 +3,11 @@ package dev.pando.testkit;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What happened in a simulated run, in order: each event with its virtual time, its machine and what it was.
+/// The events of a simulated run, in order, each with its virtual time and its machine.
 ///
-/// Two runs of the same seed have the same trace, in the same JVM and in others. The [#hash] covers all events
-/// and every choice of who runs next; the lines are kept only when asked for. Not safe for several threads: it is
-/// written by whoever runs, and read between runs.
+/// Two runs of the same seed have the same trace, in the same JVM and in others. The [#hash] covers all events and
+/// every choice of the next thread; the lines are kept only when asked for. Not thread-safe: the running thread
+/// writes it, and the test reads it between runs.
 public final class Trace {
 
     private static final long OFFSET = 0xCBF2_9CE4_8422_2325L;

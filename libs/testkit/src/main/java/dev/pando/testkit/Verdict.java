@@ -3,7 +3,7 @@ package dev.pando.testkit;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a checker has found.
+/// The result of a checker.
 ///
 /// @param violations what is wrong, one line each; empty when all is as promised
 public record Verdict(List<String> violations) {

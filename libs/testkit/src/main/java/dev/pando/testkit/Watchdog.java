@@ -2,18 +2,17 @@ package dev.pando.testkit;
 
 import java.util.concurrent.TimeUnit;
 
-/// How long the thread that has the baton may take, in real time.
+/// Detects a thread that holds the baton for too long in real time.
 ///
-/// It is looked at again and again, and what counts is how long it was found in the same state, look by look. On a busy
-/// machine who looks waits for a processor as well, and then has not looked: no look counts for more than it should
-/// take. Nor for more than has passed, since a timed park returns at once, again and again, while a thread that is
-/// unparking the caller is without a processor.
+/// The thread is sampled periodically, and the time that it spends in one state is added up. On a busy machine the
+/// watchdog itself may be delayed, so a sample counts for at most the sampling interval. It also counts for no
+/// more than the elapsed time, because a timed park can return early many times in a row.
 final class Watchdog {
 
     private static final long WAITING_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
     private static final long RUNNABLE_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1);
-    /// The JVM has monitors of its own, such as that of a class which another simulation is just loading, and who holds
-    /// one may be without a processor for long.
+    /// The JVM has monitors of its own, for example for class loading. Their holder may wait a long time for a
+    /// processor.
     private static final long BLOCKED_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final long everyNanos;
@@ -21,7 +20,7 @@ final class Watchdog {
     private long lookedNanos;
     private long nanos;
 
-    /// @param everyNanos real time between two looks
+    /// @param everyNanos the sampling interval, in real time
     /// @param nowNanos as [System#nanoTime]
     Watchdog(long everyNanos, long nowNanos) {
         this.everyNanos = everyNanos;
@@ -33,7 +32,7 @@ final class Watchdog {
         nanos = 0;
     }
 
-    /// Looks once more; `true` when it is lost.
+    /// Takes a sample; `true` if the thread is stuck.
     boolean isOver(Thread.State state, long nowNanos) {
         nanos = state == found ? nanos + Math.min(everyNanos, nowNanos - lookedNanos) : 0;
         found = state;

@@ -7,7 +7,7 @@
 /// - Checkers, each of which returns a [Verdict]: [Linearizability] (with [Operation] and [Register]),
 ///   [SingleOwner], [TokenOrder], [GroupMembership], [CallOutcomes], [Conservation].
 /// - Durable states and timers: [SimulatedStateStore]. `SimulatedDatabase` has its latency and faults.
-/// - What a run did: [Trace], [SimulationFailure].
+/// - The record of a run: [Trace], [SimulationFailure].
 /// - For tests with real nodes: [FreePorts], [TemporaryFolder].
 ///
 /// Behind it, `Kernel` runs one thread at a time and moves the clock, `Machine` is what a node runs on, and

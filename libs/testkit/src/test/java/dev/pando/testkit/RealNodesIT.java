@@ -35,7 +35,7 @@ final class RealNodesIT {
 
     record Say(int number) implements Call<Integer> {}
 
-    /// Says when it is stopped in order.
+    /// Says when it is shut down gracefully.
     record Echo() implements GenServer<Say, Integer> {
         @Override
         public Integer init() {

@@ -103,7 +103,7 @@ final class SimulatedClusterTest {
         }
     }
 
-    /// A cut that is mended before anybody notices delays, and loses nothing.
+    /// A partition that heals before it is detected only delays, and loses nothing.
     @Test
     void aShortPartitionOnlyDelays() {
         for (long seed = 0; seed < 20; seed++) {

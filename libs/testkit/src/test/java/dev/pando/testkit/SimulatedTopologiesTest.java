@@ -128,7 +128,7 @@ final class SimulatedTopologiesTest {
     }
 
     @Test
-    void nonMembersThatAreToldOfNobodyStayAlone() {
+    void nodesWithoutDiscoveryStayAlone() {
         Simulation simulation = Simulation.traced(1);
         simulation.requireDiscovery();
         Node one = simulation.start("n1", Protocols.none(), Resources.none());

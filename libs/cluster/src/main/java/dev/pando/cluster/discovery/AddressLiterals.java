@@ -14,19 +14,19 @@ final class AddressLiterals {
         }
     }
 
-    /// @param option what it was given for
+    /// @param option the name of the option, for the error message
     static InetAddress address(String option, String text) {
         return address(text)
                 .orElseThrow(() -> new IllegalArgumentException(
                         option + ": '" + text + "' is not an address, such as 10.0.0.1; a name is not looked up here"));
     }
 
-    /// Whether who listens there listens on all addresses of its machine.
+    /// Whether the host is a wildcard address.
     static boolean isWildcard(String host) {
         return address(host).filter(InetAddress::isAnyLocalAddress).isPresent();
     }
 
-    /// Whether the host is the machine of whoever asks.
+    /// Whether the host is a loopback address.
     static boolean isLoopback(String host) {
         return host.equalsIgnoreCase("localhost")
                 || address(host).filter(InetAddress::isLoopbackAddress).isPresent();

@@ -1,11 +1,11 @@
 package dev.pando.cluster.discovery;
 
-/// What becomes of a packet.
+/// The result of decoding a packet.
 sealed interface DecodedPacket permits Heartbeat, DecodedPacket.Refused {
 
     /// It is ignored.
     ///
-    /// @param why for the log; holds nothing that the sender wrote
+    /// @param why for the log; contains no text from the sender
     record Refused(Kind kind, String why) implements DecodedPacket {}
 
     /// Why a packet is ignored.
@@ -16,11 +16,11 @@ sealed interface DecodedPacket permits Heartbeat, DecodedPacket.Refused {
         SECRET,
         /// Its time is too far from this node's.
         TIME,
-        /// It, or a later one, was heard before.
+        /// It is a replay: this packet or a later one was received before.
         REPEATED,
         /// The node it names can be reached on its own machine only, which is another one.
         ELSEWHERE,
-        /// More nodes are heard than are kept in mind.
+        /// The table of known nodes is full.
         FULL
     }
 }

@@ -5,25 +5,25 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 
-/// One strategy at work. Used by one process at a time.
+/// A running instance of a [DiscoveryStrategy]. Only one process uses it at a time.
 public interface Discovery extends AutoCloseable {
 
-    /// Where nodes listen now. An answer need not be complete, and may name this node or some that are gone. An empty
-    /// one is an answer, too: when the source cannot be read, throw, and the last answer stays.
+    /// Returns the endpoints at which nodes listen now. The result may be incomplete, and may include this node or
+    /// dead nodes. An empty result means that there are no nodes. So throw if the source cannot be read, and the
+    /// last result stays in use.
     ///
-    /// Blocks, for about as long as told at most; heeds an interrupt.
+    /// It may block for about the given timeout, and must respond to an interrupt.
     ///
-    /// @throws Exception when there is no answer. The message goes to the log and to the topology's status: it says
-    ///     what was asked and where, and what to do where that is known
+    /// @throws Exception if the lookup fails. The message appears in the log and in the topology's status, so say
+    ///     what was asked, where, and what to do
     List<Endpoint> lookup(Duration timeout) throws Exception;
 
-    /// How much was ignored of what came over the network, by its kind. May be asked by any thread, at
-    /// any time.
+    /// How much network input was ignored, by kind. Any thread may call this.
     default SortedMap<String, Long> refused() {
         return Collections.emptySortedMap();
     }
 
-    /// Ends what runs in the background.
+    /// Stops any background work.
     @Override
     default void close() {}
 }

@@ -4,30 +4,31 @@ import dev.pando.core.NodeName;
 import dev.pando.core.spi.Host;
 import java.time.Duration;
 
-/// How a topology finds nodes: a record with the options of one way to do it. Write your own to look elsewhere.
+/// How a topology finds nodes. Each strategy is a record of its options. Implement this interface for another
+/// source of addresses.
 ///
-/// Options are checked when the record is made: a wrong one throws `IllegalArgumentException` with its name, its value
-/// and what would be allowed. Options that have to fit each other are checked by [#check], so their order is free.
+/// Validate single options in the record's constructor, and throw an `IllegalArgumentException` with the option's
+/// name, its value and the allowed values. Validate combinations in [#check], so that options can be set in any
+/// order.
 public interface DiscoveryStrategy {
 
-    /// What a strategy may want to know of the node that looks.
+    /// The context of a strategy: the node that runs it.
     ///
-    /// @param node its name
-    /// @param listens where it listens itself
-    /// @param host its threads, clock and chance
-    /// @param changed to be called, by any thread, when a lookup would answer something else than the last one: the
-    ///     next lookup then comes at once
+    /// @param node the node's name
+    /// @param listens the endpoint at which the node listens
+    /// @param host the node's threads, clock and randomness
+    /// @param changed triggers a lookup at once. Call it from any thread when the result has changed
     record Seat(NodeName node, Endpoint listens, Host host, Runnable changed) {}
 
-    /// What it is called in logs.
+    /// The name of the strategy in logs.
     String name();
 
-    /// How long after an answer it is asked again. The time until the next lookup after a failure grows, with chance in
-    /// it, from a second to this or 30 seconds, whichever is more.
+    /// The time between a successful lookup and the next one. After a failure the delay grows with jitter, from 1
+    /// second to this interval or 30 seconds, whichever is longer.
     Duration interval();
 
-    /// Whether its answers are places to try, most of which may be empty. Then the log does not warn of those where no
-    /// node answers.
+    /// Whether the results are candidates to probe, most of which may have no node. The log then does not warn
+    /// about endpoints that do not answer.
     default boolean isScan() {
         return false;
     }
@@ -37,8 +38,8 @@ public interface DiscoveryStrategy {
     /// @throws IllegalArgumentException when options do not fit each other
     default void check() {}
 
-    /// Begins to look. May start what runs in the background, and must not block.
+    /// Starts the discovery. It may start background work, and must not block.
     ///
-    /// @throws Exception when it cannot; it is tried again later, as after a failed lookup
+    /// @throws Exception if it cannot start. It is retried later, like a failed lookup
     Discovery open(Seat seat) throws Exception;
 }

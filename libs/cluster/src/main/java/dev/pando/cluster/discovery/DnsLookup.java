@@ -34,10 +34,10 @@ import org.xbill.DNS.Resolver;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/// One lookup: questions to DNS servers, several at a time, until a deadline. What is not answered
-/// is noted, and told when nothing else is.
+/// One lookup: concurrent queries to DNS servers, with a deadline. Failed queries are recorded, and reported if
+/// the lookup finds nothing.
 ///
-/// Nothing is cached, for however long a record may live: that is the servers' business.
+/// Nothing is cached, whatever the TTL of a record. Caching is left to the servers.
 final class DnsLookup {
 
     private static final int AT_ONCE_MAX = 32;
@@ -58,7 +58,7 @@ final class DnsLookup {
         Question question();
     }
 
-    /// What a missing answer means; of several the first one says what to do.
+    /// The kinds of failed queries. If there are several, the first one determines the advice.
     private enum Kind {
         SILENT("see that the server runs, and can be reached by UDP and TCP"),
         REFUSED("see the server's log"),
@@ -89,13 +89,12 @@ final class DnsLookup {
         this.startNanos = clock.nanos();
     }
 
-    /// What a name may stand for, in the order in which it is tried.
+    /// The candidates for a name under the search list, in the order in which they are tried.
     List<Name> expand(Name name) {
         return servers.expand(name);
     }
 
-    /// The addresses of names, of both families; a name that has none, or none that came, is left
-    /// out.
+    /// The IPv4 and IPv6 addresses of names. A name without an address or an answer is omitted.
     SortedMap<Name, SortedSet<String>> hosts(Collection<Name> names) throws InterruptedException {
         List<Question> questions = new ArrayList<>();
         for (Name name : names) {
@@ -105,7 +104,7 @@ final class DnsLookup {
         SortedMap<Name, SortedSet<String>> hosts = new TreeMap<>();
         ask(questions).forEach((question, answer) -> {
             for (Record found : answer.getSection(Section.ANSWER)) {
-                // An alias has led there: the record bears another name than the question.
+                // The record has another name than the query if it was reached through a CNAME.
                 add(hosts, question.name(), found);
             }
         });
@@ -125,7 +124,7 @@ final class DnsLookup {
         hosts.computeIfAbsent(name, _ -> new TreeSet<>()).add(address);
     }
 
-    /// The answers that came until the deadline, and hold what was asked for.
+    /// The matching answers that arrived before the deadline.
     Map<Question, Message> ask(Collection<Question> questions) throws InterruptedException {
         Map<Question, Message> answers = new LinkedHashMap<>();
         BlockingQueue<Reply> replies = new LinkedBlockingQueue<>();
@@ -158,7 +157,7 @@ final class DnsLookup {
 
     private void send(Question question, Queue<Reply> replies) {
         Message query = Message.newQuery(Record.newRecord(question.name(), question.type(), DClass.IN));
-        // In the library's own thread, which reads all sockets: there is nothing in it that waits.
+        // Runs on the library's I/O thread, which is safe because nothing here blocks.
         resolver.sendAsync(query, Runnable::run)
                 .thenApply(answer -> answer.normalize(query))
                 .whenComplete((answer, failure) -> replies.add(reply(question, answer, failure)));
@@ -197,10 +196,9 @@ final class DnsLookup {
         return new Reply.Fault(question, Kind.SILENT, "no answer within " + limit.toMillis() + " ms");
     }
 
-    /// What was found.
+    /// The result of the lookup.
     ///
-    /// @throws IOException when that is nothing: an empty answer would mean that all nodes are
-    ///     gone
+    /// @throws IOException if it is empty, because an empty result would mean that all nodes are gone
     List<Endpoint> found(SortedSet<Endpoint> endpoints) throws IOException {
         if (endpoints.isEmpty()) {
             throw new IOException("no node at " + source.subject() + ", asked of " + servers + ": " + shown() + "; "

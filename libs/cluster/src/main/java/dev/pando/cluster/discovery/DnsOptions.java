@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.TextParseException;
 
-/// The options that the DNS strategies share: their defaults, and what is refused.
+/// The defaults and the validation of the options that the DNS strategies share.
 final class DnsOptions {
 
     static final Duration POLLING_INTERVAL = Duration.ofSeconds(5);
@@ -77,7 +77,7 @@ final class DnsOptions {
         return text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
     }
 
-    /// @param variable what the environment says
+    /// @param variable the value of the environment variable
     static String clusterDomainOr(@Nullable String variable) {
         return variable == null || variable.isBlank() ? "cluster.local" : variable.strip();
     }

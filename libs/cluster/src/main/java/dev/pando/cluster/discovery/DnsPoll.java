@@ -7,18 +7,17 @@ import java.util.Optional;
 /// Finds nodes by the addresses of a name in DNS, A and AAAA, which all listen on one port. As
 /// libcluster's `DNSPoll`.
 ///
-/// A name that does not exist or has no address, and a server that fails or does not answer, are
-/// failed lookups and never an empty answer, which would mean that all nodes are gone. When only
-/// one of A and AAAA is answered, that is the answer. Nothing is cached: each lookup asks anew,
-/// whatever the records' time to live.
+/// A lookup fails if the name does not exist or has no address, or if the server fails or does not answer. It
+/// never returns an empty result, which would mean that all nodes are gone. An answer for only one of A and AAAA
+/// is enough. Nothing is cached, whatever the TTL of the records.
 ///
 /// @param query the name, as `donations.example.com`. The system's search list completes it as it
 ///     does elsewhere on the machine, unless it ends in a dot or a server is given
-/// @param nodeBasename what libcluster puts before the `@`; read for its sake and not used, since
-///     nodes tell their names when they are connected to
-/// @param pollingInterval how long after an answer the next question follows
+/// @param nodeBasename libcluster's name before the `@`. Accepted for compatibility and not used, because nodes
+///     announce their names when they connect
+/// @param pollingInterval the time between two lookups
 /// @param port where all nodes listen, 1 to 65,535
-/// @param server whom to ask; the system's servers when empty, as they are configured at that time
+/// @param server the DNS server; empty for the system's current servers
 public record DnsPoll(
         String query,
         Optional<String> nodeBasename,

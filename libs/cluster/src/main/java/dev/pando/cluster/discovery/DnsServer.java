@@ -11,13 +11,13 @@ import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.SimpleResolver;
 
-/// One server. When it says that it cannot answer, that is a failure, so that the next server is asked, as the system's
-/// own resolver does. The library would take it for the answer.
+/// One DNS server. An error response counts as a failure, so that the next server is asked, as with the system's
+/// resolver. The library would treat it as the answer.
 final class DnsServer extends SimpleResolver {
 
     private static final List<Integer> UNABLE = List.of(Rcode.SERVFAIL, Rcode.REFUSED, Rcode.NOTIMP);
 
-    /// What a server says that cannot answer.
+    /// An error response of a server.
     static final class Unable extends IOException {
         @Serial
         private static final long serialVersionUID = 1;

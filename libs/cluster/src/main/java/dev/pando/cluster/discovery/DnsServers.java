@@ -11,10 +11,10 @@ import org.xbill.DNS.NameTooLongException;
 import org.xbill.DNS.Resolver;
 import org.xbill.DNS.ResolverConfig;
 
-/// Whom to ask, and what may be left out of a name.
+/// The DNS servers to ask, and the search list.
 ///
-/// @param search what is appended to relative names
-/// @param ndots a name with so many dots is tried without that first
+/// @param search the domains that are appended to relative names
+/// @param ndots a name with at least this many dots is first tried as it is
 record DnsServers(List<InetSocketAddress> addresses, List<Name> search, int ndots) {
 
     DnsServers {
@@ -22,13 +22,12 @@ record DnsServers(List<InetSocketAddress> addresses, List<Name> search, int ndot
         search = List.copyOf(search);
     }
 
-    /// One server is asked for names as they are written. Without one, what the system is told to
-    /// do counts now.
+    /// An explicit server gets names as they are written. Without one, the system's current configuration applies.
     static DnsServers of(Optional<InetSocketAddress> server) {
         return server.map(one -> new DnsServers(List.of(one), List.of(), 0)).orElseGet(DnsServers::system);
     }
 
-    /// One at a time: all readers of the library share what they have just read.
+    /// Reads the system's configuration under a lock, because the library keeps the result in shared state.
     private static synchronized DnsServers system() {
         ResolverConfig config = new ResolverConfig();
         return new DnsServers(
@@ -37,7 +36,7 @@ record DnsServers(List<InetSocketAddress> addresses, List<Name> search, int ndot
                 config.ndots());
     }
 
-    /// What a name may stand for, in the order in which it is tried.
+    /// The candidates for a name under the search list, in the order in which they are tried.
     List<Name> expand(Name name) {
         if (name.isAbsolute()) {
             return List.of(name);
@@ -57,8 +56,8 @@ record DnsServers(List<InetSocketAddress> addresses, List<Name> search, int ndot
         }
     }
 
-    /// A lone server is asked three times, and of several the last one in time, when the others do
-    /// not answer.
+    /// Sets the timeouts so that a single server is asked three times, and the last of several is still reached
+    /// before the deadline.
     Resolver resolver(Duration limit) {
         Duration each = limit.dividedBy(addresses.size() + 2L);
         List<Resolver> resolvers = new ArrayList<>();

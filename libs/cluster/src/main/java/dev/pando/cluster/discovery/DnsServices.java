@@ -18,15 +18,13 @@ import org.xbill.DNS.SRVRecord;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/// The targets of SRV records, each with its own port; priority and weight say nothing to nodes
-/// that want to know all.
+/// The targets of SRV records, each with its port. Priority and weight are ignored, because a node connects to all
+/// targets.
 ///
-/// Addresses that come along with the records are taken. The other targets are asked for, of the
-/// same server.
+/// Uses the addresses in the additional section. The remaining targets are resolved through the same server.
 ///
-/// Kubernetes answers all ports of a service when the question names none, and does not say which is
-/// which. The port of a node's failure detector is left out: no node listens there, and whoever
-/// connects to it as to a node is refused for ever.
+/// If the query names no port, Kubernetes returns all ports of a service without their names. The port of a
+/// failure detector is omitted, because every attempt to join through it would be refused.
 ///
 /// @param name absolute
 /// @param own the port on which the asking node listens
@@ -72,7 +70,7 @@ record DnsServices(DnsSource source, Name name, int own) implements Discovery {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /// Nodes of one service usually listen on the same port: the own one is never a detector's.
+    /// Nodes of one service usually share a port number, so this node's own port is never a detector's.
     private boolean isDetector(Endpoint endpoint, SortedSet<Endpoint> all) {
         int node = endpoint.port() - EngineConfig.DETECTOR_OFFSET;
         return endpoint.port() != own && node > 0 && all.contains(new Endpoint(endpoint.host(), node));

@@ -5,11 +5,11 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 
-/// What the lookups of a DNS strategy have in common.
+/// The settings that all lookups of a DNS strategy share.
 ///
 /// @param server the system's when empty
 /// @param subject the option and its value, for messages
-/// @param advice what to look at when there is nobody
+/// @param advice what to check if no node is found
 record DnsSource(Optional<InetSocketAddress> server, String subject, String advice, Clock clock) {
 
     private static final Duration LIMIT_MAX = Duration.ofMinutes(1);

@@ -2,7 +2,7 @@ package dev.pando.cluster.discovery;
 
 import java.util.Objects;
 
-/// Where a node listens. Says nothing of who it is: identity and address are separate things.
+/// The host and port at which a node listens. It does not identify the node.
 ///
 /// @param host an address, or a name that is looked up when it is connected to
 /// @param port 1 to 65,535
@@ -28,15 +28,15 @@ public record Endpoint(String host, int port) implements Comparable<Endpoint> {
 
     /// Reads `host`, `host:port`, `[address]:port` for IPv6, each with `name@` before it or without.
     ///
-    /// @param option what the text was given for, for the message when it cannot be read
-    /// @throws IllegalArgumentException when it cannot
+    /// @param option the name of the option, for the error message
+    /// @throws IllegalArgumentException if the text is invalid
     public static Endpoint parse(String option, String text) {
         return parse(option, text, PORT);
     }
 
     /// As [#parse(String, String)].
     ///
-    /// @param port that of a text without one
+    /// @param port the default port
     public static Endpoint parse(String option, String text, int port) {
         String place = text.substring(text.indexOf('@') + 1).strip();
         int colon = place.lastIndexOf(':');

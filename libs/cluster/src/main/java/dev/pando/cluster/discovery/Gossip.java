@@ -6,26 +6,23 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Nodes that say by UDP where they listen, to whoever hears it: no list of hosts and no server is
-/// needed, only a network that lets multicast or broadcast through, which those of most clouds do
-/// not.
+/// Finds nodes through UDP heartbeats in which they announce their endpoints. It needs no list of hosts and no
+/// server. It does need multicast or broadcast, which most cloud networks block.
 ///
-/// A node speaks when it starts and then every 1 to 5 seconds, by chance. Whoever is heard counts
-/// for 30 seconds after it was heard last. A node that listens on all addresses is looked for at
-/// the one that its heartbeats come from.
+/// A node sends a heartbeat at its start, and then at random intervals of 1 to 5 seconds. A peer stays listed for
+/// 30 seconds after its last heartbeat. A node that listens on a wildcard address is contacted at the source
+/// address of its heartbeats.
 ///
-/// With a secret, heartbeats are encrypted and authenticated (AES-256-GCM), those of nodes without
-/// it do not count, and neither do those whose time is more than 60 seconds from this node's, so
-/// clocks must agree that far. Without one, anybody on the network can read where nodes listen,
-/// and make this node try to connect wherever they like.
+/// With a secret, heartbeats are encrypted and authenticated (AES-256-GCM). Heartbeats without the secret are
+/// ignored. So are those whose time differs by more than 60 seconds, so clocks must agree that closely. Without a
+/// secret, anybody on the network can read the endpoints, and make this node try to connect to any address.
 ///
-/// Who hears a heartbeat can send it again, within these 60 seconds, to nodes that have not heard
-/// it. That makes them try to connect to a node that is gone, or, when it listens on all
-/// addresses, to whoever sent it again. Nothing else comes of it: whether a connection is taken is
-/// decided by the cookie or TLS.
+/// An attacker can replay a heartbeat within these 60 seconds to nodes that have not received it. They then try to
+/// connect to a node that is gone, or to the attacker if that node listens on a wildcard address. That is the only
+/// effect: the cookie or TLS decides whether a connection is accepted.
 ///
-/// What is no heartbeat of this kind is ignored, counted, and logged once a minute with its
-/// origin. [TopologyStatus#refused] tells the counts:
+/// Other packets are ignored, counted, and logged once a minute with their origin. [TopologyStatus#refused] has
+/// the counts:
 ///
 /// | kind | a packet that |
 /// |---|---|
@@ -36,18 +33,16 @@ import java.util.Optional;
 /// | `ELSEWHERE` | names a node that can be reached on its own machine only, which is another one |
 /// | `FULL` | came when 1,000 nodes were kept in mind already |
 ///
-/// @param port the UDP port on which all nodes speak and listen; several nodes of a machine share
-///     it
+/// @param port the UDP port on which all nodes send and receive; several nodes of a machine share it
 /// @param ifAddr an address of the interface to listen on; all of them when it is `0.0.0.0` or
 ///     `::`
 /// @param multicastAddr the group, of IPv4 or IPv6
-/// @param multicastIf the interface to speak on, by its address or name; when empty, each that is
-///     listened on. Then those count that can multicast, other than loopback, and loopback when
-///     there is none
+/// @param multicastIf the interface to send on, by address or name. If empty, the node sends on each listening
+///     interface that supports multicast, and on loopback only if there is no other
 /// @param multicastTtl how many networks a heartbeat may cross, up to 255; with 0 it stays on the
 ///     machine
-/// @param broadcastOnly speaks by broadcast in place of multicast: to `255.255.255.255` and to the
-///     broadcast addresses of the interfaces; with `multicastIf`, to those of this one only
+/// @param broadcastOnly uses broadcast instead of multicast: to `255.255.255.255` and the broadcast addresses of
+///     the interfaces; with `multicastIf`, of that interface only
 /// @param secret at least 12 characters, the same on all nodes
 public record Gossip(
         int port,

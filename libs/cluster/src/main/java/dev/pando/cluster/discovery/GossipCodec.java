@@ -112,8 +112,7 @@ final class GossipCodec {
                 .array();
     }
 
-    /// @param packet whatever came; of one that is longer than [#BYTES_MAX] it need not be the
-    ///     whole
+    /// @param packet the received bytes, which may be truncated if they exceed [#BYTES_MAX]
     DecodedPacket decode(byte[] packet, Instant now) {
         if (packet.length > BYTES_MAX) {
             return new Refused(Kind.FOREIGN, "it is longer than " + BYTES_MAX + " bytes");

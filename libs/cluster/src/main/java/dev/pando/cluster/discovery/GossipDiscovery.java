@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/// Two threads of a node: one listens, one speaks.
+/// Runs two threads for a node: one receives heartbeats, and one sends them.
 final class GossipDiscovery implements Discovery {
 
     private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
@@ -23,13 +23,13 @@ final class GossipDiscovery implements Discovery {
     private final GossipReceiver ears;
     private final Heartbeat first;
 
-    /// Of the speaker only.
+    /// Only the sender thread uses this.
     private long count;
 
     private volatile boolean closed;
     private volatile @Nullable Thread sender;
 
-    /// Why nothing is heard any more.
+    /// Why receiving has stopped.
     private volatile @Nullable Exception deaf;
 
     /// Why the last heartbeat was not sent.
@@ -62,7 +62,7 @@ final class GossipDiscovery implements Discovery {
     }
 
     private void listen() {
-        // One more than can be right, so that a longer packet is known by its length.
+        // One byte more than the maximum, so that an oversized packet can be recognized.
         ByteBuffer packet = ByteBuffer.allocate(GossipCodec.BYTES_MAX + 1);
         try {
             while (true) {

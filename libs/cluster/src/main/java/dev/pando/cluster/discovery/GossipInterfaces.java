@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// The interfaces of this machine, as they are now, that a node speaks and listens on.
+/// The current interfaces of this machine on which a node sends and receives.
 record GossipInterfaces(Gossip options) {
 
     List<NetworkInterface> heard() throws IOException {

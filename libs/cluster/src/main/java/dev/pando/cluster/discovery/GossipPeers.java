@@ -6,14 +6,13 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Who was heard lately.
+/// The nodes whose heartbeats were received recently.
 ///
-/// A start of a node that can be heard from several addresses has the first of them, until it was
-/// not heard from there for long. It is kept in mind for as long as its heartbeats could be
-/// repeated, and counts for less.
+/// An incarnation that is received from several addresses keeps the first one, until that has been silent for a
+/// long time. It is remembered for as long as its heartbeats could be replayed, which is longer than it is listed.
 final class GossipPeers {
 
-    /// How long a node counts after it was heard.
+    /// How long a node is listed after its last heartbeat.
     static final Duration PEER_TTL = Duration.ofSeconds(30);
 
     static final int STARTS_MAX = 1_000;
@@ -25,8 +24,8 @@ final class GossipPeers {
     private final Clock clock;
     private final SortedMap<Long, Start> starts = new TreeMap<>();
 
-    /// @param endpointNanos when it was heard from there last
-    /// @param nanos when it was heard last
+    /// @param endpointNanos the time of the last heartbeat from that endpoint
+    /// @param nanos the time of the last heartbeat from any endpoint
     private record Start(Endpoint endpoint, long endpointNanos, long count, long nanos) {}
 
     enum Outcome {

@@ -10,7 +10,7 @@ import java.net.SocketException;
 import java.util.List;
 import java.util.SortedMap;
 
-/// What one node makes of the packets that it hears.
+/// Validates and records the packets that one node receives.
 final class GossipReceiver {
 
     private final long id;
@@ -19,7 +19,7 @@ final class GossipReceiver {
     private final GossipPeers roster;
     private final GossipRefusals refusals;
 
-    /// @param id of this start of the node, which hears itself too
+    /// @param id identifies this incarnation, which also receives its own heartbeats
     GossipReceiver(long id, Seat seat, GossipCodec codec) {
         this.id = id;
         this.seat = seat;
@@ -38,7 +38,7 @@ final class GossipReceiver {
                         Kind.ELSEWHERE,
                         origin,
                         "it is of a node that only its own machine can reach; let it listen on another address than "
-                                + "loopback, or speak on loopback only (multicastIf)");
+                                + "loopback, or send on loopback only (multicastIf)");
             case Heartbeat beat -> note(beat, origin);
         }
     }

@@ -18,8 +18,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/// One UDP socket that speaks and listens. It is bound to all addresses: on most systems one that
-/// is bound to the address of an interface hears neither multicast nor broadcast.
+/// One UDP socket for sending and receiving. It is bound to the wildcard address, because on most systems a socket
+/// that is bound to one interface receives neither multicast nor broadcast.
 final class GossipSocket implements Closeable {
 
     private final Gossip options;
@@ -75,7 +75,7 @@ final class GossipSocket implements Closeable {
         }
     }
 
-    /// Listens on the interfaces that there are by now; joining one again does no harm.
+    /// Joins the group on all current interfaces. Joining one again does no harm.
     ///
     /// @throws IOException when none of them can be listened on
     private void join() throws IOException {
@@ -100,8 +100,8 @@ final class GossipSocket implements Closeable {
         }
     }
 
-    /// The channel may believe that it listens on an interface which went and came back, and not do
-    /// so.
+    /// Detects an interface that was removed and re-created. The channel would still count it as joined, but
+    /// receive nothing from it.
     private void checkJoined() throws IOException {
         for (NetworkInterface each : interfaces.heard()) {
             int index = joined.getOrDefault(each.getName(), each.getIndex());
@@ -112,7 +112,7 @@ final class GossipSocket implements Closeable {
         }
     }
 
-    /// Sends a packet each way, a new one every time.
+    /// Sends a fresh packet to each destination.
     ///
     /// @throws IOException when it could not be sent in any way
     void send(Supplier<byte[]> packets) throws IOException {

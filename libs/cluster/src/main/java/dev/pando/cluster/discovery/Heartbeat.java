@@ -4,9 +4,9 @@ import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.regex.Pattern;
 
-/// What a node says of itself.
+/// The announcement of a node.
 ///
-/// @param id of this start of the node, drawn by chance
+/// @param id a random id of this incarnation
 /// @param count grows with each heartbeat of this start
 /// @param sent by the sender's clock, to a millisecond
 /// @param host where it listens; empty when the address that the heartbeat comes from is meant

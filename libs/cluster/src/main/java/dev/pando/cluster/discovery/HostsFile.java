@@ -15,11 +15,10 @@ import java.util.regex.Pattern;
 /// The hosts in a text file, as libcluster's `ErlangHosts`. Unlike there, the file is read anew at
 /// each lookup.
 ///
-/// One line is one host, as `host`, `host:port` or `name@host:port`; `'host'.`, as Erlang's
-/// `.hosts.erlang` has it, is understood too. What follows a `#` or `%` at the beginning or after
-/// a blank is a comment. A file without hosts is an answer. One that is missing, cannot be read or
-/// has a bad line is none, as a whole, so the last answer stays; write the new file beside the old
-/// one and move it there, so that nobody reads half of it.
+/// Each line has one host, as `host`, `host:port` or `name@host:port`. Erlang's `.hosts.erlang` form, `'host'.`,
+/// also works. A `#` or `%` at the start of a line or after a blank begins a comment. A file without hosts is an
+/// empty result. If the file is missing, unreadable or has a bad line, the lookup fails and the last result stays
+/// in use. Replace the file by an atomic rename, so that no node reads half of it.
 ///
 /// @param file in UTF-8, at most 1 MiB
 /// @param interval how long until it is read again

@@ -2,10 +2,10 @@ package dev.pando.cluster.discovery;
 
 import java.time.Duration;
 
-/// How long after an answer a strategy is asked again.
+/// Validates the polling interval of a strategy.
 final class Intervals {
 
-    /// @param option what it was given for
+    /// @param option the name of the option, for the error message
     static void check(String option, Duration interval) {
         if (!interval.isPositive()) {
             throw new IllegalArgumentException(

@@ -8,19 +8,18 @@ import org.xbill.DNS.Name;
 /// Finds the pods of a headless service by its name in the cluster's DNS, A and AAAA. As
 /// libcluster's `Kubernetes.DNS`, and without access to the Kubernetes API.
 ///
-/// The service needs `clusterIP: None`, and `publishNotReadyAddresses: true` when pods become
-/// ready only in a cluster: else they wait for each other. What counts as an answer is as for
-/// [DnsPoll].
+/// The service needs `clusterIP: None`, and `publishNotReadyAddresses: true` when pods become ready only in a
+/// cluster: otherwise they wait for each other. Lookups fail under the same conditions as with [DnsPoll].
 ///
 /// @param service its name; without a namespace also a longer one, which is looked up as the query
 ///     of [DnsPoll]
-/// @param applicationName what libcluster puts before the `@`; read for its sake and not used,
-///     since nodes tell their names when they are connected to
+/// @param applicationName libcluster's name before the `@`. Accepted for compatibility and not used, because nodes
+///     announce their names when they connect
 /// @param namespace the service's; when empty, the pod's own, from the system's search list
-/// @param clusterDomain what names end with in this Kubernetes; without a namespace it is not used
-/// @param pollingInterval how long after an answer the next question follows
+/// @param clusterDomain the DNS domain of the Kubernetes cluster; not used without a namespace
+/// @param pollingInterval the time between two lookups
 /// @param port where all nodes listen, 1 to 65,535
-/// @param server whom to ask; the system's servers when empty, as they are configured at that time
+/// @param server the DNS server; empty for the system's current servers
 public record KubernetesDns(
         String service,
         Optional<String> applicationName,

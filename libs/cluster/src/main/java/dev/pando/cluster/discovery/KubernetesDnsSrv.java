@@ -4,12 +4,12 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Finds the pods of a headless service by its SRV records in the cluster's DNS, which tell their
-/// ports, too. As libcluster's `Kubernetes.DNSSRV`, and without access to the Kubernetes API.
+/// Finds the pods of a headless service by its SRV records in the cluster's DNS, which include the ports. As
+/// libcluster's `Kubernetes.DNSSRV`, and without access to the Kubernetes API.
 ///
-/// Addresses of the records' targets, A and AAAA, come from the server that gave the records. A
-/// target without any is left out. For the rest, what counts as an answer is as for [DnsPoll], and
-/// the service needs what [KubernetesDns] says, and a port.
+/// Addresses of the records' targets, A and AAAA, come from the server that gave the records. A target without any
+/// is left out. Lookups fail under the same conditions as with [DnsPoll]. The service needs the settings described
+/// in [KubernetesDns], and a port.
 ///
 /// **Ports.** Kubernetes answers all ports of the service. The port of a node's failure detector, 100
 /// above that of the node, is left out. If the service has other ports, for HTTP say, name the one
@@ -17,11 +17,11 @@ import java.util.Optional;
 ///
 /// @param service its name, or `_port._tcp.name`
 /// @param namespace the service's
-/// @param applicationName what libcluster puts before the `@`; read for its sake and not used,
-///     since nodes tell their names when they are connected to
-/// @param clusterDomain what names end with in this Kubernetes
-/// @param pollingInterval how long after an answer the next question follows
-/// @param server whom to ask; the system's servers when empty, as they are configured at that time
+/// @param applicationName libcluster's name before the `@`. Accepted for compatibility and not used, because nodes
+///     announce their names when they connect
+/// @param clusterDomain the DNS domain of the Kubernetes cluster
+/// @param pollingInterval the time between two lookups
+/// @param server the DNS server; empty for the system's current servers
 public record KubernetesDnsSrv(
         String service,
         String namespace,

@@ -4,13 +4,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// The nodes of this machine, as libcluster's `LocalEpmd`: whoever listens on one of some ports,
-/// on the host that this node listens on. There is no daemon to ask, so each port is an answer,
-/// and is tried.
+/// Finds the nodes of this machine by probing a range of ports on this node's host. Like libcluster's `LocalEpmd`,
+/// but without a daemon.
 ///
 /// @param from the first port
 /// @param to the last one, at most 1,000 ports in all
-/// @param interval how long until they are asked for again
+/// @param interval the time between two scans
 public record LocalPorts(int from, int to, Duration interval) implements DiscoveryStrategy {
 
     private static final Duration INTERVAL = Duration.ofSeconds(2);
@@ -61,7 +60,7 @@ public record LocalPorts(int from, int to, Duration interval) implements Discove
         return _ -> endpoints;
     }
 
-    /// Who listens on all addresses listens on loopback too.
+    /// A node that listens on a wildcard address is reachable on loopback.
     private static String reachable(String host) {
         if (!AddressLiterals.isWildcard(host)) {
             return host;

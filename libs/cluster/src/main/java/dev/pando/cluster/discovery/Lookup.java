@@ -10,8 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// A strategy at work, opened when it is first asked and anew after each failure. A lookup that does not come back
-/// is left behind, with what it has opened.
+/// Runs the lookups of a strategy. Its [Discovery] is opened on first use, and reopened after each failure. A
+/// lookup that hangs is abandoned together with its discovery.
 final class Lookup {
 
     private final DiscoveryStrategy strategy;
@@ -28,7 +28,7 @@ final class Lookup {
         this.timeout = timeout;
     }
 
-    /// Asks, in a process that is linked to this one and tells it the outcome.
+    /// Starts a lookup in a linked process, which sends the outcome to the caller.
     void ask(long number) {
         Pid asker = Self.pid();
         asking = Self.spawnLink(() -> Self.send(asker, outcome(number)));
@@ -80,7 +80,7 @@ final class Lookup {
         return found == null ? Collections.emptySortedMap() : found.refused();
     }
 
-    /// Ends it, and a lookup that still runs with it. Another one is to be made for the next.
+    /// Closes the discovery and ends a running lookup. The next lookup needs a new instance.
     void close() {
         Pid running = asking;
         if (running != null) {

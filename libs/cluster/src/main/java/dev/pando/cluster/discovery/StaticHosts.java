@@ -3,12 +3,12 @@ package dev.pando.cluster.discovery;
 import java.time.Duration;
 import java.util.List;
 
-/// Always the same hosts, as libcluster's `Epmd`. Unlike there, they are asked for again and
-/// again, so nodes that were lost or start later are found as well.
+/// A fixed list of hosts, like libcluster's `Epmd`. Unlike there, the list is retried periodically, so nodes that
+/// were lost or start later are found as well.
 ///
 /// @param hosts `host`, `host:port` or `name@host:port`, of which the name does not count; this
 ///     node itself may be among them
-/// @param timeout how long until they are asked for again
+/// @param timeout the time between two retries of the list
 public record StaticHosts(List<String> hosts, Duration timeout) implements DiscoveryStrategy {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);

@@ -12,11 +12,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/// Whom a topology looks for, and what it does about it: a pure state machine.
+/// Decides which endpoints a topology connects to, and when. A pure state machine.
 ///
-/// A place that an answer names is connected to, and connected to again when its session is lost, for ever, with
-/// growing pauses. It is given up when several answers in a row have lacked it *and* there is no session with it.
-/// A failed lookup is no event here: who cannot be asked says nothing about anybody.
+/// An endpoint from a lookup is connected to, and reconnected with exponential back-off whenever its session is
+/// lost. It is given up when several consecutive lookups have omitted it *and* there is no session with it. A
+/// failed lookup is not an event here, because it says nothing about any node.
 ///
 /// @param known never changed in place
 record Targets(SortedMap<Endpoint, Target> known) {
@@ -25,10 +25,10 @@ record Targets(SortedMap<Endpoint, Target> known) {
     private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
     private static final int DOUBLINGS_MAX = 6;
 
-    /// One place.
+    /// One endpoint.
     ///
-    /// @param address what its host stood for when it was tried last
-    /// @param met the node that was there then
+    /// @param address the address that its host resolved to at the last attempt
+    /// @param met the node that answered at the last attempt
     /// @param trying since when an attempt runs
     record Target(
             Optional<InetSocketAddress> address,
@@ -68,7 +68,7 @@ record Targets(SortedMap<Endpoint, Target> known) {
 
         /// A lookup has answered.
         ///
-        /// @param missesMax after how many answers without it a place is given up
+        /// @param missesMax after how many lookups without it an endpoint is given up
         record Answer(List<Endpoint> endpoints, int missesMax) implements Event {}
 
         /// Time has passed, or nodes have come or gone.
@@ -78,8 +78,8 @@ record Targets(SortedMap<Endpoint, Target> known) {
 
         /// An attempt has ended.
         ///
-        /// @param address what the host stands for, when that is known
-        /// @param node who was reached
+        /// @param address the resolved address, if known
+        /// @param node the node that was reached
         record Tried(Endpoint endpoint, Optional<InetSocketAddress> address, Optional<NodeName> node)
                 implements Event {}
     }
@@ -88,7 +88,7 @@ record Targets(SortedMap<Endpoint, Target> known) {
 
         record Connect(Endpoint endpoint) implements Effect {}
 
-        /// Reached, for the listener.
+        /// Notify the listener that a node was reached.
         record Connected(Endpoint endpoint, NodeName node, Duration took) implements Effect {}
 
         record Unreachable(Endpoint endpoint, int failures) implements Effect {}
@@ -97,7 +97,7 @@ record Targets(SortedMap<Endpoint, Target> known) {
 
         record GiveUp(Endpoint endpoint) implements Effect {}
 
-        /// The engine need not look there any more.
+        /// The engine can stop trying this address.
         record Forget(InetSocketAddress address) implements Effect {}
     }
 
@@ -155,7 +155,8 @@ record Targets(SortedMap<Endpoint, Target> known) {
                 return target;
             }
             target.met().ifPresent(node -> effects.add(new Effect.Disconnected(endpoint, node)));
-            // Not at once: the engine finds most of them again by itself, and all nodes notice at the same time.
+            // Wait before reconnecting: the engine usually reconnects by itself, and all nodes see the loss at the
+            // same time.
             return target.lost(nowNanos + jittered(PAUSE_MIN, random));
         });
     }
@@ -202,7 +203,7 @@ record Targets(SortedMap<Endpoint, Target> known) {
         return grown.compareTo(PAUSE_MAX) < 0 ? grown : PAUSE_MAX;
     }
 
-    /// Half of it to one and a half times it.
+    /// A random duration between 0.5 and 1.5 times the given one.
     static long jittered(Duration pause, RandomGenerator random) {
         long nanos = pause.toNanos();
         return nanos / 2 + random.nextLong(nanos);

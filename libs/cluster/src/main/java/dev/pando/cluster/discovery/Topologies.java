@@ -21,11 +21,10 @@ import java.util.Set;
 /// node.start(Supervisor.of(Strategy.REST_FOR_ONE, cluster.childSpec(), others.childSpec()));
 /// ```
 ///
-/// Each [Topology] is a process that asks its [DiscoveryStrategy] where nodes listen, again and again.
+/// Each [Topology] is a process that asks its [DiscoveryStrategy] where nodes listen, periodically.
 ///
-/// Discovery only ever leads to a connection. A node with another cookie or without a certificate is not
-/// connected to, and a node that is missing in an answer is not disconnected. Who is in the cluster is decided by
-/// [Cluster].
+/// Discovery only suggests connections. A node with another cookie or without a certificate is refused, and a node
+/// that is missing from a lookup is not disconnected. [Cluster] decides the membership.
 public final class Topologies implements Supervisable {
 
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
@@ -58,7 +57,7 @@ public final class Topologies implements Supervisable {
         return new Topologies(cluster, all, TopologyListener.none());
     }
 
-    /// With somebody who is told what becomes of attempts to connect.
+    /// Sets a listener for the outcomes of connection attempts.
     public Topologies listener(TopologyListener listener) {
         return new Topologies(cluster, all, listener);
     }
@@ -68,9 +67,8 @@ public final class Topologies implements Supervisable {
         return cluster;
     }
 
-    /// To be started after the cluster's child. Starting does not wait for anybody to be found, see
-    /// [Cluster#awaitMembers]; when it is stopped – before the cluster's child, as the tree has it – no more
-    /// connections are made.
+    /// Start it after the cluster. The start does not wait for any node to be found; see [Cluster#awaitMembers].
+    /// Once it is stopped, no more connections are made.
     @Override
     public ChildSpec childSpec() {
         ChildSpec[] children = all.stream().map(this::child).toArray(ChildSpec[]::new);
@@ -86,7 +84,7 @@ public final class Topologies implements Supervisable {
         return new Name("pando.topology." + topology.name());
     }
 
-    /// How each topology stands, in the order in which they were given. Waits for up to 5 seconds for each.
+    /// The status of each topology, in the order in which they were given. Waits up to 5 seconds for each.
     ///
     /// @throws ExitException with `NoProcess` when they have not been started
     public List<TopologyStatus> status() {

@@ -7,8 +7,8 @@ import java.time.Duration;
 /// @param name in logs, and the id of its child in the tree
 /// @param lookup how long one lookup may take
 /// @param connect how long one attempt to reach a node may take
-/// @param misses how many answers in a row have to lack a node before it is given up, which happens
-///     only when there is no session with it either
+/// @param misses how many consecutive lookups must omit a node before it is given up. A node with a session is
+///     never given up
 public record Topology(String name, DiscoveryStrategy strategy, Duration lookup, Duration connect, int misses) {
 
     private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(5);
@@ -31,7 +31,7 @@ public record Topology(String name, DiscoveryStrategy strategy, Duration lookup,
         }
     }
 
-    /// One that gives a lookup and an attempt to connect 5 seconds each, and a node up after 3 answers without it.
+    /// A topology with 5 seconds for a lookup, 5 seconds for a connection attempt, and 3 misses.
     public static Topology of(String name, DiscoveryStrategy strategy) {
         return new Topology(name, strategy, DEFAULT_INTERVAL, DEFAULT_INTERVAL, 3);
     }

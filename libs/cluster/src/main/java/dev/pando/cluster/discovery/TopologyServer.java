@@ -17,7 +17,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 
-/// The process of one topology. Looks and connects in processes of their own, so that it is never held up itself.
+/// The process of one topology. Lookups and connection attempts run in their own processes, so it never blocks.
 record TopologyServer(Cluster cluster, Topology topology, TopologyListener listener)
         implements GenServer<TopologyServer.Message, TopologyState> {
 
@@ -28,7 +28,7 @@ record TopologyServer(Cluster cluster, Topology topology, TopologyListener liste
     /// A lookup is due.
     record Look() implements Message, Cast {}
 
-    /// A lookup would answer something else than the last one.
+    /// The strategy reports that its result has changed.
     record Changed() implements Message, Cast {}
 
     /// Something may be due.

@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// What a topology's process has at hand. Carries out what [Targets] decide.
+/// The state of a topology's process. It carries out the decisions of [Targets].
 final class TopologyState {
 
     private static final Logger log = LoggerFactory.getLogger(Topology.class);
@@ -29,11 +29,11 @@ final class TopologyState {
     private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
     private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
     private static final int DOUBLINGS_MAX = 5;
-    /// Attempts that fail in a row until the log warns: about half a minute, in which nodes that start together, or one
-    /// after the other, have found each other.
+    /// The log warns after this many consecutive failed attempts. They take about half a minute, which is enough
+    /// for nodes that start together to find each other.
     private static final int WARNS_AFTER = 5;
 
-    /// For a lookup to notice by itself that its time is up.
+    /// Extra time in which a lookup can detect its own timeout.
     private static final Duration GRACE = Duration.ofSeconds(1);
 
     private final Cluster cluster;
@@ -43,7 +43,7 @@ final class TopologyState {
     private final DiscoveryStrategy.Seat seat;
 
     private final Map<Pid, Endpoint> connecting = new TreeMap<>();
-    /// By what was closed before the present source.
+    /// The counts of the discoveries that were closed before the current one.
     private final SortedMap<String, Long> refused = new TreeMap<>();
     private Lookup source;
     private Targets targets = Targets.none();
@@ -80,7 +80,7 @@ final class TopologyState {
         return new Lookup(topology.strategy(), seat, topology.lookup());
     }
 
-    /// Who does what the log tells of.
+    /// The subject of the log lines.
     private String subject() {
         return cluster.node() + " (topology '" + topology.name() + "')";
     }
@@ -108,7 +108,7 @@ final class TopologyState {
         source.ask(number);
     }
 
-    /// At once, or after the one that runs: that may have been too early to see what has changed.
+    /// Starts a lookup now, or after the running one, which may have missed the change.
     void lookNow() {
         if (looking) {
             again = true;
@@ -124,7 +124,7 @@ final class TopologyState {
         boolean isUpdate = error.isPresent() || answered.isEmpty();
         if (isUpdate || !endpoints.equals(answer)) {
             log.atLevel(isUpdate && !topology.strategy().isScan() ? Level.INFO : Level.DEBUG)
-                    .log("{} looks for nodes at {}, as {} tells", subject(), endpoints, strategy());
+                    .log("{} looks for nodes at {}, as {} reports", subject(), endpoints, strategy());
         }
         answer = endpoints;
         answered = Optional.of(host.clock().now());
@@ -147,7 +147,7 @@ final class TopologyState {
                     why);
         }
         error = Optional.of(why);
-        // It may have broken what it works with.
+        // The failure may have left the discovery unusable.
         source.refused().forEach(this::addRefused);
         source.close();
         source = newSource();
@@ -216,12 +216,12 @@ final class TopologyState {
                 }
             }
             case Targets.Effect.Unreachable(Endpoint endpoint, int times) -> {
-                // Once for each time that nobody is there.
+                // Warn once for each outage.
                 boolean isMissed = times == WARNS_AFTER && !topology.strategy().isScan();
                 log.atLevel(isMissed ? Level.WARN : Level.DEBUG)
                         .log(
                                 "{} has found no node of its cluster at {} in {} attempts, and goes on trying. Start"
-                                        + " the node there, or take the address out of what {} tells",
+                                        + " the node there, or take the address out of what {} reports",
                                 subject(),
                                 endpoint,
                                 times,
@@ -232,7 +232,7 @@ final class TopologyState {
                 tell(() -> listener.disconnected(topology.name(), endpoint, node));
             case Targets.Effect.GiveUp(Endpoint endpoint) -> {
                 log.info(
-                        "{} looks no more for a node at {}, since {} no longer tells of it",
+                        "{} no longer looks for a node at {}, since {} no longer lists it",
                         subject(),
                         endpoint,
                         strategy());
@@ -255,7 +255,7 @@ final class TopologyState {
         connecting.put(Self.spawnLink(() -> Self.send(self, outcome(endpoint))), endpoint);
     }
 
-    /// A process that looked or connected has ended. Its outcome has come before, unless it has failed.
+    /// Handles the exit of a lookup or connection process. Unless it crashed, it has sent its outcome before.
     void ended(Pid pid, ExitReason reason) {
         Endpoint endpoint = connecting.remove(pid);
         if (reason.abnormal() && endpoint != null) {

@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// How a topology stands.
+/// The status of a topology.
 ///
-/// @param answer the last one there was, however long ago
+/// @param answer the result of the last successful lookup, however old
 /// @param answered when that was, by this node's clock
-/// @param error why the last lookup had none; empty when it had
+/// @param error why the last lookup failed; empty if it succeeded
 /// @param next until the next lookup; zero while one runs
-/// @param refused how much the strategy has ignored of what came over the network, by its kind, since
-///     the topology has been started; see [Gossip]
+/// @param refused how much network input the strategy has ignored since the topology started, by kind; see
+///     [Gossip]
 public record TopologyStatus(
         String topology,
         String strategy,
@@ -33,11 +33,11 @@ public record TopologyStatus(
         refused = Collections.unmodifiableSortedMap(new TreeMap<>(refused));
     }
 
-    /// A place where a node listens, or did.
+    /// An endpoint at which a node listens, or used to.
     ///
-    /// @param node who was met there last
+    /// @param node the node that answered there last
     /// @param connected whether there is a session with it now
-    /// @param misses how many answers in a row have lacked it
+    /// @param misses how many consecutive lookups have omitted it
     /// @param failures how many attempts to connect have failed in a row
     /// @param next until the next attempt; zero while it is connected or one runs
     public record Target(

@@ -6,9 +6,9 @@
 /// - **Strategies**: `StaticHosts`, `HostsFile`, `LocalPorts`, `DnsPoll`, `KubernetesDns`, `KubernetesDnsSrv`,
 ///   `Gossip`. For your own implement `DiscoveryStrategy`, which opens a `Discovery` that answers with an
 ///   `Endpoint` for each node.
-/// - **What operators see**: `TopologyStatus`; a `TopologyListener` is told of each connection.
+/// - **For operators**: `TopologyStatus`, and a `TopologyListener` that is notified of each connection.
 /// - **Machinery**: `TopologyServer` is the process of a topology. Its `TopologyState` runs each `Lookup`, and
-///   `Targets` decide whom to connect to, without side effects.
+///   `Targets` decides which endpoints to connect to, without side effects.
 /// - **DNS**: `DnsOptions` are shared by the strategies, `DnsLookup` asks the `DnsServers`, `DnsAddresses` and
 ///   `DnsServices` read the answers.
 /// - **Gossip**: `GossipDiscovery` sends and receives heartbeats by `GossipSocket`, `GossipCodec` encrypts them.

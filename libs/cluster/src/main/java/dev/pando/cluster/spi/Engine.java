@@ -6,15 +6,15 @@ import java.util.Optional;
 
 /// Membership and messaging between the members of a group: JGroups in production, a simulator in tests.
 ///
-/// What it must give: a view on each member, and frames in order and without loss between two members for
-/// as long as both keep the other in their views. What it need not give: views installed at the same time,
-/// or notice to a member that it was suspected. Sessions are built on top for that.
+/// An engine must give each member a view. It must deliver frames in order and without loss while two members keep
+/// each other in their views. It need not install views simultaneously, or notify a member that it was suspected.
+/// The session layer handles both.
 public interface Engine extends AutoCloseable {
 
     /// A member of the group, for as long as its engine runs. Equal by identity of the run, not by name.
     interface Member {}
 
-    /// Who is in the group, oldest first, this member included.
+    /// The members of the group, oldest first, including this one.
     record View(List<Member> members) {
         public View {
             members = List.copyOf(members);
@@ -27,11 +27,11 @@ public interface Engine extends AutoCloseable {
 
         void frame(Member from, byte[] frame);
 
-        /// Somebody who is no member takes this node for a member of its group: it has not learnt that it was dropped.
-        /// May be called again and again until it has.
+        /// A non-member still counts this node as a member, because it has not learned that it was dropped. May be
+        /// called repeatedly until it has.
         default void stray(Member from) {}
 
-        /// Something that did not become a frame was refused.
+        /// The engine refused input that did not become a frame.
         ///
         /// @param origin where it came from: an address or a member
         default void refused(Refusal kind, String origin, String why) {}
@@ -48,15 +48,15 @@ public interface Engine extends AutoCloseable {
     /// outside the view is lost.
     void send(Member to, byte[] frame);
 
-    /// Sends one frame to somebody who may be no member, and does not wait or try again. An engine whose members always
+    /// Sends one frame to a possible non-member, without blocking or retrying. An engine whose members always
     /// learn that they were dropped does nothing.
     default void tell(Member to, byte[] frame) {}
 
-    /// Looks for members that listen at an address, and merges with their group. Returns at once; who wants
-    /// them found asks again after a while. An engine that finds all there are by itself does nothing.
+    /// Looks for members at an address, and merges with their group. Returns at once, so the caller repeats it
+    /// until they are found. An engine that finds all members by itself does nothing.
     default void seek(InetSocketAddress address) {}
 
-    /// Looks no longer for members that listen at an address; those it has found stay. Returns at once.
+    /// Stops looking for members at an address. Members that were found stay. Returns at once.
     default void forget(InetSocketAddress address) {}
 
     /// Where a member listens, if it is known and the engine has addresses at all.

@@ -2,16 +2,15 @@ package dev.pando.cluster.spi;
 
 import java.net.InetSocketAddress;
 
-/// Lets in what a member sends, or drops it unseen, as a cable that is pulled does. For tests that cut
-/// real nodes apart.
+/// Admits or silently drops the frames of a member. Tests use it to partition real nodes.
 ///
-/// One end of a cut is enough to end one direction. The sender is not told: its engine notices by the
-/// silence, as in production.
+/// A firewall on one node blocks one direction. The sender is not notified: its engine detects the silence, as in
+/// production.
 @FunctionalInterface
 public interface Firewall {
 
-    /// Whether what comes from this endpoint is heard now. Asked for each frame, by threads of the
-    /// engine; must not block.
+    /// Whether frames from this endpoint are admitted now. The engine's threads call this for each frame, so it
+    /// must not block.
     ///
     /// @param sender the address and port that the sender listens on
     boolean admits(InetSocketAddress sender);

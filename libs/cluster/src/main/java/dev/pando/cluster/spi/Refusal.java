@@ -1,10 +1,11 @@
 package dev.pando.cluster.spi;
 
-/// What was refused of what came over the network. None of it ends the node, and each is counted and logged.
+/// The kinds of refused network input. None of them ends the node, and each is counted and logged.
 public enum Refusal {
     /// A connection whose first bytes are not those of a node.
     GREETING,
-    /// A connection that had not greeted, or ended its TLS handshake, when its time was up or others needed the room.
+    /// A connection that did not complete its greeting or TLS handshake before its timeout, or before others
+    /// needed its slot.
     HALF_OPEN,
     /// A TLS handshake: no certificate, one of a foreign CA, another protocol.
     TLS,
@@ -14,10 +15,11 @@ public enum Refusal {
     MESSAGE,
     /// A request to join or to merge with another cookie, or with none.
     COOKIE,
-    /// A frame of somebody who is no member. One that arrives before the view that makes its sender a member is
-    /// refused too, and sent again.
+    /// A frame from a non-member. This includes frames that arrive before the view that admits their sender; those
+    /// are sent again.
     STRANGER,
-    /// A member's frame that is not of a session, or of one that cannot be had: another version, a taken name.
+    /// A member's frame that belongs to no session, or to an impossible one: another version, or a name that is
+    /// taken.
     SESSION,
     /// A member's signal that the node refused: cut off, too large, or of a type that its protocols do not list.
     SIGNAL

@@ -54,7 +54,7 @@ class GossipIT {
             return discovery.lookup(TIMEOUT);
         }
 
-        /// Each new node is told of, so nothing else need be waited for.
+        /// Each new node is reported, so nothing else need be waited for.
         void awaitHeard(Endpoint... expected) throws IOException, InterruptedException {
             while (!lookup().equals(List.of(expected))) {
                 assertThat(changes.poll(DEADLINE.toMillis(), TimeUnit.MILLISECONDS))
@@ -158,9 +158,9 @@ class GossipIT {
         Party c = open(gossip, 7803);
         Party d = open(gossip.secret(SECRET), 7804);
 
-        until("both strangers are heard", () -> a.discovery.refused(Kind.SECRET) >= 2);
-        until("both strangers are heard", () -> b.discovery.refused(Kind.SECRET) >= 3);
-        until("the strangers are heard", () -> c.discovery.refused(Kind.SECRET) >= 3);
+        until("both outsiders are heard", () -> a.discovery.refused(Kind.SECRET) >= 2);
+        until("both outsiders are heard", () -> b.discovery.refused(Kind.SECRET) >= 3);
+        until("the outsiders are heard", () -> c.discovery.refused(Kind.SECRET) >= 3);
 
         a.awaitHeard(at(7804));
         d.awaitHeard(at(7801));
@@ -205,9 +205,9 @@ class GossipIT {
     @Test
     void whatNonMembersSendIsCountedAndEndsNothing() throws Exception {
         Party a = open(gossip.secret(SECRET), 7801);
-        try (DatagramSocket stranger = new DatagramSocket(new InetSocketAddress(LOOPBACK, 0))) {
+        try (DatagramSocket outsider = new DatagramSocket(new InetSocketAddress(LOOPBACK, 0))) {
             for (int length : new int[] {0, 1, 100, 511, 512, 513, 8_000}) {
-                stranger.send(new DatagramPacket(new byte[length], length, LOOPBACK, port));
+                outsider.send(new DatagramPacket(new byte[length], length, LOOPBACK, port));
             }
         }
         until("all are heard", () -> a.discovery.refused(Kind.FOREIGN) == 7);
@@ -257,10 +257,10 @@ class GossipIT {
 
     @Test
     void anInterfaceOfAnotherMachineIsRefused() {
-        for (String stranger : List.of("203.0.113.254", "nothing7")) {
+        for (String outsider : List.of("203.0.113.254", "nothing7")) {
             assertThatExceptionOfType(IOException.class)
-                    .isThrownBy(() -> open(gossip.multicastIf(stranger), 7801))
-                    .withMessageStartingWith("multicastIf: " + stranger + " is not of this machine")
+                    .isThrownBy(() -> open(gossip.multicastIf(outsider), 7801))
+                    .withMessageStartingWith("multicastIf: " + outsider + " is not of this machine")
                     .withMessageContaining("127.0.0.1");
         }
         assertThatExceptionOfType(IOException.class)

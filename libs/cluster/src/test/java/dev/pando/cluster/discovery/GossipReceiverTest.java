@@ -57,7 +57,7 @@ class GossipReceiverTest {
     }
 
     @Test
-    void aNewNodeIsToldOfOnce() {
+    void aNewNodeIsReportedOnce() {
         ears.hear(packet(OTHER, 1, "10.0.0.1"), ORIGIN);
         ears.hear(packet(OTHER, 2, "10.0.0.1"), ORIGIN);
 

@@ -190,14 +190,14 @@ final class TopologiesIT {
     }
 
     @Test
-    void whoIsOfAnotherClusterIsNotConnectedToAndToldOf() throws InterruptedException {
+    void whoIsOfAnotherClusterIsNotConnectedToAndIsLogged() throws InterruptedException {
         List<Endpoint> places = ports(2);
-        Party stranger = start(places.getFirst(), Cookie.random(), hosts(List.of(places.getFirst())));
+        Party outsider = start(places.getFirst(), Cookie.random(), hosts(List.of(places.getFirst())));
         Party one = start(places.getLast(), hosts(places));
 
         assertThat(Waits.next(told)).isEqualTo("node1 finds nobody at " + places.getFirst());
         assertThat(one.cluster().nodes()).isEmpty();
-        assertThat(stranger.cluster().nodes()).isEmpty();
+        assertThat(outsider.cluster().nodes()).isEmpty();
     }
 
     @Tag("thorough")
@@ -230,8 +230,8 @@ final class TopologiesIT {
 
     /// From another port each time: of the nodes that share the port, the sender's decides who gets it.
     private static void send(int port) {
-        try (DatagramSocket stranger = new DatagramSocket(new InetSocketAddress(LOOPBACK, 0))) {
-            stranger.send(new DatagramPacket(new byte[1], 1, LOOPBACK, port));
+        try (DatagramSocket outsider = new DatagramSocket(new InetSocketAddress(LOOPBACK, 0))) {
+            outsider.send(new DatagramPacket(new byte[1], 1, LOOPBACK, port));
         } catch (IOException e) {
             throw new AssertionError(e);
         }

@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SuppressWarnings("ArrayRecordComponent") // what is refused has to be written down
 final class CodecTest {
 
-    // ---- what travels
+    // ---- serializable values
 
     record Primitives(boolean flag, byte b, short s, int i, long l, char c, float f, double d) {}
 
@@ -124,7 +124,7 @@ final class CodecTest {
             .build();
 
     @TestFactory
-    Stream<DynamicTest> everyBuiltInTypeTravels() {
+    Stream<DynamicTest> everyBuiltInTypeIsSerializable() {
         ZoneId paris = ZoneId.of("Europe/Paris");
         return Stream.of(
                         true,

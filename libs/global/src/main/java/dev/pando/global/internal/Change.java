@@ -3,7 +3,7 @@ package dev.pando.global.internal;
 import dev.pando.core.wire.WireName;
 import dev.pando.global.internal.raft.Encoded;
 
-/// What a command has changed for those who look names up.
+/// The effect of a command on the table of names.
 public sealed interface Change {
 
     /// The wire names of these types begin with this. They stay as release 0.1 had them.
@@ -23,9 +23,10 @@ public sealed interface Change {
         }
     }
 
-    /// Nobody has it.
+    /// The key is free.
     ///
-    /// @param stamp that of the latest token then: whoever has a later one has come after it
+    /// @param stamp the stamp of the latest token at that time. A holder with a higher stamp got the key
+    ///     afterwards
     @WireName(RELEASED + "Freed")
     record Freed(Encoded key, long stamp) implements Change {
         @Override

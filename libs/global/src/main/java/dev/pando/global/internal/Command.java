@@ -7,14 +7,14 @@ import dev.pando.core.wire.WireName;
 import dev.pando.global.internal.raft.Encoded;
 import java.util.List;
 
-/// What the voters agree on, one after the other: the content of their log.
+/// An entry of the voters' replicated log.
 public sealed interface Command {
 
     /// The wire names of these types begin with this. They stay as release 0.1 had them.
     String RELEASED = "dev.pando.global.Order$";
 
-    /// Writes and reads commands and the parts of snapshots. Records go by the names of their fields, so that releases
-    /// may differ in them.
+    /// Writes and reads commands and the parts of snapshots. Fields are identified by name, so releases may add
+    /// and remove them.
     Codec CODEC = Codec.builder().roots(Command.class, GrantBook.Part.class).build();
 
     static Encoded encode(Command command) {
@@ -28,17 +28,17 @@ public sealed interface Command {
         return CODEC.decode(Command.class, command.bytes());
     }
 
-    /// A node wants to hold names. Of one node the session with the highest incarnation and attempt counts; it
+    /// Opens a session for a node. Only the node's session with the highest incarnation and attempt is valid. It
     /// ends the others, whose processes are dead by then.
     ///
-    /// @param leaseNanos for how long the node holds names without asking
+    /// @param leaseNanos how long the node holds names without a renewal
     @WireName(RELEASED + "Begin")
     record Begin(NodeName node, long incarnation, long attempt, long leaseNanos) implements Command {}
 
     /// Requests of one session, in order.
     ///
-    /// @param settled the numbers below it will not be asked again
-    /// @param stamp of the node's hybrid clock: what is granted comes after it
+    /// @param settled requests with lower numbers will not be repeated
+    /// @param stamp of the node's hybrid clock; new tokens are higher
     @WireName(RELEASED + "Batch")
     record Batch(long session, long settled, long stamp, List<Request> requests) implements Command {
         public Batch {
@@ -50,11 +50,11 @@ public sealed interface Command {
     @WireName(RELEASED + "End")
     record End(long session) implements Command {}
 
-    /// The first of a new leader, with which it learns what its predecessors have left.
+    /// The first entry of a new leader. Committing it also commits the entries of its predecessors.
     @WireName(RELEASED + "NewTerm")
     record NewTerm() implements Command {}
 
-    /// One request; carried out once, however often its number comes.
+    /// One request. It is applied once, however often its number is repeated.
     @WireName(RELEASED + "Request")
     record Request(long number, Wish wish) {}
 
@@ -66,7 +66,7 @@ public sealed interface Command {
             return key().size();
         }
 
-        /// Wants a key for a process.
+        /// Claims a key for a process.
         ///
         /// @param serial of a process of the session's node
         /// @param anyway whether it takes the key from another holder
@@ -81,11 +81,11 @@ public sealed interface Command {
         /// Gives a key up.
         ///
         /// @param serial of the process that has it
-        /// @param stamp of its token, or a later one: what the process was granted afterwards stays
+        /// @param stamp of its token, or a later one. A grant after that stamp stays
         @WireName(RELEASED + "Wish$Release")
         record Release(Encoded key, long serial, long stamp) implements Wish {}
 
-        /// Frees a key whoever holds it.
+        /// Frees a key, whichever process holds it.
         @WireName(RELEASED + "Wish$Free")
         record Free(Encoded key) implements Wish {}
     }
@@ -93,13 +93,13 @@ public sealed interface Command {
     // ---- what comes of them
 
     sealed interface Result {
-        /// The session is there.
+        /// The session is open.
         ///
-        /// @param session its number, which nobody else has
+        /// @param session its unique number
         @WireName(RELEASED + "Result$Begun")
         record Begun(long session) implements Result {}
 
-        /// A later start of the node is there.
+        /// A later incarnation of the node has a session.
         @WireName(RELEASED + "Result$Outdated")
         record Outdated() implements Result {}
 
@@ -118,7 +118,7 @@ public sealed interface Command {
         @WireName(RELEASED + "Result$Done")
         record Done() implements Result {}
 
-        /// The leader does not know what was asked for, and has left it out of the log.
+        /// The leader does not know the command, and has not added it to the log.
         ///
         /// @param why in words
         @WireName(RELEASED + "Result$NotUnderstood")
@@ -135,10 +135,11 @@ public sealed interface Command {
         @WireName(RELEASED + "Answer$Taken")
         record Taken(Holder holder) implements Answer {}
 
-        /// The key is free, or another one's.
+        /// The key is free, or held by another process.
         ///
-        /// @param held whether there was something to be given up
-        /// @param stamp that of the latest token then: whoever has a later one has come after it
+        /// @param held whether a grant was actually released
+        /// @param stamp the stamp of the latest token at that time. A holder with a higher stamp got the key
+        ///     afterwards
         @WireName(RELEASED + "Answer$Released")
         record Released(boolean held, long stamp) implements Answer {}
 

@@ -19,18 +19,18 @@ import org.slf4j.LoggerFactory;
 
 /// The copy of all names that a node has. The registry's server writes it, and all threads read it.
 ///
-/// It hears of changes from a voter, and earlier of those that it has asked for itself; so it goes by the stamps
-/// of tokens, which grow in the order of the log.
+/// Changes arrive from a voter, and earlier as the answers to this node's own requests. So the table orders them
+/// by the stamps of tokens, which grow in log order.
 public final class GlobalTable {
 
     private static final Logger log = LoggerFactory.getLogger(GlobalRegistry.class);
 
     private final Node node;
     private final ConcurrentHashMap<Object, RegistryEntry> entries = new ConcurrentHashMap<>();
-    /// Keys that are known to be free, and the voter has not said so yet.
+    /// Keys that are known to be free, although the voter has not reported that yet.
     private final Map<Object, Long> early = new HashMap<>();
 
-    /// What the voter's latest word was about.
+    /// The stamp of the voter's latest update.
     private long heard;
 
     private final List<Change.Held> coming = new ArrayList<>();
@@ -52,7 +52,7 @@ public final class GlobalTable {
         return entries.size();
     }
 
-    /// Takes in what this node has brought about, before the voter tells of it.
+    /// Applies the result of this node's own request, before the voter reports it.
     void learn(Change change) {
         Object key = read(change.key());
         if (key == null) {
@@ -69,7 +69,7 @@ public final class GlobalTable {
         }
     }
 
-    /// Takes in the news of the voter.
+    /// Applies an update from the voter.
     void hear(Change change) {
         Object key = read(change.key());
         if (key == null) {
@@ -110,7 +110,7 @@ public final class GlobalTable {
         }
     }
 
-    /// Takes in a part of all names that a voter knows.
+    /// Applies one part of a voter's full copy.
     ///
     /// @param stamp of its latest token
     void replace(long stamp, List<Change.Held> names, boolean last) {
@@ -132,12 +132,12 @@ public final class GlobalTable {
         entries.values().removeIf(entry -> entry.token().stamp() <= stamp && !there.contains(entry.key()));
     }
 
-    /// The rest of what was coming will not.
+    /// Discards an incomplete full copy.
     void forgetPart() {
         coming.clear();
     }
 
-    /// The stamp of the latest token that a voter has told of.
+    /// The stamp of the latest token that a voter has reported.
     long heard() {
         return heard;
     }

@@ -20,19 +20,19 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The names that a majority has granted: the state machine of the voters, which knows no time and no chance.
+/// The names that a majority has granted: the voters' deterministic state machine, without a clock or randomness.
 ///
-/// A name belongs to a session, and a session to one start of one node. It ends when its lease is over, or when a
-/// later start of the node begins one; its names are free then. Requests bear numbers, and each answer is kept
-/// until the session says that it has it, so that a request that is sent again, to whichever leader, is carried
-/// out once (Ongaro, "Consensus: Bridging Theory and Practice", 6.3).
+/// A name belongs to a session, and a session to one incarnation of a node. A session ends when its lease expires
+/// or a later incarnation opens one, which frees its names. Requests are numbered, and each answer is kept until
+/// the session acknowledges it. So a retried request is applied once, even under another leader (Ongaro,
+/// "Consensus: Bridging Theory and Practice", 6.3).
 ///
-/// Tokens grow with each grant, by one at least, and follow the clocks of those who ask: so they grow also when
-/// all voters start anew with nothing, as long as wall clocks do not step back behind the last grant. Sessions are
-/// numbered with them, so that none is taken for another one which the voters have lost.
+/// Each grant raises the token by at least one, and tokens follow the requesters' clocks. So they still grow after
+/// all voters restart with empty disks, unless wall clocks step back behind the last grant. Session numbers come
+/// from the same sequence, so a new session is never mistaken for a forgotten one.
 final class GrantBook {
 
-    /// Somewhat more than one has.
+    /// An upper bound for the size of one answer.
     private static final int ANSWER_BYTES = 100;
 
     private final NavigableMap<Long, Session> sessions = new TreeMap<>();
@@ -66,7 +66,7 @@ final class GrantBook {
 
     /// Carries out a command.
     ///
-    /// @param changes is added what has changed
+    /// @param changes collects the resulting changes
     Result apply(Command command, List<Change> changes) {
         return switch (command) {
             case Command.Begin begin -> begin(begin, changes);
@@ -94,7 +94,7 @@ final class GrantBook {
         return new Result.Begun(stamp);
     }
 
-    /// Whose session it is; an open one.
+    /// The node of an open session.
     NodeName nodeOf(long session) {
         return Objects.requireNonNull(sessions.get(session), "the session is over").node;
     }
@@ -206,7 +206,7 @@ final class GrantBook {
         return List.copyOf(sessions.keySet());
     }
 
-    /// For how long a session may go on without asking; 0 when it is over.
+    /// The length of a session's lease; 0 if the session has ended.
     long leaseNanos(long session) {
         Session open = sessions.get(session);
         return open == null ? 0 : open.leaseNanos;
@@ -216,7 +216,7 @@ final class GrantBook {
         return entries.size();
     }
 
-    /// That of the latest token.
+    /// The stamp of the latest token.
     long stamp() {
         return stamp;
     }
@@ -272,7 +272,7 @@ final class GrantBook {
         }
     }
 
-    /// The same for the same state, wherever it is taken.
+    /// The parts of a snapshot. Equal states give equal parts on every voter.
     List<Part> export() {
         List<SessionPart> open = sessions.values().stream()
                 .map(one -> new SessionPart(
@@ -307,7 +307,7 @@ final class GrantBook {
                 .toList();
     }
 
-    /// What [#export] has made parts of.
+    /// Rebuilds the state from the parts of [#export].
     static GrantBook restore(List<Part> parts) {
         GrantBook book = new GrantBook();
         parts.forEach(book::add);

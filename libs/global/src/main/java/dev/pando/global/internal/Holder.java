@@ -5,7 +5,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.Token;
 import dev.pando.core.wire.WireName;
 
-/// Who holds a key, and under which token.
+/// The holder of a key, and its token.
 ///
 /// @param stamp of the token; grows with each grant of any key
 @WireName("dev.pando.global.Holder")

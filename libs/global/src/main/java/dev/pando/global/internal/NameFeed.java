@@ -13,20 +13,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Tells the clients that follow a voter all names, and then each change.
+/// Sends the clients that follow a voter all names, and then each change.
 final class NameFeed {
 
     private final RaftMember raft;
     private final VoterOutbox outbox;
     private final Map<Pid, Subscriber> subscribers = new LinkedHashMap<>();
 
-    /// What nobody was told yet.
+    /// The changes that are not published yet.
     private final List<Change> changes = new ArrayList<>();
 
     private Optional<NodeName> toldLeader = Optional.empty();
     private long toldMembersIndex;
 
-    /// A client. It is told all names once this voter knows as much as the client does.
+    /// A client. It gets a full copy once this voter has caught up with it.
     private static final class Subscriber {
         final Ref monitor;
         long subscription;
@@ -57,7 +57,7 @@ final class NameFeed {
 
     /// Ends all subscriptions.
     ///
-    /// @return whose they were
+    /// @return their clients
     List<Pid> close() {
         List<Pid> clients = List.copyOf(subscribers.keySet());
         subscribers.values().forEach(subscriber -> Self.demonitor(subscriber.monitor));
@@ -70,7 +70,7 @@ final class NameFeed {
         changes.addAll(more);
     }
 
-    /// Tells everybody all names again, since nobody knows what has changed.
+    /// Sends all subscribers a full copy again, because the changes are unknown.
     void startOver() {
         changes.clear();
         subscribers.values().forEach(subscriber -> subscriber.told = false);
@@ -81,8 +81,8 @@ final class NameFeed {
         return !changes.isEmpty() || !toldLeader.equals(raft.leader()) || toldMembersIndex != raft.membersIndex();
     }
 
-    /// Tells the subscribers what has changed, and how the voters are. They need to hear that also when nothing has
-    /// changed: a client looks for another voter when it hears nothing.
+    /// Sends the subscribers the changes and the state of the group. This also serves as a heartbeat: a client
+    /// switches to another voter after a silence.
     void publish(GrantBook book) {
         toldLeader = raft.leader();
         toldMembersIndex = raft.membersIndex();

@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Follows a voter, so that this node knows all names, who leads, and who votes. Its [NameFeed] is the other end.
+/// Follows a voter, so that this node knows all names, the leader and the voters. [NameFeed] is the other end.
 ///
 /// It follows the voter of this node if there is one, and another voter when that one is silent.
 final class NameFollower {
 
-    /// Another voter is followed after so long a silence.
+    /// The client switches to another voter after this silence.
     private static final long SILENCE_TIMEOUT = Duration.ofSeconds(3).toNanos();
 
     /// Compares the names with those that processes of this node hold.
@@ -26,10 +26,10 @@ final class NameFollower {
         /// A process has the key.
         void held(Change.Held held);
 
-        /// Nobody has the key.
+        /// The key is free.
         void freed(Encoded key, long stamp);
 
-        /// All names were told anew.
+        /// A full copy of all names has arrived.
         ///
         /// @param keys which are held
         /// @param stamp of the latest token among them
@@ -44,10 +44,10 @@ final class NameFollower {
     private @Nullable Ref monitor;
     private long subscription;
     private long heardNanos;
-    /// When a voter has told who leads.
+    /// When a voter last reported the leader.
     private long updateNanos;
 
-    /// Of all names, the keys of those that have come so far.
+    /// The keys of the full copy that have arrived so far.
     private final Set<Encoded> keys = new HashSet<>();
 
     NameFollower(RegistryView view, VoterDirectory voters, Listener listener) {
@@ -57,7 +57,7 @@ final class NameFollower {
     }
 
     void tick() {
-        // Voters that know no leader tell nothing.
+        // A voter without a leader sends nothing.
         if (voters.now() - updateNanos >= SILENCE_TIMEOUT) {
             view.forgetLeader();
         }

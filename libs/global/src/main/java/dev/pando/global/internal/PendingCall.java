@@ -8,7 +8,7 @@ import dev.pando.global.internal.RegistryMessage.VotersChanged;
 import dev.pando.global.internal.VoterMessage.Question;
 import java.util.function.Consumer;
 
-/// A call that waits for the voters. It is refused when the caller's patience is over.
+/// A call that waits for the voters. It is refused at the caller's timeout.
 abstract class PendingCall {
 
     static final long NEVER = Long.MAX_VALUE;
@@ -41,7 +41,7 @@ abstract class PendingCall {
         return refused;
     }
 
-    /// Has the voters change who holds a key.
+    /// Asks the voters to change the holder of a key.
     static final class Write extends PendingCall {
         final Wish wish;
         final Consumer<Answer> then;
@@ -55,7 +55,7 @@ abstract class PendingCall {
 
     /// Asks the voters a question.
     static final class Query extends PendingCall {
-        /// Is told the answer, and when the question was sent.
+        /// Gets the answer, and the time at which the question was sent.
         interface Then {
             void answered(Reply reply, long askedNanos);
         }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param <T> what the request is about
 final class PendingRequest<T> {
 
-    /// Another voter is asked after so long a silence.
+    /// Another voter is asked after this silence.
     private static final long SILENCE_TIMEOUT = Duration.ofSeconds(1).toNanos();
 
     private final VoterDirectory voters;

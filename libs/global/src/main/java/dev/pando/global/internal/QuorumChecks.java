@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// Holds back each change of voters until a majority of those who vote afterwards has answered.
+/// Holds back each membership change until a majority of the new set of voters has answered.
 ///
 /// In Raft the new voters count as soon as the leader has written the change down. Without a majority of them the
 /// leader could neither agree on the change nor take it back, and no name would be granted any more.
@@ -21,14 +21,14 @@ import java.util.function.Predicate;
 /// Confined to the process of a leader.
 final class QuorumChecks {
 
-    /// As long as a leader may be silent until the others give it up.
+    /// The same as the time after which the followers give up a silent leader.
     private static final long LEADER_TIMEOUT = Duration.ofMillis(1_500).toNanos();
 
     private final Consumer<RaftVoter> ask;
     private final Map<RaftVoter, Check> checks = new LinkedHashMap<>();
 
-    /// @param voters who vote after the change
-    /// @param then is told why the change cannot be made, or nothing when it can
+    /// @param voters the voters after the change
+    /// @param then gets the reason why the change cannot be made, or empty if it can
     private record Check(
             List<RaftVoter> voters, Set<RaftVoter> silent, long untilNanos, Consumer<Optional<String>> then) {
 
@@ -48,7 +48,7 @@ final class QuorumChecks {
         }
     }
 
-    /// @param ask has a voter answer
+    /// @param ask pings a voter
     QuorumChecks(Consumer<RaftVoter> ask) {
         this.ask = ask;
     }
@@ -76,7 +76,7 @@ final class QuorumChecks {
         finish(check -> check.silent().remove(voter) && check.holds(), _ -> Optional.empty());
     }
 
-    /// Asks those again who have not answered, and gives up after a while.
+    /// Pings the silent voters again, and gives up after a while.
     void tick(long nowNanos) {
         finish(check -> nowNanos - check.untilNanos() >= 0, check -> Optional.of(check.refusal()));
         checks.values().forEach(check -> check.silent().forEach(ask));
@@ -88,7 +88,7 @@ final class QuorumChecks {
         over.forEach(check -> check.then().accept(outcome.apply(check)));
     }
 
-    /// The voter leads no more.
+    /// Drops all checks, because this voter is no longer the leader.
     void drop() {
         checks.clear();
     }

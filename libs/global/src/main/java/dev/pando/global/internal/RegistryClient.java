@@ -39,8 +39,8 @@ import org.slf4j.LoggerFactory;
 
 /// Asks the voters for the names that processes of this node want, and holds the lease under which they are granted.
 ///
-/// Requests go to the leader in batches. Only one batch is under way, so the voters carry requests out in order. The
-/// requests are numbered, so each counts once, however often a batch is sent. A caller whose patience is over gets
+/// Requests go to the leader in batches. Only one batch is under way, so the voters carry requests out in order.
+/// The requests are numbered, so each counts once, however often a batch is sent. A caller that times out gets
 /// `NoQuorum`. If the voters grant the name afterwards, the client gives it back.
 ///
 /// Confined to the process of [RegistryServer].
@@ -48,7 +48,7 @@ final class RegistryClient {
 
     private static final Logger log = LoggerFactory.getLogger(GlobalRegistry.class);
 
-    /// The serial of no process.
+    /// A serial that no process has.
     private static final long NOBODY = 0;
 
     private static final Duration TICK = Duration.ofMillis(100);
@@ -56,13 +56,13 @@ final class RegistryClient {
     /// Between two log lines about refusals.
     private static final long LOG_INTERVAL = Duration.ofMinutes(1).toNanos();
 
-    /// As many questions are asked at once, so that their answers fit into one message.
+    /// The maximum number of questions in one round, so that their answers fit into one message.
     private static final int ROUND = 200;
 
     /// A lease is renewed so many times while it lasts.
     private static final int RENEWALS = 3;
 
-    /// The holders of names are told to stop when this part of their lease is left.
+    /// The holders of names are asked to stop when this fraction of the lease is left.
     private static final int WARNING = 10;
 
     /// For how long a server that stops waits until its names are free.
@@ -126,7 +126,7 @@ final class RegistryClient {
         return now() + asked.limit().toNanos();
     }
 
-    /// The reason names this node only, so the log says who was missing.
+    /// The exit reason names only this node, so the log names the missing voters.
     private ExitReason noQuorum() {
         if (now() - explainedNanos >= LOG_INTERVAL) {
             explainedNanos = now();
@@ -151,8 +151,8 @@ final class RegistryClient {
         try {
             held = registry.via(node.decode(claim.key().bytes()));
         } catch (WireException e) {
-            from.reply(new Claimed.Refused(ExitReason.Other.of("the key of a process of " + node
-                    + " must be something that this node speaks: " + e.getMessage())));
+            from.reply(new Claimed.Refused(ExitReason.Other.of(
+                    "the key of a process of " + node + " must be in this node's Protocols: " + e.getMessage())));
             return;
         }
         Wish wish = new Wish.Claim(claim.key(), claim.pid().serial(), claim.value(), claim.anyway());
@@ -195,7 +195,7 @@ final class RegistryClient {
     }
 
     void release(RegistryMessage.Release release, From<Released> from) {
-        // The names of an earlier start of this node are free once this one has a session, which it needs to ask.
+        // Requesting opens a session, which frees the names of earlier incarnations of this node.
         long serial = node.isHere(release.pid()) ? release.pid().serial() : NOBODY;
         free(new Wish.Release(release.key(), serial, Long.MAX_VALUE), release, from);
     }
@@ -265,7 +265,7 @@ final class RegistryClient {
         sendNext();
     }
 
-    /// Sends the voters what waits, unless an earlier request of its kind is under way.
+    /// Sends the waiting requests, unless an earlier one of the same kind is in flight.
     private void sendNext() {
         SessionLease holding = lease;
         if (holding == null) {
@@ -412,7 +412,7 @@ final class RegistryClient {
     void nodeDown(NodeName lost) {
         voters.forgetLeader(lost);
         if (view.status().leader().filter(lost::equals).isPresent()) {
-            // A voter that knows of no leader has nothing to tell.
+            // A voter without a leader has nothing to report.
             view.forgetLeader();
         }
         beginning.nodeDown(lost);
@@ -457,7 +457,7 @@ final class RegistryClient {
         }
     }
 
-    /// @param then what is to be done if the voters still know the session
+    /// @param then runs if the voters still know the session
     private void renew(SessionLease holding, Runnable then) {
         queries.add(new Query(
                 new Question.Renew(holding.session()),
@@ -521,16 +521,16 @@ final class RegistryClient {
         batches.drop().ifPresent(RegistryClient::refuse);
     }
 
-    /// Refuses the calls of those who have waited long enough.
+    /// Refuses the calls that have timed out.
     private void refuseExpired() {
         long now = now();
         writes.removeIf(one -> one.expire(now));
         queries.removeIf(one -> one.expire(now));
         voterChanges.removeIf(one -> one.expire(now));
-        // The voters may still do what they were asked to. Their answer tells what has to be given back.
+        // The voters may still apply the request. Their answer shows which names must be given back.
         batches.subject().ifPresent(batch -> batch.forEach(one -> one.expire(now)));
         questions.subject().ifPresent(round -> round.forEach(one -> one.expire(now)));
-        // But nobody expects the voters to change long after the change was refused.
+        // A change of voters is dropped instead, because no operator expects it long after its refusal.
         changeRequest.subject().filter(one -> one.expire(now)).ifPresent(_ -> changeRequest.drop());
     }
 
@@ -569,8 +569,9 @@ final class RegistryClient {
             dropOwn(key, stamp);
         }
 
-        /// Names that are missing were freed while this node was told nothing. Or the voters have lost their logs, and
-        /// then the holders must exit. So the voters are asked for the session first.
+        /// Handles names that are missing from a full copy. Either they were freed while this node got no
+        /// updates, or the voters have lost their logs and the holders must exit. So the client first asks
+        /// the voters about its session.
         @Override
         public void complete(Set<Encoded> keys, long stamp) {
             SessionLease holding = lease;

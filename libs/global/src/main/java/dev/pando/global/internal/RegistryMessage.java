@@ -19,7 +19,7 @@ public sealed interface RegistryMessage {
     /// The wire names of these types begin with this. They stay as release 0.1 had them.
     String RELEASED = "dev.pando.global.KeeperMessage$";
 
-    /// Is answered in time, whatever the voters do.
+    /// A request that is answered by its timeout, even if the voters are unavailable.
     interface Asked<R> extends Call<R> {
         /// How long the caller waits.
         Duration patience();
@@ -29,7 +29,7 @@ public sealed interface RegistryMessage {
         }
     }
 
-    /// The patience of a caller, as far as it can be counted in nanoseconds.
+    /// Caps a caller's timeout, so that it can be counted in nanoseconds.
     static Duration limit(Duration timeout) {
         return timeout.compareTo(Node.FOREVER) < 0 ? timeout : Node.FOREVER;
     }
@@ -55,7 +55,7 @@ public sealed interface RegistryMessage {
     @WireName(RELEASED + "Release")
     record Release(Encoded key, Pid pid, Duration patience) implements RegistryMessage, Asked<Released> {}
 
-    /// Frees a key whoever holds it.
+    /// Frees a key, whichever process holds it.
     @WireName(RELEASED + "Free")
     record Free(Encoded key, Duration patience) implements RegistryMessage, Asked<Released> {}
 
@@ -80,11 +80,11 @@ public sealed interface RegistryMessage {
         record Refused(ExitReason reason) implements Found {}
     }
 
-    /// By operators on other nodes, too.
+    /// Operators on other nodes also send this.
     @WireName(RELEASED + "Stand")
     record GetStatus() implements RegistryMessage, Call<GlobalStatus> {}
 
-    /// Tells this node of a change that another node has made for a caller here.
+    /// Applies a change that another node has made for a caller on this node.
     @WireName(RELEASED + "Learn")
     record Learn(Change change) implements RegistryMessage, Call<Boolean> {}
 
@@ -106,7 +106,7 @@ public sealed interface RegistryMessage {
 
     // ---- by voters
 
-    /// What came of a command.
+    /// The result of a command.
     @WireName(RELEASED + "Decided")
     record Decided(long id, Command.Result result) implements RegistryMessage, Cast {}
 
@@ -128,11 +128,11 @@ public sealed interface RegistryMessage {
 
     /// The voter that was asked does not lead.
     ///
-    /// @param leader who does, as far as it knows
+    /// @param leader the leader, as far as that voter knows
     @WireName(RELEASED + "Elsewhere")
     record NotLeader(long id, Optional<NodeName> leader) implements RegistryMessage, Cast {}
 
-    /// What became of a change of voters.
+    /// The outcome of a change of voters.
     ///
     /// @param refused why not, in words
     @WireName(RELEASED + "Changed")
@@ -144,7 +144,7 @@ public sealed interface RegistryMessage {
 
     /// The node that was asked does not vote.
     ///
-    /// @param voters who votes, as far as this node has heard
+    /// @param voters the voters, as far as that node knows
     @WireName(RELEASED + "NoVoter")
     record NoVoter(NodeName node, List<NodeName> voters) implements RegistryMessage, Cast {
         public NoVoter {
@@ -164,7 +164,7 @@ public sealed interface RegistryMessage {
         }
     }
 
-    /// What has changed, and how the voters are doing. Is sent every second, also when nothing has changed.
+    /// An update with the changes and the state of the group. It is sent at least every second.
     @WireName(RELEASED + "News")
     record News(Pid voter, List<Change> changes, GroupState group) implements RegistryMessage, Cast {
         public News {

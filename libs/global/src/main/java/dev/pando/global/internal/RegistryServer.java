@@ -66,7 +66,7 @@ public record RegistryServer(GlobalRegistry registry, RegistryView view)
             case Down down -> client.down(down);
             case Exit exit -> client.exited(exit.from());
             default -> {
-                // Voters that come are found at the next try.
+                // New voters are found at the next attempt.
             }
         }
         return Step.noReply(client);

@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// What one node knows of a registry. The registry's [RegistryClient] writes it, and callers on all threads read it.
+/// One node's view of a registry. The registry's [RegistryClient] writes it, and callers on all threads read it.
 public final class RegistryView {
 
     private final Cluster cluster;
@@ -23,7 +23,7 @@ public final class RegistryView {
     private final AtomicInteger forgotten = new AtomicInteger();
     private final List<Companion> companions = new CopyOnWriteArrayList<>();
 
-    /// Something that is there while the registry runs on this node, such as its meters.
+    /// An object that exists while the registry runs on this node, such as its meters.
     private record Companion(Runnable begin, Runnable end) {}
 
     public RegistryView(Cluster cluster, String name, GlobalConfig config) {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The names that processes of this node hold in one session, and until when they may.
+/// The names that local processes hold in one session, and the expiry of its lease.
 ///
 /// Only the registry's server changes it. The holders check the lease from their own threads.
 final class SessionLease implements Lease {
@@ -21,13 +21,13 @@ final class SessionLease implements Lease {
     private final Node node;
     private final long session;
     private final Map<Encoded, Own> own = new LinkedHashMap<>();
-    /// Of `own`, for all threads.
+    /// The size of `own`, readable by all threads.
     private volatile int size;
     private volatile long endNanos;
 
     /// A name of a process of this node.
     ///
-    /// @param held as what the process holds it
+    /// @param held the key under which the process holds it
     record Own(Pid pid, Object held, Token token) {}
 
     SessionLease(Node node, long session, long endNanos) {
@@ -90,12 +90,12 @@ final class SessionLease implements Lease {
         return size;
     }
 
-    /// Tells the holders that the lease will be over, so that they can stop in order.
+    /// Sends the holders an exit signal before the lease expires, so that they can shut down gracefully.
     void warn() {
         holders().forEach(pid -> node.exit(pid, over()));
     }
 
-    /// Ends the lease now, and whoever still holds a name.
+    /// Ends the lease now, and kills the remaining holders.
     void end() {
         endNanos = node.host().clock().nanos();
         List<Pid> left = holders();

@@ -12,7 +12,7 @@ import java.util.Set;
 /// begins by giving every session a full lease, so no session ends for the voters before its lease ends for the node
 /// (Gray and Cheriton, "Leases", 1989).
 ///
-/// The leader waits for another tenth of the lease, since clocks do not run alike.
+/// The leader waits for another tenth of the lease, since clocks drift.
 final class SessionLeases {
 
     /// The leader waits for this part of a lease in addition.

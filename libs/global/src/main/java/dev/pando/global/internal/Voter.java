@@ -24,7 +24,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Decides who holds which name, together with the other voters, and answers the clients of all nodes.
+/// Decides the holder of each name together with the other voters, and answers the clients of all nodes.
 ///
 /// The voters agree on the order of the clients' commands ([RaftMember]), and each applies them to its own
 /// [GrantBook]. The leader also renews the leases of the clients ([SessionLeases]) and changes the group of voters
@@ -40,7 +40,7 @@ final class Voter {
     /// The voter publishes how the group is after so many ticks, also when nothing has changed.
     private static final int TICKS_PER_BEAT = 4;
 
-    /// The voter logs who is missing when nobody has led for so long.
+    /// The voter logs the missing voters when there has been no leader for this long.
     private static final long NO_LEADER_WARNING_DELAY = Duration.ofSeconds(10).toNanos();
 
     private final RegistryView view;
@@ -197,15 +197,15 @@ final class Voter {
             return;
         }
         if (raft.hasRemoved(message.from())) {
-            // The others have told it nothing any more since they removed it. Its term may be higher, if it has
-            // gone on with others that were removed.
+            // The sender was removed, and has received nothing since. Its term may be higher if it continued with
+            // other removed voters.
             outbox.send(message.from().name(), new VoterMessage.Leave(Integer.MAX_VALUE, message.from()));
             return;
         }
         raft.receive(message.from(), message.frame());
     }
 
-    /// Does what may be due after any message.
+    /// Runs the actions that may be due after any message.
     private void settle() {
         if (raft.isRemoved()) {
             leave();
@@ -241,7 +241,7 @@ final class Voter {
 
     private void join(VoterMessage.Join join) throws IOException {
         if (join.term() < raft.term()) {
-            // The sender leads no more.
+            // The sender is no longer the leader.
             return;
         }
         if (raft.isVoting() && !raft.is(join.voter())) {
@@ -290,7 +290,7 @@ final class Voter {
         try {
             Command.decode(propose.order());
         } catch (WireException e) {
-            // In the log it would stop all voters like this one for good.
+            // In the log, this command would permanently stop all voters of this release.
             Result refused = new Result.NotUnderstood(String.valueOf(e.getMessage()));
             outbox.send(propose.keeper(), new RegistryMessage.Decided(propose.id(), refused));
             return;
@@ -376,7 +376,7 @@ final class Voter {
         raft.replicate(Command.encode(new Command.End(session)), _ -> {});
     }
 
-    /// Logs who is missing when nobody leads.
+    /// Logs the missing voters while there is no leader.
     private void checkLeader() {
         if (raft.leader().isPresent() && !raft.isChanging()) {
             raft.resetElectionBackOff();
@@ -406,9 +406,9 @@ final class Voter {
         return new VoterMessage.VoterState(voters, raft.term(), raft.lastTerm(), raft.lastIndex());
     }
 
-    /// Continues with the voters that an operator has left, and with all that is in the log of this one.
+    /// Continues with the voters that an operator has kept, and with this voter's whole log.
     ///
-    /// @return why not
+    /// @return the reason for a refusal
     private Optional<String> force(VoterMessage.Force force) throws IOException {
         if (!raft.isVoting()) {
             return Optional.of(node.name() + " does not vote");

@@ -25,12 +25,12 @@ import org.slf4j.LoggerFactory;
 ///
 /// A node is added in three steps, so that the majority never has to wait for it:
 ///
-/// 1. It is invited, and answers that it is there.
+/// 1. It is invited, and confirms that it is running.
 /// 2. As a learner it is sent the log, and does not count for the majority yet (Ongaro, "Consensus: Bridging Theory and
 ///    Practice", 4.2.1).
 /// 3. Once it knows the log it votes.
 ///
-/// If this voter stops leading, clients are told to ask its successor.
+/// If this voter stops leading, clients are redirected to its successor.
 final class VoterChanges {
 
     private static final Logger log = LoggerFactory.getLogger(GlobalRegistry.class);
@@ -41,7 +41,7 @@ final class VoterChanges {
     private final VoterOutbox outbox;
     private final QuorumChecks checks;
 
-    /// Nodes that have not answered yet that they are there.
+    /// Invited nodes that have not answered yet.
     private final Map<RaftVoter, Invitation> invitations = new LinkedHashMap<>();
 
     private final Map<RaftVoter, Learner> learners = new LinkedHashMap<>();
@@ -84,7 +84,7 @@ final class VoterChanges {
         } else if (learners.containsKey(member.get())) {
             learners.put(member.get(), new Learner(request, raft.applied()));
         } else {
-            // A former leader has begun to add it, and nobody knows what it has kept since.
+            // A former leader began to add this node, and its log is in an unknown state.
             remove(member.get(), request, () -> change(request));
         }
     }
@@ -116,7 +116,7 @@ final class VoterChanges {
     private void remove(RaftVoter member, VoterMessage.ChangeVoters request, Runnable then) {
         learners.remove(member);
         change(member, Role.NONE, request, () -> {
-            // The others tell it nothing any more.
+            // The removed voter receives no further entries, so notify it directly.
             outbox.send(member.name(), new VoterMessage.Leave(raft.term(), member));
             then.run();
         });
@@ -163,8 +163,7 @@ final class VoterChanges {
         }
     }
 
-    /// Asks the learners whether they know what was agreed on until a moment ago. Asks the voters that a change waits
-    /// for whether they are there.
+    /// Asks the learners whether they have caught up, and pings the voters that a change waits for.
     void tick() {
         checks.tick(now());
         learners.replaceAll((voter, learner) -> {
@@ -194,7 +193,7 @@ final class VoterChanges {
 
     // ---- each step
 
-    /// Changes a member, if those answer who have to agree on the change and on all that comes after it.
+    /// Changes a member, provided that a majority of the resulting voters answers.
     private void change(RaftVoter member, Role role, VoterMessage.ChangeVoters request, Runnable then) {
         Group group = raft.members();
         Set<RaftVoter> next = new LinkedHashSet<>(group.voting());
@@ -227,7 +226,7 @@ final class VoterChanges {
         return node.host().clock().nanos();
     }
 
-    /// This voter does not lead any more: its successor is to be asked again.
+    /// Aborts all changes after a loss of leadership. The clients must ask the next leader.
     void stop() {
         learners.values().forEach(one -> sendNotLeader(one.request()));
         learners.clear();

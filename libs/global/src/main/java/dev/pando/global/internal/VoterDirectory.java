@@ -57,7 +57,7 @@ final class VoterDirectory {
     /// A node that was asked does not vote. If no known voter is left, all nodes of the cluster are asked: the voters
     /// that this node was configured with may have been replaced.
     ///
-    /// @param heard who votes, as far as that node has heard
+    /// @param heard the voters, as far as that node knows
     void remove(NodeName node, List<NodeName> heard) {
         forgetLeader(node);
         List<NodeName> others = (heard.contains(node) ? voters : heard)
@@ -73,7 +73,7 @@ final class VoterDirectory {
         leader = leader.filter(known -> !known.equals(voter));
     }
 
-    /// Who votes, and who of them is not in reach, for logs.
+    /// The voters, and which of them are unreachable, for logs.
     String describe() {
         return voters + "; out of reach: "
                 + voters.stream().filter(voter -> !isInReach(voter)).toList();

@@ -51,7 +51,7 @@ public sealed interface VoterMessage {
     @WireName(RELEASED + "Ready")
     record Ready(RaftVoter voter) implements OneWay {}
 
-    /// Tells a voter that the others have removed it.
+    /// Notifies a voter that it was removed.
     ///
     /// @param term of the leader that says so
     @WireName(RELEASED + "Leave")
@@ -65,7 +65,7 @@ public sealed interface VoterMessage {
     @WireName(RELEASED + "Propose")
     record Propose(Pid keeper, long id, Encoded order) implements OneWay {}
 
-    /// Answer with what is true at some moment after this was sent.
+    /// Asks for a linearizable read.
     @WireName(RELEASED + "Ask")
     record Ask(Pid keeper, long id, List<Question> questions) implements OneWay {
         public Ask {
@@ -74,7 +74,7 @@ public sealed interface VoterMessage {
     }
 
     sealed interface Question {
-        /// Is my session still there, and may it go on for another lease?
+        /// Asks whether a session still exists, and renews its lease.
         @WireName(RELEASED + "Question$Renew")
         record Renew(long session) implements Question {}
 
@@ -82,15 +82,15 @@ public sealed interface VoterMessage {
         record Read(Encoded key) implements Question {}
     }
 
-    /// Add a voter, or take one out.
+    /// Adds or removes a voter.
     @WireName(RELEASED + "Regroup")
     record ChangeVoters(Pid keeper, long id, NodeName voter, boolean add) implements OneWay {}
 
-    /// Tell me all names, once you know as much as I do, and then what changes.
+    /// Asks for all names and then each change, once the voter has caught up with the client.
     ///
-    /// @param subscription which the names will bear, so that the keeper can tell them from those of an earlier
-    ///     one
-    /// @param stamp of the latest token that the keeper has heard of
+    /// @param subscription labels the full copy, so that the client can distinguish it from that of an earlier
+    ///     subscription
+    /// @param stamp of the latest token that the client knows
     @WireName(RELEASED + "Follow")
     record Subscribe(Pid keeper, long subscription, long stamp) implements OneWay {}
 
@@ -104,12 +104,12 @@ public sealed interface VoterMessage {
 
     // ---- by operators
 
-    /// How do you stand?
+    /// Asks for the state of a voter.
     @Requires(Feature.FORCED_REMOVAL_OF_VOTERS)
     @WireName(RELEASED + "Inspect")
     record Inspect() implements VoterMessage, Call<VoterState> {}
 
-    /// What a voter knows when the others may be lost.
+    /// The state of a voter, for recovery after the loss of the majority.
     ///
     /// @param voters all of them; empty when this node does not vote
     /// @param lastTerm of the last entry of its log
@@ -121,9 +121,9 @@ public sealed interface VoterMessage {
         }
     }
 
-    /// Go on with these voters and no others, with what you know.
+    /// Makes a voter continue with exactly these voters and its own log.
     ///
-    /// @param term the highest that any of them has heard of
+    /// @param term the highest term that any of them has seen
     @Requires(Feature.FORCED_REMOVAL_OF_VOTERS)
     @WireName(RELEASED + "Force")
     record Force(List<NodeName> voters, int term) implements VoterMessage, Call<Forced> {
@@ -132,7 +132,7 @@ public sealed interface VoterMessage {
         }
     }
 
-    /// What came of it.
+    /// The outcome of [Force].
     ///
     /// @param refused why not, in words
     @Requires(Feature.FORCED_REMOVAL_OF_VOTERS)

@@ -28,9 +28,9 @@ final class VoterOutbox {
         senders.send(to, message);
     }
 
-    /// Tells a client that this voter cannot decide.
+    /// Notifies a client that this voter is not the leader.
     ///
-    /// @param leader who can, as far as this voter knows
+    /// @param leader the leader, as far as this voter knows
     void sendNotLeader(Pid client, long id, Optional<NodeName> leader) {
         send(client, new RegistryMessage.NotLeader(id, leader.filter(known -> !known.equals(self))));
     }

@@ -37,7 +37,7 @@ public record VoterServer(RegistryView view) implements GenServer<VoterMessage, 
             case Down down -> voter.down(down);
             case Exit exit -> voter.exited(exit.from());
             default -> {
-                // Nodes that come make themselves known.
+                // New nodes announce themselves.
             }
         }
         return Step.noReply(voter);

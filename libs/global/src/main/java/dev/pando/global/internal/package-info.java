@@ -7,22 +7,22 @@
 ///
 /// - [PendingCall]: a call that waits for the voters
 /// - [PendingRequest] and [VoterDirectory]: send a request to the leader, and again until a voter has answered
-/// - [NameFollower]: hears from a voter who holds which name
+/// - [NameFollower]: receives the names from a voter
 /// - [SessionLease]: the names that processes of this node hold, and until when
-/// - [RegistryView] and [GlobalTable]: what callers read without asking the voters
+/// - [RegistryView] and [GlobalTable]: the local copy that callers read
 /// - [LockedTask]: the work of [dev.pando.global.GlobalRegistry#trans]
 ///
 /// On voters:
 ///
-/// - [GrantBook]: who holds which name; a state machine without time and chance
+/// - [GrantBook]: the holder of each name; a deterministic state machine
 /// - [SessionLeases]: until when each node may hold its names
 /// - [VoterChanges] and [QuorumChecks]: add and remove voters
-/// - [NameFeed]: tells the clients all names, and then each change
+/// - [NameFeed]: sends the clients all names, and then each change
 ///
 /// Between them:
 ///
-/// - [RegistryMessage] and [VoterMessage]: what the two servers are told
-/// - [Command]: what the voters agree on, with its results; [Change] and [Holder]: what came of it
+/// - [RegistryMessage] and [VoterMessage]: the messages of the two servers
+/// - [Command]: the entries of the log, with their results; [Change] and [Holder]: their effects
 /// - [AsyncSenders] and [VoterOutbox]: send without waiting for a node that hangs
 ///
 /// The voters' log and their messages to each other are in [dev.pando.global.internal.raft].

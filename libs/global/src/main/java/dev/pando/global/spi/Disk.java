@@ -3,24 +3,24 @@ package dev.pando.global.spi;
 import java.io.Closeable;
 import java.io.IOException;
 
-/// Where one voter keeps its log: one file that grows at its end and is replaced as a whole now and then. A
-/// folder in production, memory with a power switch in simulations.
+/// The storage of one voter's log: an append-only file that is occasionally replaced as a whole. Production uses a
+/// folder, and simulations use memory with simulated power failures.
 ///
 /// Used by one thread at a time.
 public interface Disk extends Closeable {
 
-    /// All there is, from the beginning; empty at first. What was appended and not [#force]d may be missing after
-    /// a crash, or be there in part, and zeros may follow: then all is to be [#replace]d before anything is
-    /// appended.
+    /// Reads the whole content, which is empty at first. After a crash, data that was appended and not [#force]d
+    /// may be missing or partial, and zeros may follow. The caller must then [#replace] the content before it
+    /// appends.
     byte[] read() throws IOException;
 
-    /// Puts bytes behind all others.
+    /// Appends bytes.
     void append(byte[] bytes) throws IOException;
 
-    /// Returns when all that was appended outlives a loss of power.
+    /// Returns when all appended data is durable.
     void force() throws IOException;
 
-    /// Puts other content in the place of all there is, at once: after a crash there is the old one, or the new
-    /// one. It outlives a loss of power when this returns.
+    /// Replaces the content atomically: after a crash there is either the old or the new content. It is durable
+    /// when this returns.
     void replace(byte[] content) throws IOException;
 }

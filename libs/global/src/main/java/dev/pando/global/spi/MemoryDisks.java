@@ -19,7 +19,7 @@ public final class MemoryDisks {
     private final Set<NodeName> broken = new TreeSet<>();
     private final RandomGenerator random;
 
-    /// @param random decides how much is left of what was not forced
+    /// @param random decides how much unsynced data survives
     public MemoryDisks(RandomGenerator random) {
         this.random = random;
     }
@@ -36,7 +36,7 @@ public final class MemoryDisks {
         disks.keySet().removeIf(name -> name.startsWith(voter + "/"));
     }
 
-    /// From now on the disks of a voter take nothing more, or a part of it, until they are repaired.
+    /// Makes later writes to the voter's disks fail, wholly or in part, until they are repaired.
     public void damage(NodeName voter) {
         broken.add(voter);
     }
@@ -57,7 +57,7 @@ public final class MemoryDisks {
             this.voter = voter;
         }
 
-        /// What is left of the rest is not forced by that: it can still be lost the next time.
+        /// Unsynced data that survives is still not synced, and can be lost at the next crash.
         void open() {
             if (open) {
                 cut(forced + random.nextInt(content.size() - forced + 1));

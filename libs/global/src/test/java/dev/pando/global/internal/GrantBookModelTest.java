@@ -81,7 +81,7 @@ class GrantBookModelTest {
             }
         }
 
-        /// As a node that follows the news.
+        /// As a node that follows the updates.
         private void hear(Change change) {
             switch (change) {
                 case Change.Held held -> told.put(held.key(), held.holder());

@@ -163,7 +163,7 @@ final class Api {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // Told below.
+            // Reported below.
         }
         throw new Problem(Problem.BAD_REQUEST, name + ": '" + text + "' is no number from 0 to " + max);
     }
@@ -184,7 +184,7 @@ final class Api {
         return ask(node, asked, question, CALL_TIMEOUT);
     }
 
-    /// What a node says of itself.
+    /// Asks a node about itself.
     static <R> R ask(Node node, NodeName asked, Call<R> question, Duration timeout) throws Problem {
         if (!asked.equals(node.name()) && !node.understands(asked, Feature.CONSOLE)) {
             throw new Problem(
@@ -264,7 +264,7 @@ final class Api {
 
     private record Registries(List<Voting> registries) {}
 
-    /// Asks all nodes, since each knows only how far it is itself.
+    /// Asks all nodes, because each knows only its own progress.
     private Registries voters() {
         Map<NodeName, List<RegistryReport>> told = new LinkedHashMap<>();
         if (!parts.registries().isEmpty()) {

@@ -51,21 +51,21 @@ record ChildRows(Map<String, ChildRow> rows) {
         return before.node().equals(child.owner()) ? before.from() : Optional.of(before.node());
     }
 
-    /// Those that are not as they were before.
+    /// The rows that have changed.
     List<ChildRow> changedSince(ChildRows before) {
         return rows.values().stream()
                 .filter(row -> !row.equals(before.rows.get(row.id())))
                 .toList();
     }
 
-    /// The ids of those that are no more.
+    /// The ids of the children that are gone.
     List<String> goneSince(ChildRows before) {
         return before.rows.keySet().stream().filter(id -> !rows.containsKey(id)).toList();
     }
 
-    /// What has happened to children since then, with one event for all that had the same fate.
+    /// The events of children since an earlier snapshot. Children with the same change share one event.
     ///
-    /// @param after what came before that is known already
+    /// @param after earlier events are known already
     List<Event> eventsSince(ChildRows before, String supervisor, Instant after, Instant now) {
         Map<Event, Integer> counts = new LinkedHashMap<>();
         for (ChildRow row : changedSince(before)) {
@@ -91,7 +91,7 @@ record ChildRows(Map<String, ChildRow> rows) {
     }
 
     private static Event arrival(ChildRow row, String supervisor) {
-        // Those of one second are told as one.
+        // Events within one second are merged.
         Instant time = Instant.ofEpochSecond(row.since().getEpochSecond());
         String move =
                 "a child has moved" + row.from().map(node -> " from " + node).orElse("") + " to " + row.node();

@@ -34,9 +34,9 @@ import java.util.Optional;
 /// The page is then at `http://127.0.0.1:8080/console/`. Run a console on each node: a node without one is shown with
 /// its name only. A node is asked once a second while somebody watches a page, and otherwise every 5 seconds.
 ///
-/// **Who may look:** without [#tokens], programs of this machine, and they can change nothing. With tokens, whoever
-/// shows one, from anywhere; actions need the role [Role#OPERATE]. An address that other machines reach is refused
-/// without tokens.
+/// **Access.** Without [#tokens], only programs on this machine have access, and it is read-only. With tokens, any
+/// client with a valid token has access, and actions need the role [Role#OPERATE]. Without tokens, an address that
+/// other machines can reach is refused.
 ///
 /// The state of a process is shown as its `toString` writes it. A type that holds personal data hides it there, as for
 /// the log.
@@ -104,7 +104,7 @@ public final class Console implements PathHandler, Supervisable {
         return new Console(parts.with(registry), tokens);
     }
 
-    /// Serves whoever shows one of these tokens, and nobody else.
+    /// Serves only clients that present one of these tokens.
     public Console tokens(Tokens<Role> needed) {
         return new Console(parts, needed);
     }

@@ -11,7 +11,7 @@ import java.util.Locale;
 /// @param id later ones have higher ids
 /// @param node where it happened
 /// @param subject what it is about, such as the name of a supervisor
-/// @param text says it to people
+/// @param text a description for people
 /// @param count how many such events this one stands for
 record Event(long id, Instant time, NodeName node, Kind kind, String subject, String text, int count) {
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Tells one client of all that changes, as server-sent events, until it goes.
+/// Streams all changes to one client as server-sent events, until it disconnects.
 ///
 /// @param after the last event of the [Timeline] that the client knows
 record EventStream(Node node, long after) implements PathHandler.Body {

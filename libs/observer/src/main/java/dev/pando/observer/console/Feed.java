@@ -39,8 +39,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Collects what a page shows. Asks all nodes once a second while somebody watches, and otherwise every 5 seconds, for
-/// the history and the timeline.
+/// Collects the data of the page. Polls all nodes once a second while a page is open, and otherwise every 5
+/// seconds for the history and the timeline.
 ///
 /// Nodes are asked in numbered rounds. A new reader starts a round and gets its first snapshot when every node has
 /// answered or timed out, so it never sees a report that is older than its request. The overview changes only with new
@@ -61,7 +61,7 @@ record Feed(Parts parts) implements GenServer<Feed.Message, Feed.State> {
     /// Leaves room for health checks, which may take 800 ms.
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(2);
 
-    /// Whoever watches asks for the next snapshot as soon as there is one, and there is one each second.
+    /// An open page requests a snapshot every second, so this much silence means that no page is open.
     private static final Duration IDLE = Duration.ofSeconds(5);
 
     sealed interface Message {}
@@ -151,7 +151,7 @@ record Feed(Parts parts) implements GenServer<Feed.Message, Feed.State> {
             this.node = parts.node();
             this.clock = node.host().clock();
             this.watchedUntil = clock.now().minus(NodeTable.GONE_RETENTION);
-            // Higher than all before a restart: whoever watches goes on with this one.
+            // Higher than all numbers before a restart, so that an open page continues with this one.
             long first = clock.now().toEpochMilli();
             this.timeline = new Timeline(first);
             this.last = new Snapshot(first, Overview.NONE, Map.of(), List.of());
@@ -183,7 +183,7 @@ record Feed(Parts parts) implements GenServer<Feed.Message, Feed.State> {
             nodes.down(down.node(), down.reason(), clock.now());
             String why = switch (down.reason()) {
                 case UNREACHABLE -> " is lost: it has ended, or does not answer";
-                case LEFT -> " has left the cluster in order";
+                case LEFT -> " has left the cluster gracefully";
                 case DISCONNECTED -> " was disconnected by a program";
                 case RESTARTED -> " was started anew";
                 case RENEWED -> " was out of reach for a moment";

@@ -33,7 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Finds out what a node says of itself.
+/// Collects the facts that a node reports about itself.
 record NodeFacts(Parts parts, HealthChecks checks) {
 
     /// The most processes of a tree.
@@ -231,8 +231,8 @@ record NodeFacts(Parts parts, HealthChecks checks) {
         return new Question.Page(fitting.size(), page);
     }
 
-    /// Whether the text is in the type, in the name, or in the pid. A pid has random letters, so its part has to have a
-    /// dot: whoever looks for `c0` does not mean all processes of a node.
+    /// Whether the text occurs in the type, the name or the pid. A pid has random letters, so it matches only a
+    /// text with a dot. Otherwise a search for `c0` could match all processes of a node.
     private static boolean fits(ProcessRow row, String search) {
         return search.isEmpty()
                 || row.type().toLowerCase(Locale.ROOT).contains(search)

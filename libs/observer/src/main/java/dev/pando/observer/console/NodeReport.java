@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What a node says of itself.
+/// A node's report about itself.
 ///
 /// @param time by its own clock
 /// @param version of Pando; empty if it runs from a folder of classes
@@ -42,7 +42,7 @@ record NodeReport(
         withoutQuorum = List.copyOf(withoutQuorum);
     }
 
-    /// What has gone through the session with another node.
+    /// The counters of the session with another node.
     ///
     /// @param queuedBytes what waits to be sent
     /// @param waiting threads that are held up by that

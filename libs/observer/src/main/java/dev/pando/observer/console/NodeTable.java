@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The nodes of a cluster: those that are there, and those that were there until a while ago. Knows neither processes
-/// nor a clock; confined to one process.
+/// The current and recently departed nodes of a cluster. It has no processes and no clock; confined to one
+/// process.
 final class NodeTable {
 
     /// How long a node stays in the table after it is gone, unless it is expected.
@@ -53,7 +53,7 @@ final class NodeTable {
 
     private final SortedMap<NodeName, Known> nodes = new TreeMap<>();
 
-    /// A node is there. Returns whether that is news.
+    /// Marks a node as up, and returns whether that is a change.
     boolean up(NodeName node, SortedMap<String, String> labels, Instant now) {
         Known known = nodes.get(node);
         boolean changed = known == null || known.state != Overview.State.UP;
@@ -81,7 +81,7 @@ final class NodeTable {
         }
     }
 
-    /// The number of the last crash that a node has told of.
+    /// The number of the last crash that a node has reported.
     long crashes(NodeName node) {
         Known known = nodes.get(node);
         return known == null ? 0 : known.crashes;
@@ -229,7 +229,7 @@ final class NodeTable {
                 fresh.map(_ -> known.load));
     }
 
-    /// What cannot be looked up, on all nodes that have answered.
+    /// The failing discovery lookups of all nodes that have answered.
     List<Overview.Lookup> discovery() {
         List<Overview.Lookup> all = new ArrayList<>();
         nodes.forEach((name, known) -> known.report()

@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Carries out what an operator asks for, and tells everybody who it was.
+/// Carries out an operator's action, and announces it to all consoles with the operator's name.
 final class Operator {
 
     private static final Logger log = LoggerFactory.getLogger(Console.class);
@@ -87,7 +87,7 @@ final class Operator {
                 return read;
             }
         } catch (IOException e) {
-            // Told below, without what was sent.
+            // Reported below, without repeating the request.
         }
         throw new Problem(Problem.BAD_REQUEST, "the body is no JSON object, such as {\"node\":\"node1@localhost\"}");
     }

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// What a console shows of its node.
+/// The components of a node that its console shows.
 ///
 /// @param health the node's checks; empty if the application has given none
 /// @param meters where the figures of the charts are read

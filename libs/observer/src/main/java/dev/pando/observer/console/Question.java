@@ -7,7 +7,7 @@ import dev.pando.core.wire.Requires;
 import java.util.List;
 import java.util.Optional;
 
-/// What a console asks a node about itself. Answered by the node's [Reporter].
+/// A console's request to a node, which the node's [Reporter] answers.
 sealed interface Question {
 
     /// How the node is.

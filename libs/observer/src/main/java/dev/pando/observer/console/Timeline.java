@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The last events of a cluster. Like ones that follow each other fast become one with a count, so that ten thousand
-/// starts do not push out the loss of a node. Knows neither processes nor a clock; confined to one process.
+/// The last events of a cluster. Similar events in quick succession are merged into one with a count, so that ten
+/// thousand starts do not evict the loss of a node. It has no processes and no clock; confined to one process.
 final class Timeline {
 
     static final int LENGTH_MAX = 1_000;
@@ -20,7 +20,7 @@ final class Timeline {
     /// How many events each of the two lesser classes keeps in any case.
     private static final int RESERVE = 200;
 
-    /// How long like events are gathered after one was published. Later ones are events of their own.
+    /// How long similar events are merged after one was published.
     static final Duration PAUSE = Duration.ofSeconds(10);
 
     private record Published(Event event, long nanos) {}

@@ -5,7 +5,7 @@
 /// - `Feed` asks all nodes, and makes a `Snapshot` of what they say. It keeps `NodeTable`,
 ///   `ChildRows`, `History` and `Timeline`, which know neither processes nor HTTP. `Load` computes the charts' values,
 ///   and `Diagnosis` the list of problems.
-/// - `Api` answers HTTP requests, `EventStream` those for live news, and `Operator` carries out actions, with
+/// - `Api` answers HTTP requests, `EventStream` streams live updates, and `Operator` carries out actions, with
 ///   `Draining`.
 @NullMarked
 package dev.pando.observer.console;

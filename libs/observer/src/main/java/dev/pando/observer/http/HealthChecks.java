@@ -175,7 +175,7 @@ public final class HealthChecks implements MeterBinder {
         return all;
     }
 
-    /// Makes the node unready as soon as the JVM is told to end, before any process is stopped.
+    /// Makes the node unready as soon as the JVM begins to shut down, before any process is stopped.
     ///
     /// @return ends that
     Runnable watchShutdown() {

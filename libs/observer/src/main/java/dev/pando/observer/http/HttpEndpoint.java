@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells Kubernetes, a load balancer or an operator by HTTP whether a node is alive and ready.
+/// Serves liveness and readiness probes over HTTP, for Kubernetes, a load balancer or an operator.
 ///
 /// ```java
 /// HttpEndpoint http = HttpEndpoint.of(node, new InetSocketAddress("0.0.0.0", 8080))
@@ -46,13 +46,15 @@ import org.slf4j.LoggerFactory;
 /// | `/live` | the node's processes run | they do not answer, or the node is closed: restart the program |
 /// | `/ready` | all checks hold | one line for each check that does not, or the program is told to end |
 ///
-/// `/live` says nothing of other nodes, so a partition restarts nobody. There is no TLS and no password: anyone who
-/// reaches the port can read these answers. [#serve] adds more, such as the console, which asks for a token itself.
+/// `/live` says nothing of other nodes, so a partition causes no restarts. There is no TLS and no password: anyone
+/// who reaches the port can read these answers. [#serve] adds more, such as the console, which asks for a token
+/// itself.
 public final class HttpEndpoint implements Supervisable {
 
     private static final Name NAME = new Name("pando.http");
 
-    /// For one request, from its first byte to the last one of the answer. Whoever is slower is disconnected.
+    /// The timeout for one request, from its first byte to the last byte of the answer. A slower client is
+    /// disconnected.
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     private static final List<String> PROBES = List.of("/live", "/ready");
@@ -95,7 +97,7 @@ public final class HttpEndpoint implements Supervisable {
 
     /// Adds a condition for `/ready`.
     ///
-    /// @param name begins the line that tells of a problem
+    /// @param name begins the line that reports a problem
     /// @throws IllegalArgumentException when there is a check of this name
     public HttpEndpoint check(String name, ReadinessCheck check) {
         return new HttpEndpoint(node, address, checks.check(name, check), handlers);

@@ -65,7 +65,7 @@ public final class Metrics implements PathHandler {
 
     private enum Nobody {}
 
-    /// The same meters for whoever shows one of these tokens, whatever its role, and for nobody else.
+    /// The same meters, served only to clients that present one of these tokens, of any role.
     public Metrics tokens(Tokens<?> needed) {
         return new Metrics(registry, needed);
     }

@@ -10,13 +10,13 @@ import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.Set;
 
-/// Finds out where somebody listens, by connecting to all places at once and saying nothing.
+/// Finds the endpoints that have a listener, by connecting to all of them at once and sending nothing.
 final class OpenPorts {
 
     /// How long nothing happens until no more answers are expected.
     private static final int QUIET_MILLIS = 300;
 
-    /// Those of the places that accept a connection and keep it. A proxy may accept one for somebody who is gone, and
+    /// The endpoints that accept a connection and keep it open. A proxy may accept one for a dead backend, but
     /// closes it soon.
     static List<Endpoint> among(List<Endpoint> places) throws IOException {
         try (Selector selector = Selector.open()) {

@@ -101,7 +101,8 @@ public interface PathHandler {
     @FunctionalInterface
     interface Body {
 
-        /// Writes all of it. One that tells news flushes after each, and returns when the client or the node is gone.
+        /// Writes the whole body. A streaming body flushes after each event, and returns when the client or the
+        /// node is gone.
         void writeTo(OutputStream out) throws IOException;
 
         /// How many bytes there are; empty for one that goes on for as long as the client listens.

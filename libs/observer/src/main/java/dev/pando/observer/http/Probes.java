@@ -95,8 +95,8 @@ public final class Probes {
 
     // ---- readiness
 
-    /// Why the node should get no requests, with a line for each check that does not hold; empty when it is ready.
-    /// Says so, too, as soon as the machine has told the program to end. Answers within 800 ms.
+    /// Why the node should get no requests, with a line for each failing check; empty if it is ready. The node is
+    /// also unready as soon as the JVM begins to shut down. Answers within 800 ms.
     public Optional<String> notReady() throws InterruptedException {
         List<String> problems = health.problems().stream()
                 .filter(problem -> problem.severity() == HealthProblem.Severity.CRITICAL)

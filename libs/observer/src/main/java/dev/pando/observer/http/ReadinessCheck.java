@@ -34,13 +34,14 @@ public interface ReadinessCheck {
         };
     }
 
-    /// Holds once the node has met the nodes that its topologies find, and from then on, whoever is lost later.
+    /// Holds once the node has connected to the nodes that its topologies find. It keeps holding if nodes are lost
+    /// later.
     ///
-    /// Each topology needs one answer. Each place in the answer has to be connected, or three attempts in a row to
-    /// connect to it have failed. So the first nodes of a new cluster become ready, too.
+    /// Each topology needs one successful lookup. Each endpoint in the result must be connected, or must have
+    /// failed three connection attempts in a row. So the first nodes of a new cluster become ready, too.
     ///
-    /// A node that is connected to nobody is not ready while somebody listens at such a place: its cookie, cluster
-    /// name or TLS differs from theirs.
+    /// A node without any connection is not ready while one of those endpoints has a listener. Its cookie, cluster
+    /// name or TLS settings then differ from that node's.
     static ReadinessCheck joined(Topologies topologies) {
         return new JoinedCheck(topologies);
     }

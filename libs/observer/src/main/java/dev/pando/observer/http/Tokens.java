@@ -18,7 +18,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// The bearer tokens that clients of an HTTP server show. Only their hashes are kept, so none can get into a log.
+/// The bearer tokens that clients of an HTTP server present. Only their hashes are kept, so none can get into a
+/// log.
 ///
 /// A file of tokens has a line for each: a role, the client's name and the token. Lines that begin with `#` are
 /// comments.
@@ -53,13 +54,13 @@ public final class Tokens<R extends Enum<R>> {
             "CF-Connecting-IP",
             "X-Envoy-External-Address");
 
-    /// The name of whoever sends a request from this machine, and shows no token.
+    /// The client name for a request from this machine without a token.
     private static final String NEIGHBOUR = "somebody on this machine";
 
     private final List<Entry<R>> entries;
     private final boolean needed;
 
-    /// Who has sent a request.
+    /// The sender of a request.
     public record Client<R>(String name, R role) {}
 
     private record Entry<R>(Client<R> client, String hash) {}
@@ -69,7 +70,7 @@ public final class Tokens<R extends Enum<R>> {
         this.needed = needed;
     }
 
-    /// Nobody needs a token.
+    /// No token is required.
     public static <R extends Enum<R>> Tokens<R> none() {
         return new Tokens<>(List.of(), false);
     }
@@ -139,7 +140,7 @@ public final class Tokens<R extends Enum<R>> {
 
     /// The same tokens for another server, which has other roles.
     ///
-    /// @param role what the holder of a token is there; empty for one who may do nothing
+    /// @param role maps a role to the other server's role; empty to deny access
     public <S extends Enum<S>> Tokens<S> map(Function<R, Optional<S>> role) {
         List<Entry<S>> mapped = new ArrayList<>();
         for (Entry<R> entry : entries) {
@@ -161,10 +162,10 @@ public final class Tokens<R extends Enum<R>> {
         }
     }
 
-    /// Who has sent a request; empty for somebody who may do nothing here. If no token is needed, that is everybody but
-    /// the programs of this machine.
+    /// The sender of a request; empty if it has no access. If no token is required, only programs on this machine
+    /// have access.
     ///
-    /// @param neighbour what these may do then
+    /// @param neighbour the role of those local programs
     public Optional<Client<R>> sender(PathHandler.Request request, R neighbour) {
         if (needed) {
             return request.header("Authorization").flatMap(this::client);
@@ -191,12 +192,12 @@ public final class Tokens<R extends Enum<R>> {
         return PROXY_HEADERS.stream().anyMatch(hasHeader);
     }
 
-    /// Whether a client has to show one.
+    /// Whether clients must present a token.
     public boolean areNeeded() {
         return needed;
     }
 
-    /// Whose token a request shows, if it shows a valid one.
+    /// The client whose token a request presents, if the token is valid.
     ///
     /// @param authorization the header `Authorization`: `Bearer TOKEN`
     public Optional<Client<R>> client(String authorization) {
@@ -205,7 +206,7 @@ public final class Tokens<R extends Enum<R>> {
                 : Optional.empty();
     }
 
-    /// Takes the same time for each token that is shown, whatever it has in common with a valid one.
+    /// Compares in constant time, however much of the token matches.
     private Optional<Client<R>> holder(String token) {
         byte[] shown = hash(token).getBytes(StandardCharsets.US_ASCII);
         Optional<Client<R>> found = Optional.empty();
@@ -217,8 +218,8 @@ public final class Tokens<R extends Enum<R>> {
         return found;
     }
 
-    /// Whether a request was sent to this machine by the name of its loopback address. A server without tokens answers
-    /// no other: a web page that somebody here has open may have its own host's name lead here.
+    /// Whether a request addresses this machine by a loopback name. A server without tokens answers no other
+    /// request, to prevent DNS rebinding.
     ///
     /// @param authority the header `Host`
     public static boolean isLoopback(String authority) {

@@ -211,13 +211,13 @@ final class HttpEndpointTest {
                 ended.countDown();
             }
         };
-        start(http -> http.serve("/news", _ -> new PathHandler.Answer(200, new TreeMap<>(), events)));
+        start(http -> http.serve("/events", _ -> new PathHandler.Answer(200, new TreeMap<>(), events)));
 
         try (Socket socket = new Socket()) {
             socket.connect(address, LIMIT_MILLIS);
             socket.setSoTimeout(LIMIT_MILLIS);
             socket.getOutputStream()
-                    .write("GET /news HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                    .write("GET /events HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             BufferedReader lines =
                     new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
             assertThat(lines.lines().anyMatch("first"::equals)).isTrue();

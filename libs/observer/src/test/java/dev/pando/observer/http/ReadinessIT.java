@@ -38,9 +38,9 @@ final class ReadinessIT {
     @Test
     void aNodeWithAnotherCookieThanTheOthersIsNotReady() throws Exception {
         try (Node first = Node.start("first");
-                Node stranger = Node.start("stranger")) {
+                Node outsider = Node.start("outsider")) {
             start(first, ports.getFirst());
-            ReadinessCheck joined = start(stranger, ports.getLast());
+            ReadinessCheck joined = start(outsider, ports.getLast());
 
             String alone = "this node is alone, though somebody listens at 127.0.0.1:" + ports.getFirst();
             long until = System.nanoTime() + DEADLINE.toNanos();

@@ -16,7 +16,7 @@ final class Pkcs8 {
     private Pkcs8() {}
 
     /// @param key in PKCS#1 (RSA) or SEC1 (EC), which hold the key's numbers and do not say of which kind it is
-    /// @param half the other half of the pair, which does
+    /// @param half the public key, which does name the algorithm
     static byte[] of(byte[] key, PublicKey half) {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         content.writeBytes(VERSION);
@@ -56,7 +56,7 @@ final class Pkcs8 {
         if (content.length <= SHORT_MAX) {
             out.write(content.length);
         } else {
-            // Always in four bytes would be BER, which the JDK refuses.
+            // Use the shortest encoding of the length. A fixed four bytes would be BER, which the JDK refuses.
             int bytes = (Integer.SIZE - Integer.numberOfLeadingZeros(content.length) + Byte.SIZE - 1) / Byte.SIZE;
             out.write(SHORT_MAX + 1 + bytes);
             for (int i = bytes - 1; i >= 0; i--) {

@@ -64,7 +64,8 @@ public final class TlsContext {
             identity.checkSigned(verifier.jdk(), trust);
             SSLContext context = SSLContext.getInstance(PROTOCOL);
             context.init(keys.getKeyManagers(), new TrustManager[] {verifier}, null);
-            // In seconds, and 0 has no end. Whoever resumes a session shows no certificate: it may have expired since.
+            // Limits session resumption, which presents no certificate, although that may have expired since. The
+            // unit is seconds, and 0 means unlimited.
             context.getServerSessionContext().setSessionTimeout(1);
             context.getClientSessionContext().setSessionTimeout(1);
             return new Loaded(context, identity);
@@ -115,7 +116,7 @@ public final class TlsContext {
         return socket;
     }
 
-    /// What a failure on a connection means to this node.
+    /// Explains a connection failure to this node's operator.
     public TlsFailure explain(IOException failure) {
         return TlsFailure.of(failure, files.value().identity());
     }

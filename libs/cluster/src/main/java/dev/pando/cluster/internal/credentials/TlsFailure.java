@@ -5,9 +5,10 @@ import java.security.cert.CertificateException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Why there is no TLS connection, in words for an operator, who knows the other node as `it`.
+/// Explains a failed TLS connection to an operator. The texts call the other node `it`.
 ///
-/// @param isCertain whether it stays so until somebody does something. Otherwise the other side may as well have ended
+/// @param isCertain whether the failure is permanent until an operator acts. Otherwise the other side may simply
+///     have shut down
 public record TlsFailure(String text, boolean isCertain) {
 
     /// How to give a node a certificate: in a program, and on the command line.
@@ -17,7 +18,7 @@ public record TlsFailure(String text, boolean isCertain) {
             "it speaks no TLS, and this node does; give it a certificate (" + SETTINGS + ")";
     private static final Pattern ALERT = Pattern.compile("Received fatal alert: (\\w+)");
 
-    /// What a node without TLS answers to one that has it: a fatal alert, which no node sends for another reason.
+    /// The reply of a node without TLS to a TLS client: a fatal alert that no node sends for any other reason.
     public static byte[] alertOfPlainNode() {
         return new byte[] {21, 3, 3, 0, 2, 2, 49};
     }

@@ -28,7 +28,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Reads keys and certificates. What it throws names the option, the file and what to do, and never holds a secret.
+/// Reads keys and certificates. Its exceptions name the option, the file and the remedy, and never contain a
+/// secret.
 final class TlsFiles {
 
     private static final String KEY_OPTION = "tls.key";

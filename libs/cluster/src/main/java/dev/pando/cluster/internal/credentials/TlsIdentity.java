@@ -24,7 +24,7 @@ record TlsIdentity(String option, Path file, List<X509Certificate> chain, Privat
 
     private static final List<String> KINDS = List.of("RSA", "EC", "EdDSA");
 
-    /// Those who may sign nodes.
+    /// The trusted CAs.
     record Trust(String option, Path file, List<X509Certificate> certificates) {
 
         /// Without those that are not valid now. While a CA is replaced, the file holds both, and the old one may end.
@@ -68,7 +68,7 @@ record TlsIdentity(String option, Path file, List<X509Certificate> chain, Privat
         return chain.getFirst();
     }
 
-    /// Whether less than a tenth of its time is left. Whoever renews certificates by themselves does it before.
+    /// Whether less than a tenth of its lifetime is left. Automatic renewal happens earlier than that.
     boolean endsSoon(Instant now) {
         Instant end = certificate().getNotAfter().toInstant();
         Duration valid = Duration.between(certificate().getNotBefore().toInstant(), end);
@@ -87,7 +87,7 @@ record TlsIdentity(String option, Path file, List<X509Certificate> chain, Privat
                 + certificate().getNotAfter().toInstant();
     }
 
-    /// @throws IllegalStateException when the other nodes would not believe this one
+    /// @throws IllegalStateException if the other nodes would not trust this certificate
     void checkSigned(X509TrustManager trusted, Trust trust) {
         X509Certificate[] shown = chain.toArray(X509Certificate[]::new);
         String keyType = key.getAlgorithm();

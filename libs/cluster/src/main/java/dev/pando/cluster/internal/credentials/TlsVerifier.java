@@ -13,7 +13,8 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.security.auth.x500.X500Principal;
 
-/// Checks the certificates of other nodes as the JDK does, and says of a bad one whose it is and what to do.
+/// Checks the certificates of other nodes as the JDK does. For a bad one, the error names its subject and the
+/// remedy.
 final class TlsVerifier extends X509ExtendedTrustManager {
 
     private final X509ExtendedTrustManager jdk;

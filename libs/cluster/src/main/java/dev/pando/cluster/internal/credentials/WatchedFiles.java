@@ -29,7 +29,7 @@ public final class WatchedFiles<T> {
     public WatchedFiles(List<Path> files, Supplier<T> reader) {
         this.files = List.copyOf(files);
         this.reader = reader;
-        // Taken first: what changes while the value is read is found at the next look.
+        // Read the contents first, so that the next check detects a change during the parsing.
         contents = contents(files);
         value = reader.get();
     }
@@ -55,7 +55,7 @@ public final class WatchedFiles<T> {
         try {
             value = reader.get();
         } catch (RuntimeException e) {
-            // Files may be replaced one after the other. Whoever does that should not be warned in the midst of it.
+            // Files may be replaced one at a time, so do not warn in the middle of a rotation.
             if (!changed) {
                 warn(String.valueOf(e.getMessage()));
             }

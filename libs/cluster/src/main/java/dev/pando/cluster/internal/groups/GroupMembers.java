@@ -11,8 +11,7 @@ import java.util.RandomAccess;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The members of one group on all nodes, node by node; never changes. What a reader of the group is given: taking
-/// it copies nothing.
+/// The members of one group on all nodes, ordered by node. Immutable, so readers get it without a copy.
 public final class GroupMembers extends AbstractList<Pid> implements RandomAccess {
 
     private static final Comparator<NodeMembers> BY_NODE = Comparator.comparing(NodeMembers::node);
@@ -28,9 +27,9 @@ public final class GroupMembers extends AbstractList<Pid> implements RandomAcces
         this.size = size;
     }
 
-    /// Nobody.
+    /// An empty group.
     ///
-    /// @param number tells which of two groups this node has known for longer
+    /// @param number orders groups by when this node learned of them
     static GroupMembers none(long number) {
         return new GroupMembers(number, List.of(), 0);
     }

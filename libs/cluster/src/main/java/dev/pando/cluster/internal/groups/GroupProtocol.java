@@ -3,16 +3,16 @@ package dev.pando.cluster.internal.groups;
 import dev.pando.core.Cast;
 import dev.pando.core.NodeName;
 
-/// What the server of a scope of groups is told: by its namesakes, by its table, and by itself.
+/// The messages of a scope's server: from its peers, its table and its own timers.
 public sealed interface GroupProtocol
         permits GroupProtocol.Changed, GroupProtocol.Flush, GroupProtocol.Overdue, GroupSync {
 
     /// Members on this node have come or gone.
     record Changed() implements GroupProtocol, Cast {}
 
-    /// Time to tell the peers of it.
+    /// Timer: send the pending changes to the peers.
     record Flush() implements GroupProtocol, Cast {}
 
-    /// A node whose server has failed has had its time to start another one.
+    /// Timer: a node whose server failed has not started another one in time.
     record Overdue(NodeName node, long since) implements GroupProtocol, Cast {}
 }

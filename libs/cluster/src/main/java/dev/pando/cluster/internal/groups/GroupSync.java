@@ -6,12 +6,12 @@ import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireName;
 import java.util.List;
 
-/// What the servers of one scope on different nodes tell each other.
+/// The replication messages between the servers of one scope.
 public sealed interface GroupSync extends GroupProtocol, Cast {
 
     Pid server();
 
-    /// Here I am; answered by an introduction in return, unless that has been done, and a full copy.
+    /// Introduces the sender. The receiver introduces itself too, unless it has already, and sends a full copy.
     @WireName("dev.pando.cluster.GroupSync$Introduction")
     record Introduction(Pid server) implements GroupSync {}
 
@@ -19,7 +19,7 @@ public sealed interface GroupSync extends GroupProtocol, Cast {
     @WireName("dev.pando.cluster.GroupSync$News")
     record News(Pid server, List<Change> changes) implements GroupSync {}
 
-    /// Ends the full copy: the sender has told all there was. What the receiver knew before is void.
+    /// Ends the full copy, which replaces everything that the receiver knew about the sender's node.
     @WireName("dev.pando.cluster.GroupSync$Told")
     record Told(Pid server) implements GroupSync {}
 

@@ -19,11 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Keeps the table of a scope in step with those of other nodes: tells its namesakes of the members on its own
-/// node, and takes over what they tell of theirs. Lives in the server's process.
+/// Replicates the table of a scope: sends the local members to the peers, and applies their updates. Confined to
+/// the server's process.
 ///
-/// What is known of a node ends with the session, or with an orderly stop of its scope. When its server has
-/// failed, the members are still there, so they stay listed until the next server has told all, for a time.
+/// The members of a node are dropped when its session ends or its scope shuts down gracefully. If only its server
+/// has crashed, the members are still alive. They stay listed for a limited time, until the next server has sent a
+/// full copy.
 public final class GroupSynchronizer {
 
     private static final Duration FLUSH_INTERVAL = Duration.ofMillis(5);
@@ -34,9 +35,9 @@ public final class GroupSynchronizer {
     private final GroupTable table;
     private final GroupTable.Writer writer;
     private final Namesakes<GroupSync.Introduction> peers;
-    /// Of nodes that are telling all: what they have told so far.
+    /// The full copies that are still being received, by node.
     private final Map<NodeName, Map<Object, NodeMembers>> copies = new LinkedHashMap<>();
-    /// Nodes whose members are listed though no server speaks for them, and since when.
+    /// The nodes whose members are listed although they have no server, and since when.
     private final Map<NodeName, Long> orphaned = new LinkedHashMap<>();
 
     private long orphanings;
@@ -48,7 +49,7 @@ public final class GroupSynchronizer {
         this.peers = new Namesakes<>(cluster, server, () -> new GroupSync.Introduction(Self.pid()));
     }
 
-    /// Goes on with what an earlier server has left.
+    /// Continues with the table that an earlier server has left.
     public void start() {
         List<NodeName> there = peers.start();
         for (NodeName owner : table.nodes()) {
@@ -60,7 +61,7 @@ public final class GroupSynchronizer {
         }
     }
 
-    /// Leaves the members on this node to the next server, and after a failure all others, too.
+    /// Keeps the local members for the next server. After a crash it keeps the remote members, too.
     public void stop(ExitReason reason) {
         if (!reason.abnormal()) {
             writer.close();
@@ -83,7 +84,7 @@ public final class GroupSynchronizer {
         }
     }
 
-    /// What follows each other in one group goes together.
+    /// Combines consecutive events of one group into one change.
     private static List<GroupSync.Change> changes(List<GroupTable.Event> events) {
         List<GroupSync.Change> changes = new ArrayList<>();
         int from = 0;
@@ -110,7 +111,7 @@ public final class GroupSynchronizer {
             case GroupSync.News(Pid server, var changes)
             when peers.knows(server) -> changes.forEach(change -> heard(server, change));
             case GroupSync.Told(Pid server) when peers.knows(server) -> told(server.node());
-            // From before or after its time: a full copy has told the same, or will.
+            // The sender is not a current peer. A full copy has covered this update, or will.
             case GroupSync.News _, GroupSync.Told _ -> {}
         }
     }

@@ -22,17 +22,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/// What one node knows of the groups of a scope, who is told of its changes, and what other nodes have not been
-/// told yet. Outlives the scope's server.
+/// One node's replica of the groups of a scope, with its monitors and the changes that are not replicated yet. It
+/// outlives the scope's server.
 ///
-/// Readers take what there is, without waiting. Changes, and the notices of them, are made under the table's lock, so
-/// that a snapshot and the notices after it fit together; nothing is waited for under it. The members on this node
-/// come and go in the threads of those who ask for it, and in that of a member that ends, before anybody is told of its
-/// end.
+/// Readers never block. Changes and their notices happen under the table's lock, so a snapshot and the later
+/// notices are consistent. No thread waits while it holds that lock. Local members join and leave on the caller's
+/// thread. An exiting member leaves on its own thread, before its links and monitors are notified.
 ///
-/// All else is changed by the scope's server, which holds the [Writer]. The code of a killed server may go on for a
-/// moment beside its successor, so only the last writer counts. The locks of processes are taken under the table's, and
-/// never the other way round.
+/// The scope's server makes all other changes, through the [Writer]. A killed server may run briefly beside its
+/// successor, so only the latest writer is valid. Lock order: the table's lock comes before the lock of a process.
 public final class GroupTable {
 
     private static final GroupMembers NOBODY = GroupMembers.none(0);
@@ -56,17 +54,17 @@ public final class GroupTable {
     /// A member on this node: what it was granted, and how often it is in which group.
     private record LocalMember(Token token, Map<Object, Integer> joined) {}
 
-    /// One membership on this node has come or gone; of what a process that has joined twice has two of.
+    /// One local membership has begun or ended. A process that has joined twice has two memberships.
     record Event(Object group, boolean joins, Pid pid) {
         boolean goesWith(Event next) {
             return joins == next.joins && group.equals(next.group);
         }
     }
 
-    /// What other nodes have not been told yet, and what one that comes has to be told instead.
+    /// The pending deltas for existing peers, and the full state for a new peer.
     record Snapshot(List<Event> untold, List<Event> whole) {}
 
-    /// @param server is sent [GroupProtocol.Changed] when there is something to tell
+    /// @param server is sent [GroupProtocol.Changed] when there are changes to replicate
     public GroupTable(Node node, Name server) {
         this.node = node;
         this.server = server;
@@ -74,7 +72,7 @@ public final class GroupTable {
 
     // ---- what is read
 
-    /// Nobody for a group that is not known.
+    /// Empty for an unknown group.
     public GroupMembers members(Object group) {
         GroupMembers known = groups.get(group);
         return known == null ? NOBODY : known;
@@ -84,12 +82,12 @@ public final class GroupTable {
         return groups.containsKey(group);
     }
 
-    /// Those that have members, in the order in which this node got to know them.
+    /// The groups that have members, in the order in which this node learned of them.
     public List<Object> groups() {
         return inOrder().map(Map.Entry::getKey).toList();
     }
 
-    /// Those that have members on a node.
+    /// The groups that have members on a node.
     public List<Object> groups(NodeName owner) {
         return inOrder()
                 .filter(entry -> !entry.getValue().on(owner).isEmpty())
@@ -104,7 +102,7 @@ public final class GroupTable {
 
     // ---- who is told
 
-    /// Has a process of this node told of every change from now on, and returns the members there are.
+    /// Notifies a local process of every later change, and returns the current members.
     ///
     /// @return the members of each group, or of the one asked for, should it have any
     public synchronized Map<Object, List<Pid>> watch(Ref ref, Pid watcher, Token token, Optional<Object> group) {
@@ -125,7 +123,7 @@ public final class GroupTable {
 
     /// No notice is sent after this.
     ///
-    /// @return the token it was made with; empty when it is gone already, or another process is told
+    /// @return the token of the watch; empty if it is gone already, or belongs to another process
     public synchronized Optional<Token> unwatch(Ref ref, Pid watcher) {
         Watch watch = watches.get(ref);
         if (watch == null || !watch.watcher().equals(watcher)) {
@@ -233,7 +231,8 @@ public final class GroupTable {
         }
     }
 
-    /// While there is no server there is nothing to note: the next one will tell all.
+    /// Records a change for replication. Without a server that is unnecessary, because the next one sends a full
+    /// copy.
     private void tellLater(Object group, boolean joins, List<Pid> pids) {
         if (node.whereis(server).isEmpty()) {
             return;
@@ -246,16 +245,15 @@ public final class GroupTable {
 
     // ---- what the server changes
 
-    /// Gives a server that starts the right to write, and takes it from those before. It will tell all, so
-    /// nothing is left to tell.
+    /// Makes a starting server the only writer. It will send a full copy, so the pending deltas are dropped.
     synchronized Writer take() {
         running = true;
         untold.clear();
         return new Writer(++writers);
     }
 
-    /// The right to change what is known of other nodes, and to tell them of this one. Each method ends a server
-    /// that has lost it.
+    /// The right to change the remote members and to replicate the local ones. Each method ends a server that has
+    /// lost this right.
     final class Writer {
         private final long number;
 
@@ -273,7 +271,7 @@ public final class GroupTable {
             write(() -> remove(group, pids));
         }
 
-        /// Puts what a node has told in place of all that was known of it.
+        /// Replaces all members of a node by its full copy.
         void replace(NodeName owner, Map<Object, NodeMembers> whole) {
             write(() -> {
                 Set<Object> touched = new LinkedHashSet<>(groups(owner));
@@ -292,7 +290,7 @@ public final class GroupTable {
             replace(owner, new LinkedHashMap<>());
         }
 
-        /// Forgets all members on other nodes; nobody joins any more until the next server starts.
+        /// Forgets all remote members, and refuses joins until the next server starts.
         void close() {
             write(() -> {
                 nodes().stream().filter(owner -> !owner.equals(node.name())).forEach(this::drop);
@@ -300,7 +298,7 @@ public final class GroupTable {
             });
         }
 
-        /// What is to be told to those who know all that came before.
+        /// Removes and returns the deltas that are not replicated yet.
         List<Event> takeUntold() {
             synchronized (GroupTable.this) {
                 check();
@@ -310,7 +308,7 @@ public final class GroupTable {
             }
         }
 
-        /// The same, and all that there is, at one moment.
+        /// Takes the pending deltas and the full state atomically.
         Snapshot snapshot() {
             synchronized (GroupTable.this) {
                 return new Snapshot(takeUntold(), all());

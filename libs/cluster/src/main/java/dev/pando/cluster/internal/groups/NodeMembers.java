@@ -10,8 +10,8 @@ import java.util.function.ObjIntConsumer;
 /// starts. Never changes.
 ///
 /// A tree by the bits of the pids' serials, most significant first (Okasaki and Gill, "Fast Mergeable Integer
-/// Maps", 1998). A change makes the nodes of one path anew and shares all others; a path is as long as the
-/// logarithm of the size where serials lie close together, and never longer than 64.
+/// Maps", 1998). A change copies the nodes of one path and shares all others; a path is as long as the logarithm
+/// of the size where serials lie close together, and never longer than 64.
 record NodeMembers(NodeName node, Tree tree) {
 
     sealed interface Tree {

@@ -5,7 +5,7 @@
 ///
 /// - **Members**: `GroupMembers` are those of one group on all nodes, `NodeMembers` those on one node. Both are
 ///   immutable.
-/// - **Replication**: `GroupSynchronizer` tells other nodes of changes and applies theirs, with the messages of
+/// - **Replication**: `GroupSynchronizer` sends changes to other nodes and applies theirs, with the messages of
 ///   `GroupSync`. `GroupProtocol` is all that the server of a scope receives.
 @NullMarked
 package dev.pando.cluster.internal.groups;

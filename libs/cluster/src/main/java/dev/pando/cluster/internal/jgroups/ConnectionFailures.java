@@ -9,10 +9,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// Logs why this node is not in one cluster with another: once for each reason, though it tries all the time.
+/// Logs why this node cannot form a cluster with another one. Each reason is logged once, although the attempts
+/// continue.
 public final class ConnectionFailures {
 
-    /// How often something has to happen that may also happen by accident, such as a connection that ends early.
+    /// How often a failure that may be accidental, such as an early close, must occur before it is logged.
     static final int OFTEN = 3;
 
     public static final String ANOTHER_COOKIE = "it has another cookie; give both nodes the same one";
@@ -31,13 +32,13 @@ public final class ConnectionFailures {
     private record Reason(String peer, String why) {}
 
     /// @param self where this node listens
-    /// @param wanted whether a node is one of those that this one was told to look for
+    /// @param wanted whether a node is one of this node's configured hosts
     ConnectionFailures(String self, Predicate<Object> wanted) {
         this.self = self;
         this.wanted = wanted;
     }
 
-    /// Another node cannot be connected to, for a reason that stays until somebody does something.
+    /// Logs a failure that lasts until an operator acts.
     void refused(Object peer, String why) {
         refused(peer, why, 1);
     }
@@ -54,14 +55,14 @@ public final class ConnectionFailures {
     }
 
     private void log(Level level, Object peer, String why, int times) {
-        // A stranger may have written some of it.
+        // A non-member may have written part of the text.
         String printable = why.substring(0, Math.min(why.length(), TEXT_MAX)).replaceAll("\\p{Cntrl}", "?");
         if (isDue(new Reason(String.valueOf(peer), printable), times)) {
             log.atLevel(level).log("{} forms no cluster with {}: {}. It goes on trying", self, peer, printable);
         }
     }
 
-    /// What strangers cause is at most one line a second.
+    /// Limits the lines that non-members can cause to one a second.
     private synchronized boolean isDue(Reason reason, int times) {
         int before = reasons.getOrDefault(reason, 0);
         long now = System.nanoTime();
@@ -79,12 +80,12 @@ public final class ConnectionFailures {
         return true;
     }
 
-    /// Whether there was no reason yet why others are not in one cluster with this node.
+    /// Whether no failure has been recorded yet.
     synchronized boolean isQuiet() {
         return reasons.isEmpty();
     }
 
-    /// These are in one cluster with this node, so what is said of them from now on is new.
+    /// Forgets the failures of nodes that have joined, so that later ones are logged again.
     synchronized void joined(Collection<?> peers) {
         if (!reasons.isEmpty()) {
             peers.forEach(

@@ -16,15 +16,16 @@ import org.jgroups.protocols.pbcast.JoinRsp;
 import org.jgroups.util.MessageBatch;
 import org.jspecify.annotations.Nullable;
 
-/// Checks the cookie of those who join or merge, and lets nothing else of strangers through. JGroups' own leaves that
-/// to the protocols above, and they trust whoever speaks. Whoever is refused is told so, and both sides log it.
+/// Checks the cookie of nodes that join or merge, and blocks all other messages of non-members. JGroups' own
+/// protocol leaves those to the layers above, which trust every sender. A refused node is notified, and both sides
+/// log the refusal.
 final class CookieAuth extends AUTH {
 
     private final MessageFilter guard;
     private final RefusalListener reporter;
     private final ConnectionFailures contacts;
 
-    /// @param cookies what is shown and accepted, also when it changes
+    /// @param cookies the cookies to present and accept, which may change
     CookieAuth(AuthToken cookies, MessageFilter guard, RefusalListener reporter, ConnectionFailures contacts) {
         this.guard = guard;
         this.reporter = reporter;
@@ -76,7 +77,8 @@ final class CookieAuth extends AUTH {
         return false;
     }
 
-    /// Whether this node may not join. What is answered to a merge shows a cookie, and is looked at with that.
+    /// Notes whether this node's join was refused. The answer to a merge carries a cookie, and is checked with
+    /// that.
     private void noteRefusal(Message message) {
         if (message.getHeader(GMS_ID) instanceof GMS.GmsHeader header && header.getType() == GMS.GmsHeader.JOIN_RSP) {
             JoinRsp answer = getJoinResponse(message);
@@ -94,7 +96,7 @@ final class CookieAuth extends AUTH {
         return Optional.ofNullable(down_prot.down(new Event(Event.GET_PHYSICAL_ADDRESS, of)));
     }
 
-    /// Shows no cookie. JGroups' own shows this node's to whoever asks with a wrong one.
+    /// Sends no cookie. JGroups' own method would reveal this node's cookie to a requester with a wrong one.
     @Override
     protected void sendMergeRejectionMessage(Address to) {
         down_prot.down(new EmptyMessage(to)

@@ -3,10 +3,10 @@ package dev.pando.cluster.internal.jgroups;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
 
-/// A message that whoever sends it also writes to the socket, once it has passed the stack.
+/// A message that the sending thread writes to the socket itself, after it has passed the stack.
 ///
-/// A thread of the transport would cost a change of threads each way. It is not written inside of the stack, where a
-/// lock is held that others need who send to the same member: one that reads nothing would stop them, too.
+/// A transport thread would cost a context switch in each direction. The write happens outside the stack, because
+/// the stack holds a lock per member. A peer that does not read would otherwise block all senders to it.
 final class DirectMessage extends BytesMessage {
 
     private final Thread writer = Thread.currentThread();
@@ -16,7 +16,8 @@ final class DirectMessage extends BytesMessage {
         super(destination, frame);
     }
 
-    /// At the bottom of the stack: whether it is left to its sender. Not when it is sent again.
+    /// Called at the bottom of the stack. Returns whether the sender will write the message, which is false for a
+    /// retransmission.
     boolean hold() {
         boolean first = Thread.currentThread() == writer && !held;
         if (first) {

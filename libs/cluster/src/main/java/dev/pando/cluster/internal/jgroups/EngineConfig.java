@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jgroups.auth.AuthToken;
 
-/// What an engine needs of a [dev.pando.cluster.ClusterConfig], with what is looked up and read at each start.
+/// The part of a [dev.pando.cluster.ClusterConfig] that an engine needs, resolved and loaded at each start.
 ///
 /// @param host the address to listen on, as it was configured
 /// @param hosts the nodes to look for; their names are not looked up yet

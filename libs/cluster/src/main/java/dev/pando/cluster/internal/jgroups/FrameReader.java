@@ -27,9 +27,9 @@ import org.jgroups.util.Util;
 
 /// Reads the messages in a frame, in JGroups' format.
 ///
-/// JGroups' own reader makes whatever the frame names, of all messages and headers that it has, before it knows who
-/// sent it: some allocate what the frame says, some make a class by its name, some deserialise. Here is listed what the
-/// protocols of our stack send, and nothing else is made; a length is not believed to be more than what there is.
+/// JGroups' own reader instantiates any message or header that a frame names, before authentication. Some of them
+/// allocate as much as the frame says, load a class by name, or use Java deserialization. This reader has an
+/// allow-list of the types that our stack sends, and checks each length against the remaining bytes.
 final class FrameReader {
 
     private static final int DEST = 1;
@@ -54,7 +54,7 @@ final class FrameReader {
                 .forEach(header -> HEADERS.put(header.getMagicId(), header.create()));
     }
 
-    /// What a frame with several messages says of all of them.
+    /// The common header of a frame with several messages.
     record Batch(Address destination, Address source, AsciiString cluster, List<Message> messages) {}
 
     private FrameReader() {}
@@ -81,7 +81,7 @@ final class FrameReader {
         return new Batch(destination, source, cluster, messages);
     }
 
-    /// A message without its type, which is empty: what the failure detector says on its own connections.
+    /// Reads an empty message without a type byte, as the failure detector sends on its own connections.
     static Message empty(ByteArrayDataInputStream in) throws IOException {
         return read(in, Message.EMPTY_MSG);
     }
@@ -150,7 +150,8 @@ final class FrameReader {
         return bytes;
     }
 
-    /// Members are UUIDs, and those to be found a host and port; of the other kinds some name a class.
+    /// Reads a UUID for a member, or a host and port for discovery. Other kinds are refused, because some name a
+    /// class.
     private static Address address(ByteArrayDataInputStream in) throws IOException {
         if (in.position() < in.limit() && (in.buffer()[in.position()] & ADDRESSES) == 0) {
             throw new IOException("an address of another kind is not accepted");

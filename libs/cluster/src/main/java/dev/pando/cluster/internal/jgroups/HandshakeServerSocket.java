@@ -29,10 +29,11 @@ import org.jgroups.Version;
 import org.jgroups.blocks.cs.Connection;
 import org.jspecify.annotations.Nullable;
 
-/// A server socket that hands out connections which have greeted as a node does, or ended their TLS handshake.
+/// A server socket that returns only connections that have sent a node's greeting or completed the TLS handshake.
 ///
-/// JGroups waits for the greeting in the thread that accepts: a few connections that say nothing would keep all others
-/// waiting. Here each is waited for by itself, for a short time, and when too many are, the oldest gives way.
+/// JGroups waits for the greeting on the accepting thread, so a few silent connections would block all others.
+/// Here each connection is awaited separately, with a short timeout. If too many are half-open, the oldest is
+/// closed.
 final class HandshakeServerSocket extends ServerSocket {
 
     static final int HALF_OPEN_MAX = 64;
@@ -42,7 +43,7 @@ final class HandshakeServerSocket extends ServerSocket {
     private static final long RETRY_NANOS = 10_000_000;
     private static final int QUEUE_MAX = 256;
     private static final int HEAD_BYTES = 9;
-    /// The first byte of whoever begins a TLS connection.
+    /// The first byte of a TLS connection.
     private static final byte TLS_HANDSHAKE = 22;
 
     private static final int TLS_GREETING_BYTES = 4096;
@@ -68,7 +69,7 @@ final class HandshakeServerSocket extends ServerSocket {
         this.accepted = accepted;
     }
 
-    /// One whose connections carriers wait for.
+    /// A server socket whose connections are polled by the carriers.
     HandshakeServerSocket(SocketPoller poller, RefusalListener reporter, BiPredicate<Integer, Integer> accepted) {
         super(PolledSocketImpl.listening(poller));
         this.tls = null;
@@ -85,7 +86,7 @@ final class HandshakeServerSocket extends ServerSocket {
         private volatile byte[] greeting = new byte[0];
         /// Does the TLS handshake, and closes the connection when that fails.
         private volatile @Nullable Thread greeter;
-        /// Whether the handshake has failed, and the other side is still to read why.
+        /// Whether the handshake has failed, and the peer has yet to read the reason.
         private volatile boolean isDismissed;
 
         Guest(@Nullable SocketPoller poller, AtomicInteger open) throws SocketException {
@@ -113,7 +114,8 @@ final class HandshakeServerSocket extends ServerSocket {
             super.close();
         }
 
-        /// The other side may still send. Unread bytes would take back what it is to read: why it is refused.
+        /// Drains the input. Closing with unread bytes would reset the connection and discard the reason for the
+        /// refusal.
         private void awaitEnd() {
             try {
                 shutdownOutput();
@@ -310,13 +312,13 @@ final class HandshakeServerSocket extends ServerSocket {
         }
         greeted.forEach(HandshakeServerSocket::close);
         greeted.clear();
-        // Wakes who waits in accept.
+        // Wakes the thread that waits in accept.
         greeted.offer(new Socket());
         awaitListener();
     }
 
-    /// The JDK frees the port when the thread that accepts has noticed. Whoever closes a node may start the next one
-    /// on its port at once.
+    /// Waits for the accepting thread, because the JDK frees the port only then. The caller may start the next
+    /// node on the same port at once.
     private void awaitListener() {
         Thread accepting = listener;
         if (accepting != null) {

@@ -12,22 +12,22 @@ import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.FD_ALL3;
 import org.jspecify.annotations.Nullable;
 
-/// The failure detector by heartbeats, which has each member judge for itself whom it hears. JGroups leaves that to the
-/// oldest member.
+/// The heartbeat failure detector. Each member decides for itself which members it can reach, while JGroups leaves
+/// that to the oldest member.
 ///
-/// Each member hears each other one, since any link may be lost. In a small group it does so every second. In a large
-/// one the members take turns, so that heartbeats cost less: each gets one every 2 to 3 seconds, and is lost after 5
-/// seconds without any. These times are those of the standard failure timeout, see [Timeouts].
+/// Each member sends heartbeats to every other one, because any link may fail. In a small group it does so every
+/// second. In a large group it takes turns to save traffic, so each member gets one every 2 to 3 seconds. A member
+/// is lost after 5 seconds of silence. These times apply to the default failure timeout, see [Timeouts].
 final class HeartbeatDetector extends FD_ALL3 {
 
     /// How many members get a heartbeat each second, if there are so many.
     static final int EACH_SECOND = 25;
 
-    /// In how many seconds all members get one, on average, however many there are.
+    /// The average time in which all members get a heartbeat, however large the group is.
     private static final double SECONDS_MAX = 2.5;
 
     private final ReachableMembers links;
-    /// Who got the last heartbeat.
+    /// The member that got the last heartbeat.
     private @Nullable Address last;
 
     HeartbeatDetector(ReachableMembers links) {
@@ -40,7 +40,7 @@ final class HeartbeatDetector extends FD_ALL3 {
         return FD_ALL3.class.getSimpleName();
     }
 
-    /// Called once a second for as long as they are silent. Has them asked whether they live.
+    /// Starts a liveness check of silent members. Called once a second while they are silent.
     @Override
     protected void suspect(List<Address> suspects) {
         links.heartbeatsMissed(suspects);
@@ -70,7 +70,7 @@ final class HeartbeatDetector extends FD_ALL3 {
         }
     }
 
-    /// The members that get a heartbeat in this second: those who come after the last one, in the order of addresses.
+    /// The members that get a heartbeat in this second: the next ones in the order of addresses.
     synchronized List<Address> takeTurn() {
         List<Address> others = new ArrayList<>(members);
         others.remove(local_addr);

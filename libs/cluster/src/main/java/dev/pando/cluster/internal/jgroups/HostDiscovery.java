@@ -62,7 +62,7 @@ final class HostDiscovery extends TCPPING {
         PhysicalAddress own = address(local_addr);
         Set<PhysicalAddress> asked = new LinkedHashSet<>();
         if (missing != null || !complete) {
-            // The first member has let the others in, so it knows them.
+            // The coordinator has admitted the other members, so it knows their addresses.
             Optional.ofNullable(address(joined.getCoord())).ifPresent(asked::add);
             asked.addAll(some(inside));
         }

@@ -34,23 +34,24 @@ import org.slf4j.LoggerFactory;
 
 /// JGroups over TCP.
 ///
-/// Its defaults are not safe for this use. Each setting here that departs from them is there for a reason:
-/// one bundler thread for all members lets a hung member freeze the rest; Nagle's algorithm costs 40 ms;
-/// without a maximum length a stranger can make the node allocate gigabytes; the creator of object messages
-/// runs Java deserialisation before any authentication; the diagnostics handler lets anybody change the
-/// stack; the socket failure detector listens on all addresses and blocks the view's thread for long unless
-/// told otherwise.
+/// The defaults of JGroups are not safe for this use, so the stack departs from them:
+/// - One bundler thread for all members lets a hung member freeze the rest.
+/// - Nagle's algorithm costs 40 ms.
+/// - Without a maximum length, a non-member can make the node allocate gigabytes.
+/// - Object messages run Java deserialization before any authentication.
+/// - The diagnostics handler lets anybody change the stack.
+/// - The socket failure detector listens on all addresses, and blocks the view's thread for a long time.
 public final class JGroupsEngine implements Engine {
 
     private static final Logger log = LoggerFactory.getLogger("dev.pando.cluster.JGroupsEngine");
     private static final int BUNDLE_BYTES = 64_000;
     private static final int LENGTH_MAX = 1 << 20;
-    /// Parts of a message that is larger than this.
+    /// Larger messages are split into fragments of this size.
     private static final int FRAGMENT_BYTES = 60_000;
-    /// Frames to one member that it has not acknowledged, each of which is kept until then. A full one has about 48 kB
-    /// and a fragment 60 kB, so a member that hangs costs 24 MB and not more.
+    /// The maximum of unacknowledged frames to one member. A full frame has about 48 kB and a fragment 60 kB, so a
+    /// hung member costs at most 24 MB.
     private static final int WINDOW = 400;
-    /// When a node that has met nobody says so. Those that are started together have met by then.
+    /// A node that is still alone after this time logs a warning. Nodes that start together have met by then.
     private static final Duration ALONE_WARNING_DELAY = Duration.ofSeconds(10);
 
     /// How many heartbeats a member misses before it suspects their sender.
@@ -67,7 +68,7 @@ public final class JGroupsEngine implements Engine {
     private final AtomicReference<@Nullable Listener> listener = new AtomicReference<>();
     private final ConnectionFailures contacts;
     private final TcpTransport tcp;
-    /// None under TLS, whose sockets read by themselves, and where the JVM has none.
+    /// Null under TLS, whose sockets do their own reading, and if the JVM has no poller.
     private final @Nullable SocketPoller poller;
 
     private final TransportSocketFactory sockets;
@@ -125,7 +126,7 @@ public final class JGroupsEngine implements Engine {
         tcp.setSockConnTimeout(timeouts.millis(300));
         tcp.setMaxLength(LENGTH_MAX);
         tcp.useVirtualThreads(true);
-        // What is in order is handled by the thread that has read it: another one would only cost time.
+        // The reading thread also handles ordered messages, which saves a context switch.
         tcp.setMessageProcessingPolicy("direct");
         tcp.setThreadFactory(new TransportThreadFactory(poller));
         tcp.setBundler(bundler);
@@ -138,7 +139,7 @@ public final class JGroupsEngine implements Engine {
         hosts.returnEntireCache(true);
 
         SuspectVerifier verifier = new SuspectVerifier(tcp::isConnected, tcp.links(), timeouts.failure());
-        // Looks at its suspects every so often, so one is kept for this long, or up to twice as long.
+        // The verifier checks its suspects periodically, so a suspicion lasts between once and twice this time.
         verifier.setTimeout(timeouts.millis(200));
         FD_SOCK2 detector = new SocketDetector(this::refused, verifier);
         detector.setBindAddress(config.address());
@@ -150,7 +151,7 @@ public final class JGroupsEngine implements Engine {
         UNICAST4 unicast = new UNICAST4();
         unicast.changeCapacity(WINDOW);
         unicast.setXmitInterval(timeouts.millis(200));
-        // A connection that expires loses what is not acknowledged, so it has to outlast the failure timeout.
+        // An expired connection loses its unacknowledged messages, so the expiry must exceed the failure timeout.
         unicast.setConnExpiryTimeout(timeouts.millis(10_000));
         unicast.setConnCloseTimeout(timeouts.millis(10_000));
         unicast.sendAtomically(true);
@@ -159,7 +160,7 @@ public final class JGroupsEngine implements Engine {
         multicast.changeCapacity(8192);
         multicast.setXmitInterval(timeouts.millis(1_000));
         multicast.useMcastXmit(false);
-        // Whoever joins hears the others a moment before it knows that they are members.
+        // A joining node receives messages from the others just before it learns that they are members.
         multicast.logDiscardMessages(false);
 
         GMS membership = new Membership(tcp.links(), timeouts);
@@ -322,8 +323,8 @@ public final class JGroupsEngine implements Engine {
         return new JGroupsMember(channel.getAddress());
     }
 
-    /// Two groups that know each other's addresses merge at the next round of MERGE3, or here: each tells
-    /// the other who it is with, and the next call compares.
+    /// Triggers a merge without waiting for the next round of MERGE3. The two groups exchange their views, and the
+    /// next call compares them.
     @Override
     public synchronized void seek(InetSocketAddress address) {
         MergeDetector merging = channel.getProtocolStack().findProtocol(MergeDetector.class);
@@ -339,7 +340,7 @@ public final class JGroupsEngine implements Engine {
         known.ask(wanted, merging::sendInfoMessage);
     }
 
-    /// Those that it was started with stay.
+    /// The configured hosts are never forgotten.
     @Override
     public synchronized void forget(InetSocketAddress address) {
         TCPPING known = channel.getProtocolStack().findProtocol(TCPPING.class);

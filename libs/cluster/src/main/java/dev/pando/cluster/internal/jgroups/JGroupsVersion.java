@@ -2,7 +2,7 @@ package dev.pando.cluster.internal.jgroups;
 
 import org.jgroups.Version;
 
-/// Which JGroups is there, and which is needed.
+/// Compares the JGroups version on the class path with the required one.
 ///
 /// Nodes with different minor versions refuse each other. Pando also uses internals of JGroups, which change with the
 /// minor version: without this check a node would end with a `NoSuchMethodError`. So this class uses nothing else of
@@ -31,7 +31,7 @@ public final class JGroupsVersion {
         }
     }
 
-    /// What is said of a node that is refused.
+    /// The reason for refusing a node with another version.
     static String other(short version) {
         return "it runs JGroups " + Version.print(version) + ", and this node " + Version.printVersion()
                 + ": nodes with two minor versions form no cluster";

@@ -22,9 +22,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Membership for a group in which a link between two members may be lost.
 ///
-/// The first member of a view is the coordinator, and drops whom it does not hear. When two members do not hear each
-/// other, and one of them is the coordinator, JGroups has each form a group with all others, in turns and without end.
-/// So whoever has stopped hearing somebody lets another member come first.
+/// **Problem.** The first member of a view is the coordinator, and drops the members that it cannot reach. If the
+/// link between the coordinator and one member fails, JGroups lets each of the two form a group with all others,
+/// alternating for ever.
+///
+/// **Approach.** A member that has lost a link lets another member become the coordinator.
 final class Membership extends GMS {
 
     private static final int JOIN_ATTEMPTS = 10;
@@ -36,7 +38,7 @@ final class Membership extends GMS {
         this.links = links;
         this.newcomers = new Newcomers(System::nanoTime, timeouts);
         setId(ClassConfigurator.getProtocolId(GMS.class));
-        // Whoever gets only the changes of a view puts the members in an order of its own.
+        // A member that receives only a delta would order the members differently.
         useDeltaViews(false);
     }
 
@@ -77,14 +79,14 @@ final class Membership extends GMS {
         List<Address> members = new ArrayList<>(next.getMembers());
         members.remove(local_addr);
         members.add(local_addr);
-        // Both ends of a lost link may do so at once. Their views need different numbers: nobody would see that they
-        // differ.
+        // Both ends of a lost link may do this at once. Their views need different numbers, or no member would see
+        // that they differ.
         long number = next.getViewId().getId() + view().getMembers().indexOf(local_addr);
         return new View(members.getFirst(), number, members);
     }
 
-    /// Whoever takes the place of a lost coordinator, and lets another one come first, is none itself. JGroups would
-    /// have it go on to drop members.
+    /// A member that replaces a lost coordinator and then yields the role must stop acting as one. JGroups would
+    /// let it keep dropping members.
     @Override
     public void installView(View next, @Nullable Digest digest) {
         super.installView(next, digest);
@@ -96,7 +98,7 @@ final class Membership extends GMS {
 
     /// Called on the member that leads a merge.
     ///
-    /// @param groups those that become one, each with its coordinator first
+    /// @param groups the groups to merge, each with its coordinator first
     @Override
     protected List<Address> computeNewMembership(Collection<Collection<Address>> groups) {
         List<Address> members = new ArrayList<>(super.computeNewMembership(groups));
@@ -111,9 +113,9 @@ final class Membership extends GMS {
         return members;
     }
 
-    /// Joins whoever accepts this node's cookie, and goes on alone if nobody does. The groups merge once the cookies
-    /// fit. JGroups gives up with the first refusal, so one node with a wrong cookie could keep others from
-    /// starting.
+    /// Joins any group that accepts this node's cookie, and otherwise continues alone. The groups merge once the
+    /// cookies match. JGroups gives up at the first refusal, so one node with a wrong cookie could keep others
+    /// from starting.
     static final class Joining extends ClientGmsImpl {
 
         Joining(GMS membership) {
@@ -131,7 +133,7 @@ final class Membership extends GMS {
         }
     }
 
-    /// Merges for groups that change meanwhile, and for members that answer late.
+    /// Handles merges during which groups change or members answer late.
     static final class Merges extends Merger {
 
         private final Newcomers newcomers;
@@ -141,9 +143,8 @@ final class Membership extends GMS {
             this.newcomers = membership.newcomers;
         }
 
-        /// JGroups answers for the members that the leader names, and the merge drops all others. But the leader
-        /// has asked for the views a while ago, and misses whoever has joined since. So their coordinator adds
-        /// them.
+        /// Adds recent members to the answer. JGroups answers only for the members that the merge leader names,
+        /// and drops the rest. But the leader's list is older, and misses the members that have joined since.
         @Override
         public void handleMergeRequest(Address leader, MergeId merge, @Nullable Collection<? extends Address> named) {
             Set<Address> members = new LinkedHashSet<>(named == null ? List.of() : named);
@@ -153,8 +154,8 @@ final class Membership extends GMS {
             super.handleMergeRequest(leader, merge, members);
         }
 
-        /// JGroups leaves whoever answers too late in that merge for ten seconds, in which no other merge can have
-        /// it. Here it is told that the merge is over, and tells its group.
+        /// Cancels the merge for a member that answers too late, which then notifies its group. JGroups would keep
+        /// it locked in that merge for ten seconds.
         @Override
         public void handleMergeResponse(MergeData answer, MergeId merge) {
             if (matchMergeId(merge)) {

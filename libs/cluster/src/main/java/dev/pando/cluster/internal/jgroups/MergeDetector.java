@@ -20,16 +20,16 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds out that there is another group, or that a member has another view than the others, and has them merge.
 ///
-/// Members tell each other which view they have. JGroups has each member tell all others, as often as it hears of them.
-/// Here a member tells one other member every other second, whoever asks from outside, and the first members of other
-/// groups. When two of them differ, each tells the other one and the first member of the other view, which can lead a
+/// Members exchange the ids of their views. In JGroups each member sends its id to all others. Here a member sends
+/// it to one other member every two seconds, to outside requesters, and to the coordinators of other groups. When
+/// two ids differ, each member notifies the other one and the coordinator of the other view, which can lead a
 /// merge.
 final class MergeDetector extends MERGE3 {
 
-    /// How long a member is not told again.
+    /// The minimum time between two messages to the same member.
     private static final long PAUSE_NANOS = 500_000_000;
 
-    /// When each member was last told.
+    /// When each member was last sent the view id.
     private final Map<Address, Long> told = new ConcurrentHashMap<>();
 
     private final LongSupplier nanos;
@@ -71,7 +71,7 @@ final class MergeDetector extends MERGE3 {
         }
     }
 
-    /// Called for each member in an answer to discovery, and for whoever asks.
+    /// Called for each member in a discovery response, and for each requester.
     @Override
     public void sendInfoMessage(@Nullable PingData data) {
         View joined = view;
@@ -94,7 +94,7 @@ final class MergeDetector extends MERGE3 {
         }
     }
 
-    /// Tells somebody which view this member has, unless that has just been done.
+    /// Sends this member's view id to an address, unless that was just done.
     private void tell(Address other) {
         long now = nanos.getAsLong();
         Object where = down_prot.down(new Event(Event.GET_PHYSICAL_ADDRESS, other));

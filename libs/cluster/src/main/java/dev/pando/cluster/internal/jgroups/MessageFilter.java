@@ -21,12 +21,12 @@ import org.jgroups.protocols.UNICAST4;
 import org.jgroups.protocols.UnicastHeader;
 import org.jgroups.protocols.pbcast.GMS;
 
-/// What a message may be, by whether its source is a member.
+/// Restricts the messages that non-members may send.
 ///
-/// Who is not may look for members, join, and merge; JGroups would also take a view, somebody else's leave, and data.
-/// That is looked at above the protocol that keeps messages in order, in which none may be missing. Since it keeps
-/// windows and messages of each stranger, only some of them are heard at a time. Without TLS a source is what its
-/// sender says it is.
+/// A non-member may only discover, join and merge. JGroups would also accept views, leave requests and data from
+/// it. The filter checks that above the ordering protocol, which tolerates no gaps. That protocol keeps a window
+/// for each sender, so only a limited number of non-members are accepted at a time. Without TLS, a sender can
+/// forge its source address.
 final class MessageFilter {
 
     static final int NON_MEMBERS_MAX = 256;
@@ -65,12 +65,13 @@ final class MessageFilter {
         this.reporter = reporter;
     }
 
-    /// Sets who is told of each stray: it is no member, and its heartbeats show that it takes this node for one.
+    /// Sets the listener for strays: non-members whose heartbeats show that they still count this node as a
+    /// member.
     void onStray(Consumer<Address> told) {
         strays = told;
     }
 
-    /// Whether the message goes on from the transport; it is counted otherwise.
+    /// Whether the message may pass from the transport up the stack. A refused one is counted.
     ///
     /// @param connection where the message came from
     boolean admits(Message message, Address connection) {
@@ -83,7 +84,7 @@ final class MessageFilter {
             reporter.refused(Refusal.MESSAGE, connection, "it is said to be " + fragment);
             return false;
         }
-        // Who has no view yet hears all: to it the whole cluster are strangers.
+        // A node without a view accepts all messages, because every other node is a non-member to it.
         if (members.contains(source) || members.isEmpty()) {
             return true;
         }
@@ -95,8 +96,8 @@ final class MessageFilter {
             reporter.refused(Refusal.STRANGER, connection, source + " is no member, and suspects somebody");
             return false;
         }
-        // A stray's question whether this node lives is answered, too. It may have installed a new view a moment before
-        // this node does, and would drop whoever does not answer at once.
+        // Also answer a stray's liveness check. It may have installed a new view just before this node, and would
+        // drop a member that does not answer at once.
         if (message.getHeader(HEARTBEAT) != null) {
             strays.accept(source);
         }
@@ -108,7 +109,7 @@ final class MessageFilter {
             return false;
         }
         if (kept && !order && message instanceof BytesMessage bytes) {
-            // Its place in the order counts, and what it says will be refused above.
+            // Keep the message's sequence number but drop its content, which would be refused further up anyway.
             bytes.setArray(NOTHING, 0, 0);
         }
         return true;
@@ -129,7 +130,7 @@ final class MessageFilter {
         };
     }
 
-    /// Whether the message goes on to membership and what is above; it is counted otherwise.
+    /// Whether the message may pass to the membership protocol and above. A refused one is counted.
     boolean passes(Message message) {
         Address source = message.getSrc();
         if (members.contains(source) || isForNonMembers(message)) {
@@ -150,7 +151,7 @@ final class MessageFilter {
     }
 
     /// @param order whether it is for the membership
-    /// @param kept whether the engine may keep it, until those before it have come
+    /// @param kept whether the engine may buffer it until its predecessors arrive
     private synchronized boolean isHeard(Address source, boolean order, boolean kept) {
         long now = System.nanoTime();
         Iterator<NonMember> oldest = nonMembers.values().iterator();
@@ -181,7 +182,7 @@ final class MessageFilter {
         return !kept;
     }
 
-    /// Makes room for others when strangers have become members.
+    /// Frees the slots of non-members that have become members.
     synchronized void viewChanged(Collection<Address> now) {
         members = new HashSet<>(now);
         for (Address member : now) {

@@ -10,7 +10,7 @@ import org.jgroups.Address;
 /// The members that have entered the view so recently that the leader of a merge may not know of them.
 final class Newcomers {
 
-    /// A merge begins with views that are this old at most. It waits for 2 seconds behind each change of the view.
+    /// The maximum age of the views with which a merge begins. A merge waits for 2 seconds after each view change.
     static final Duration VIEW_AGE_MAX = Duration.ofSeconds(5);
 
     private final LongSupplier nanos;

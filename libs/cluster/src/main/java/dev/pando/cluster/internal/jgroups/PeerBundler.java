@@ -12,11 +12,11 @@ import org.jgroups.Message;
 import org.jgroups.protocols.PerDestinationBundler;
 import org.jgroups.util.ByteArrayDataOutputStream;
 
-/// A bundler with a thread for each member, so that one that hangs holds up no other. What is sent for the first time
-/// in a [DirectMessage] is written by its sender instead.
+/// A bundler with a thread for each member, so that a hung member blocks no other. The first transmission of a
+/// [DirectMessage] is written by its sender instead.
 ///
-/// JGroups' own starts such a thread for a message that comes after it was stopped, and nobody ends it; nor the one for
-/// an answer to somebody who never becomes a member.
+/// JGroups' own bundler leaks such threads: for a message that arrives after its stop, and for an answer to a node
+/// that never becomes a member.
 final class PeerBundler extends PerDestinationBundler {
 
     private volatile boolean running;
@@ -47,8 +47,8 @@ final class PeerBundler extends PerDestinationBundler {
         }
     }
 
-    /// Writes a message that has passed the stack. Waits while the member's socket is full. What cannot be written is
-    /// sent again later, as what gets lost on the way.
+    /// Writes a message that has passed the stack, and blocks while the member's socket is full. A failed write is
+    /// retransmitted later, like a lost message.
     void write(DirectMessage frame) {
         Address member = frame.getDest();
         try {
@@ -69,7 +69,7 @@ final class PeerBundler extends PerDestinationBundler {
         }
     }
 
-    /// Ends the threads for those who have not become members since the last time.
+    /// Ends the threads of peers that have not become members since the last sweep.
     void sweep(Collection<Address> members) {
         List<Address> nonMembers = new ArrayList<>(dests.keySet());
         nonMembers.removeIf(peer -> peer.equals(NULL) || members.contains(peer));

@@ -125,7 +125,7 @@ final class PolledSocketImpl extends SocketImpl {
         SocketPoller.Watch begun = poller.watch(connection);
         watch = begun;
         if (!connection.isOpen()) {
-            // Whoever has closed it may not have seen the watch.
+            // The thread that closed the socket may not have seen the watch.
             begun.close();
         }
     }
@@ -226,7 +226,8 @@ final class PolledSocketImpl extends SocketImpl {
         }
     }
 
-    /// As sockets say it: JGroups takes nothing else for the usual end of a connection.
+    /// Converts a failure into a socket's exception, the only kind that JGroups accepts as a normal end of a
+    /// connection.
     private static IOException ofSocket(IOException failure) {
         return switch (failure) {
             case SocketException known -> known;
@@ -267,7 +268,7 @@ final class PolledSocketImpl extends SocketImpl {
             return;
         }
         try {
-            // No time to linger is said by `false` here, and by a negative one there.
+            // A socket disables lingering with `false`, and a channel with a negative time.
             set(option(id), id == SocketOptions.SO_LINGER && value instanceof Boolean ? Integer.valueOf(-1) : value);
         } catch (SocketException e) {
             throw e;

@@ -13,28 +13,29 @@ import org.jgroups.logging.Slf4jLogImpl;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// JGroups' warnings and errors, a few of each logger in an interval: it writes one, with a stack trace, for each frame
-/// that it cannot read, so whoever sends such frames would fill the disk.
+/// Rate-limits the warnings and errors of each JGroups logger. JGroups logs a stack trace for each unreadable
+/// frame, so an attacker could fill the disk.
 class RateLimitedLog extends Slf4jLogImpl {
 
     private static final int LINES_MAX = 5;
     private static final long INTERVAL_NANOS = 1_000_000_000L;
-    /// An error to JGroups, and none: where both ends close a connection, one of them comes too late for its goodbye.
+    /// Harmless, although JGroups logs an error: when both ends close a connection, one close message comes too
+    /// late.
     private static final String GOODBYE = "failed sending graceful close";
-    /// A warning to JGroups, and none: while nodes join, one may answer another before it knows
-    /// where that is. It asks for the address then, and what was to arrive is sent again.
+    /// Harmless, although JGroups warns: a joining node may answer another before it knows its address. It then
+    /// asks for the address and retransmits.
     private static final String NO_ADDRESS_YET = "no physical address for %s";
-    /// What a reader warns of when its connection ends: also a moment after its own node has closed it. What breaks a
-    /// connection that uses TLS is reported by name, and the nodes connect again.
+    /// A reader warns of this when its connection ends, even if its own node closed it. TLS failures are reported
+    /// separately, and the nodes reconnect.
     private static final String UNREAD = "failed handling message";
     private static final String CLOSED = "Stream closed";
-    /// What JGroups says where no other node lets this one join, which is reported with the reason.
+    /// JGroups logs this when no node admits this one. Pando reports that with the reason.
     private static final String NOT_LET_IN = "JOIN(%s) sent to %s timed out";
     private static final String GOES_ON_ALONE = "too many JOIN attempts";
-    /// A warning to JGroups, and none: a message is acknowledged by a node that this one does not list as a member yet,
-    /// or no longer. The next acknowledgement covers this one.
+    /// Harmless, although JGroups warns: the acknowledgement comes from a node that is not in this node's view.
+    /// The next acknowledgement covers it.
     private static final String NO_MEMBER_YET = "ack-table doesn't have an entry";
-    /// A warning to JGroups, and none: a peer has ended before it has said who it is.
+    /// Harmless, although JGroups warns: a peer closed its connection before its greeting.
     private static final String NOT_GREETED = "failed accepting connection";
 
     private final Logger logger;
@@ -43,7 +44,8 @@ class RateLimitedLog extends Slf4jLogImpl {
     private final AtomicLong kept = new AtomicLong();
 
     private static final class Factory implements CustomLogFactory {
-        /// Our kinds of JGroups' protocols log as what they extend: who silences JGroups means them, too.
+        /// Our subclasses of JGroups' protocols log under their superclass, so the log level of JGroups applies to
+        /// them.
         @Override
         public Log getLog(Class<?> type) {
             Class<?> parent = type.getSuperclass();
@@ -62,7 +64,7 @@ class RateLimitedLog extends Slf4jLogImpl {
         this.logger = logger;
     }
 
-    /// Makes JGroups log this way, in the whole JVM, unless it was told another one.
+    /// Installs this logger for JGroups in the whole JVM, unless another one is configured.
     static void install() {
         if (LogFactory.getCustomLogFactory() == null) {
             LogFactory.setCustomLogFactory(new Factory());

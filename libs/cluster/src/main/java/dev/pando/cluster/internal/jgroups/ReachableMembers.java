@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jgroups.Address;
 
-/// Which members this one hears. The group keeps two members that do not hear each other, as long as the oldest one
-/// hears both.
+/// Tracks which members this node can reach. Two members that cannot reach each other both stay in the group while
+/// the oldest member reaches both.
 ///
-/// A member is lost to this one when the failure detector has missed its heartbeats, and it has then left two questions
-/// in a row unanswered. It is back with the first message that comes from it.
+/// A member is unreachable once it has missed its heartbeats and then two liveness checks in a row. Any message
+/// from it makes it reachable again.
 final class ReachableMembers {
 
     private static final int QUESTIONS = 2;
@@ -23,7 +23,7 @@ final class ReachableMembers {
     private Consumer<List<Address>> told = _ -> {};
     private List<Address> members = List.of();
     private List<Address> heard = List.of();
-    /// The number of unanswered questions of each silent member. Those who have left the view since are among them.
+    /// The number of unanswered checks of each silent member, including members that have left the view since.
     private final Map<Address, Integer> silent = new LinkedHashMap<>();
     /// A copy of the keys of [#silent], so that the messages of all other members pass without the lock.
     private volatile Set<Address> silentCopy = new HashSet<>();
@@ -33,7 +33,7 @@ final class ReachableMembers {
         this.renew = renew;
     }
 
-    /// Sets who is told of the members that this one hears, after each view and each change.
+    /// Sets the listener that gets the reachable members after each view and each change.
     synchronized void onChange(Consumer<List<Address>> listener) {
         told = listener;
     }
@@ -81,12 +81,12 @@ final class ReachableMembers {
         return silent.containsKey(member);
     }
 
-    /// Whether there is anybody, also outside of the view, whom this member has stopped hearing.
+    /// Whether any node, in the view or not, has become unreachable.
     synchronized boolean missesAny() {
         return silent.values().stream().anyMatch(questions -> questions > 0);
     }
 
-    /// Whether this member has stopped hearing one of these.
+    /// Whether one of these members has become unreachable.
     synchronized boolean missesAnyOf(Collection<Address> some) {
         return some.stream().anyMatch(member -> silent.getOrDefault(member, 0) > 0);
     }

@@ -2,7 +2,7 @@ package dev.pando.cluster.internal.jgroups;
 
 import dev.pando.cluster.spi.Refusal;
 
-/// Whom the parts of the engine tell what they refused.
+/// The callback with which the parts of the engine report refused input.
 @FunctionalInterface
 interface RefusalListener {
     void refused(Refusal kind, Object origin, String why);

@@ -101,8 +101,8 @@ final class Seeds {
         return unknown.keySet().stream().map(InetSocketAddress::getHostString).toList();
     }
 
-    /// Looks the hosts up again if it is time: each second, and at each call while a name is unknown or an address has
-    /// just changed. Called by one thread, and may take as long as the name servers do.
+    /// Resolves the hosts again if that is due: each second, and at each call while a name is unknown or an
+    /// address has just changed. Called by one thread, and may take as long as the name servers do.
     Changes refresh() {
         calls++;
         if (unknown().isEmpty() && seeksLeft == 0 && calls % CALLS_PER_SECOND != 0) {

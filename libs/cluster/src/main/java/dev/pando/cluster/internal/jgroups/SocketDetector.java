@@ -28,10 +28,10 @@ import org.slf4j.LoggerFactory;
 
 /// The socket failure detector, with bounds on what it reads and on how many connect to it.
 ///
-/// Its connections are plain, also under TLS: it says who it is to whoever connects, and takes nothing but the end of a
-/// connection as news. What that makes it suspect is verified over the transport. JGroups has no bounds here: it
-/// allocates whatever a stranger's first four bytes say, keeps every connection that says nothing, and makes an object
-/// of a class that a header names.
+/// Its connections are unencrypted, even under TLS. It reveals its identity to any client, and takes only the end
+/// of a connection as evidence. Each suspicion is verified over the transport. JGroups has no bounds here: it
+/// allocates as much as a non-member's first four bytes say, keeps silent connections, and instantiates any class
+/// that a header names.
 final class SocketDetector extends FD_SOCK2 {
 
     static final int CONNECTIONS_MAX = 128;
@@ -44,7 +44,7 @@ final class SocketDetector extends FD_SOCK2 {
     private final RefusalListener reporter;
     private final SuspectVerifier verifier;
     private final Object established = new Object();
-    /// The suspects that [#doubt] will check. The value tells one suspicion of a member from a later one.
+    /// The suspects that [#doubt] will check. The value distinguishes one suspicion of a member from a later one.
     private final Map<Address, Object> suspicions = new ConcurrentHashMap<>();
 
     SocketDetector(RefusalListener reporter, SuspectVerifier verifier) {
@@ -75,17 +75,17 @@ final class SocketDetector extends FD_SOCK2 {
         }
     }
 
-    /// The news that a member lives can overtake the news that it is suspected. Then this node alone would suspect it
-    /// for ever, and not watch it. So it asks again about a suspicion that has lasted for a while.
-    /// If it asked about a fresh one, all other members would do so, too.
+    /// Rechecks a suspicion that has lasted for a while. The report that a member is alive can overtake the report
+    /// that it is suspected. This node would then suspect it for ever, and stop watching it. Fresh suspicions are
+    /// not rechecked, because all members would do so at once.
     private void doubt(Address suspect, Object suspicion) {
         if (suspicions.remove(suspect, suspicion) && suspected_mbrs.contains(suspect)) {
             broadcastSuspectMessage(new ArrayList<>(List.of(suspect)));
         }
     }
 
-    /// Connects to the next member again, if the connection has ended and the member still lives. JGroups takes it for
-    /// the one that it is connected to, and the end of its process would go unnoticed until heartbeats are missed.
+    /// Reconnects to the next member if the connection has ended while that member is alive. JGroups would
+    /// consider it still connected, so its crash would go unnoticed until the heartbeat timeout.
     @Override
     protected void connectToNextPingDest(@Nullable Address suspect) {
         super.connectToNextPingDest(suspect);
@@ -99,7 +99,7 @@ final class SocketDetector extends FD_SOCK2 {
         }
     }
 
-    /// Puts the member back to its place. JGroups appends it, so that nobody might watch it.
+    /// Restores the member's position in the ring. JGroups appends it, so that no member might watch it.
     @Override
     protected void unsuspect(Address member) {
         suspicions.remove(member);
@@ -189,7 +189,7 @@ final class SocketDetector extends FD_SOCK2 {
         return addresses;
     }
 
-    /// Where a connection of the server ends with an error; it is said nowhere else.
+    /// Captures the errors that end connections of the server, which JGroups only logs.
     private final class Errors extends RateLimitedLog {
 
         Errors() {

@@ -10,22 +10,22 @@ import org.jgroups.Address;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.VERIFY_SUSPECT2;
 
-/// Asks a suspect whether it lives, and waits for the answer as long as its process can still give one.
+/// Checks whether a suspect is alive, and waits for the answer as long as its JVM may still be running.
 ///
-/// The socket failure detector suspects whoever ends a connection to it. Two members that meet connect to each other at
-/// once, and one of the two connections is ended again; a busy machine then answers too late. But the end of a process
-/// ends its connections to the transport as well. While one is open, the suspect is asked again, until its heartbeats
-/// are missed. An open connection proves nothing then: it also looks open when the member is cut off.
+/// The socket failure detector suspects any member that closes a connection to it. That also happens when two
+/// members connect to each other at once, and a busy machine then answers too late. But a real crash also closes
+/// the transport connections. So the suspect is asked again while one of those is open, until the heartbeat
+/// timeout. After that an open connection proves nothing, because it also stays open in a partition.
 final class SuspectVerifier extends VERIFY_SUSPECT2 {
 
     private final Predicate<Address> connected;
     private final ReachableMembers links;
     private final long timeoutNanos;
-    /// Until when those whom the socket failure detector suspects are asked again.
+    /// Until when each suspect of the socket failure detector is asked again.
     private final Map<Address, Long> deadlines = new HashMap<>();
 
     /// @param connected whether the transport has an open connection with a member
-    /// @param heartbeats for how long a member may say nothing
+    /// @param heartbeats how long a member may be silent
     SuspectVerifier(Predicate<Address> connected, ReachableMembers links, Duration heartbeats) {
         this.connected = connected;
         this.links = links;
@@ -44,7 +44,7 @@ final class SuspectVerifier extends VERIFY_SUSPECT2 {
         suspects.forEach(suspect -> deadlines.putIfAbsent(suspect, until));
     }
 
-    /// Called every so often, and gives up whoever was asked for long enough.
+    /// Called periodically. Gives up the suspects whose deadline has passed.
     @Override
     public void run() {
         List<Address> again = takeLiving();

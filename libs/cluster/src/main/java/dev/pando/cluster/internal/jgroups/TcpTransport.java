@@ -33,19 +33,19 @@ import org.jgroups.util.ByteArrayDataInputStream;
 import org.jgroups.util.MessageBatch;
 import org.jspecify.annotations.Nullable;
 
-/// TCP that has read a frame before it looks inside, and looks inside itself.
+/// A TCP transport that reads each frame completely, and then parses it with its own reader.
 ///
-/// JGroups reads messages from the socket itself and takes the lengths inside a frame on trust: a stranger's frame of
-/// a few bytes would make the node allocate gigabytes, and keep them for as long as the rest does not come. It would
-/// also take what is left of a refused message for the next frame. And it keeps connections, locks and sending threads
-/// for strangers until they are members that leave, so what is left of them is swept away from time to time.
+/// JGroups parses messages straight from the socket and trusts the lengths inside a frame. A few bytes from a
+/// non-member could make the node allocate and hold gigabytes. JGroups would also parse the rest of a refused
+/// message as the next frame. And it never frees the connections, locks and sender threads of non-members, so this
+/// class sweeps them periodically.
 final class TcpTransport extends TCP {
 
     private static final short MEMBERSHIP = ClassConfigurator.getProtocolId(GMS.class);
     private static final byte LIST = 1;
     private static final byte MULTICAST = 2;
     private static final int HEAD_BYTES = Short.BYTES + Byte.BYTES;
-    /// Frames that are packed full are not longer, and read at once.
+    /// Frames up to this size, which includes fully packed ones, are read in one piece.
     private static final int WHOLE_BYTES = 64 << 10;
     private static final int PIECE_BYTES = 8 << 10;
     private static final int CONNECTIONS_MAX = 512;
@@ -81,7 +81,7 @@ final class TcpTransport extends TCP {
     @Override
     public void start() throws Exception {
         super.start();
-        // Looked at here, where it is counted.
+        // This class checks the length itself, so that refusals are counted.
         srv.setMaxLength(0);
         sweeping = getTimer().scheduleWithFixedDelay(this::sweep, sweepMillis, sweepMillis, TimeUnit.MILLISECONDS);
     }
@@ -95,7 +95,7 @@ final class TcpTransport extends TCP {
         super.stop();
     }
 
-    /// Lets a peer that reads nothing hold the end up for a moment only.
+    /// Limits how long a peer that does not read can delay the shutdown.
     @Override
     protected void handleDisconnect() {
         List<Connection> open = new ArrayList<>();
@@ -120,8 +120,8 @@ final class TcpTransport extends TCP {
         return links;
     }
 
-    /// Ends the connection to a member that is silent. TCP tries ever more rarely to reach a peer that was cut off, so
-    /// a new connection is open much sooner after the link is back.
+    /// Closes the connection to a silent member. TCP backs off exponentially during a partition, so a new
+    /// connection works much sooner after the link is back.
     private void renew(Address member) {
         PhysicalAddress silent = getPhysicalAddressFromCache(member);
         srv.forAllConnections((peer, connection) -> {
@@ -153,7 +153,8 @@ final class TcpTransport extends TCP {
         }
     }
 
-    /// A long frame costs memory as it comes: many who only announce one would otherwise take the heap.
+    /// Grows the buffer as the bytes arrive. Otherwise many peers that only announce a long frame could exhaust
+    /// the heap.
     private static byte[] read(DataInput in, int length) throws IOException {
         byte[] frame = new byte[length <= WHOLE_BYTES ? length : PIECE_BYTES];
         in.readFully(frame);
@@ -217,8 +218,9 @@ final class TcpTransport extends TCP {
         }
     }
 
-    /// A node that asks to join or to merge may have heard of this one from a third, so that discovery has not told
-    /// its address yet. JGroups would drop the answer, and the log could not say who has asked.
+    /// Records the address of a node that asks to join or merge. It may have learned of this node from a third
+    /// one, so discovery has not supplied its address yet. JGroups would drop the answer, and the log could not
+    /// name the requester.
     private void noteAddress(Message message, Address connection) {
         if (message.getHeader(MEMBERSHIP) instanceof GMS.GmsHeader header
                 && (header.getType() == GMS.GmsHeader.JOIN_REQ || header.getType() == GMS.GmsHeader.MERGE_REQ)
@@ -232,8 +234,8 @@ final class TcpTransport extends TCP {
         return name == null || cluster_name == null || cluster_name.equals(name);
     }
 
-    /// Tells a node with another cluster name what this one's is: it would wait in vain, and not know why. The answer
-    /// is a message without content, which gets no answer.
+    /// Sends this cluster's name to a node of another cluster, which would otherwise wait without knowing why. The
+    /// message is empty and gets no answer.
     private void foreign(Address sender, AsciiString name, List<Message> messages) {
         contacts.foreign(sender, name.toString(), cluster_name.toString());
         boolean asks = messages.stream()
@@ -252,8 +254,8 @@ final class TcpTransport extends TCP {
                 (message.isFlagSet(Message.Flag.OOB) ? unordered : regular).add(message);
             }
         }
-        // First the farewell of a member that leaves, which is a regular message, and then its leaving, which is not.
-        // The other way round the member would be taken for lost.
+        // Process a leaving member's regular farewell before its out-of-band leave request. Otherwise the member
+        // would count as lost.
         process(batch, multicast, regular, MessageBatch.Mode.REG);
         process(batch, multicast, unordered, MessageBatch.Mode.OOB);
     }
@@ -271,7 +273,7 @@ final class TcpTransport extends TCP {
 
     // ---- what those leave behind who are no members
 
-    /// Ends the connections of others, and not in this thread, which is the one that installs a view.
+    /// Closes the connections of non-members on another thread, because this one installs views.
     @Override
     public void retainAll(Collection<Address> members) {
         srv.forAllConnections((peer, connection) -> {
@@ -281,8 +283,8 @@ final class TcpTransport extends TCP {
         });
     }
 
-    /// Ends a connection at once. JGroups says goodbye on it first, and so waits until the peer reads: that of a peer
-    /// which hangs or is cut off, and whose socket is full, would end when the peer comes back.
+    /// Closes a connection at once. JGroups would first send a close message, which blocks for as long as a hung
+    /// or partitioned peer has a full socket.
     private void end(Connection connection) {
         try {
             connection.close(false);
@@ -314,7 +316,7 @@ final class TcpTransport extends TCP {
         return true;
     }
 
-    /// Closes the connections of those who have not become members since the last time.
+    /// Closes the connections of peers that have not become members since the last sweep.
     void sweep() {
         if (srv == null) {
             return;
@@ -338,7 +340,7 @@ final class TcpTransport extends TCP {
         }
     }
 
-    /// JGroups keeps a lock for each peer ever seen, until it is told which connections stay. Here they all do.
+    /// Frees the locks that JGroups keeps for each peer ever seen, by asking it to retain all current connections.
     private void forgetLocks(Set<Address> members) {
         Set<Address> kept = new HashSet<>(members);
         srv.forAllConnections((peer, _) -> kept.add(peer));

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The connecting side of a TLS connection.
 ///
-/// In TLS 1.3 this side ends its handshake before the other one has looked at its certificate. A refusal comes with the
-/// first bytes that are read, in a thread of JGroups, which logs a stack trace and not whose refusal it is. So JGroups
-/// gets a plain socket, which fails as sockets do, and the reason is reported here.
+/// In TLS 1.3 the client finishes its handshake before the server has checked its certificate. A refusal arrives
+/// with the first read, on a JGroups thread that would log a stack trace without naming the peer. So JGroups gets
+/// a plain socket that fails normally, and this class reports the reason.
 final class TlsClientSocket extends Socket {
 
     private static final int HANDSHAKE_MILLIS = 2000;
@@ -40,7 +40,8 @@ final class TlsClientSocket extends Socket {
             setSoTimeout(HANDSHAKE_MILLIS);
             secured = tls.client(this);
             setSoTimeout(0);
-            // Whoever closes it does not wait until the other side reads. Not before: a refusal has to arrive.
+            // From now on a close does not wait for the peer to read. Earlier, a refusal still had to reach the
+            // peer.
             setSoLinger(true, 0);
         } catch (IOException e) {
             throw failed(e, ConnectionFailures.OFTEN);
@@ -55,7 +56,7 @@ final class TlsClientSocket extends Socket {
         return new SocketException(why.text(), failure);
     }
 
-    /// What is under TLS until the handshake has ended, and what is in it afterwards.
+    /// The raw stream during the handshake, and the decrypted stream afterwards.
     @Override
     public InputStream getInputStream() throws IOException {
         SSLSocket inner = secured;

@@ -22,7 +22,7 @@ final class TransportSocketFactory extends DefaultSocketFactory {
     private final ConnectionFailures contacts;
     private final List<ServerSocket> listening = new CopyOnWriteArrayList<>();
 
-    /// @param accepted told how many connections are open and were accepted; `true` begins to count the latter anew
+    /// @param accepted gets the numbers of open and accepted connections; `true` resets the latter
     TransportSocketFactory(
             @Nullable TlsContext tls,
             @Nullable SocketPoller poller,

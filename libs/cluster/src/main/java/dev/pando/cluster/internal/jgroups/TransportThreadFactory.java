@@ -4,9 +4,9 @@ import dev.pando.core.spi.SocketPoller;
 import org.jgroups.util.LazyThreadFactory;
 import org.jspecify.annotations.Nullable;
 
-/// Virtual threads. Those that read from connections have their turn among the processes if there is a poller, which
-/// wakes them. Without one they are platform threads: a virtual thread that waits for bytes is woken by way of two
-/// others, and there is one connection for each member.
+/// Creates virtual threads. Readers of connections are scheduled like processes if there is a poller to wake them.
+/// Otherwise they are platform threads: the JDK wakes a virtual reader through two other threads, and there is
+/// only one connection per member.
 final class TransportThreadFactory extends LazyThreadFactory {
 
     private static final String READER = "Connection.Receiver";

@@ -16,8 +16,8 @@
 ///   `Newcomers` in a merge.
 /// - **Finding others**: `Seeds` looks up the configured hosts, `HostDiscovery` asks hosts which members there are,
 ///   and `MergeDetector` notices groups that can become one.
-/// - **What operators read**: `ConnectionFailures` logs why another node is not joined, `RateLimitedLog` bounds
-///   what JGroups itself logs.
+/// - **Logging**: `ConnectionFailures` logs why another node is not joined, `RateLimitedLog` bounds what JGroups
+///   itself logs.
 @NullMarked
 package dev.pando.cluster.internal.jgroups;
 

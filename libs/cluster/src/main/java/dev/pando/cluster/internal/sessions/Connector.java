@@ -13,7 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Connects and disconnects nodes on a caller's request, and has the caller wait for their sessions.
+/// Connects and disconnects nodes on request, and lets the caller wait for the session.
 public final class Connector {
 
     private static final Logger log = LoggerFactory.getLogger(Cluster.class);
@@ -50,7 +50,7 @@ public final class Connector {
         return waiters.await(() -> links.sessions().size() >= others, timeout, timeout);
     }
 
-    /// Asks the engine for whoever listens there, again and again, and wants a session with it.
+    /// Makes the engine seek the node at an address repeatedly, and requests a session with it.
     public Optional<NodeName> connect(InetSocketAddress address, Duration timeout) {
         Attempt attempt = new Attempt(address);
         attempts.add(attempt);
@@ -105,10 +105,10 @@ public final class Connector {
     }
 
     /// Ends the calls that connect to a member which has this node's name.
-    void foundSameName(Engine.Member namesake) {
+    void foundSameName(Engine.Member sameName) {
         engine.get().filter(_ -> !attempts.isEmpty()).ifPresent(running -> {
             attempts.stream()
-                    .filter(attempt -> listens(running, namesake, attempt.address))
+                    .filter(attempt -> listens(running, sameName, attempt.address))
                     .forEach(attempt -> attempt.foundSameName = true);
             waiters.wake();
         });
@@ -118,7 +118,7 @@ public final class Connector {
         engine.get().ifPresent(running -> running.forget(address));
     }
 
-    /// Wants a session with a node that the engine knows.
+    /// Requests a session with a node that the engine knows.
     public boolean connect(NodeName name, Duration timeout) {
         return name.equals(self)
                 || waiters.await(

@@ -89,7 +89,7 @@ final class CurrentEngine {
         }
     }
 
-    /// Gives up for good if the last join has failed, and says whether it has.
+    /// Detaches permanently if the last join has failed, and returns whether it did.
     boolean detach() {
         return engine.get() == null && attachment.compareAndSet(Attachment.FAILED, Attachment.DETACHED);
     }
@@ -108,12 +108,13 @@ final class CurrentEngine {
                     node.name(),
                     mine.address(mine.self()).map(MemberNames::text).orElse("no address"));
         } else {
-            // Whoever joined here was killed meanwhile, and has a successor.
+            // The joining process was killed meanwhile, and has a successor.
             mine.close();
         }
     }
 
-    /// Makes an engine the current one. Leaves the group first, should an earlier member have been killed.
+    /// Makes an engine the current one. If an earlier member process was killed, its engine leaves the group
+    /// first.
     ///
     /// The thread of a killed member may come here after its successor. It exits, and leaves that engine alone.
     private void takeOver(Engine mine) {
@@ -133,8 +134,8 @@ final class CurrentEngine {
         }
     }
 
-    /// Tells the others, ends all sessions and leaves the group that one engine has joined. What was sent before
-    /// goes out first, if it can within two seconds.
+    /// Notifies the peers, ends all sessions and leaves the group. Queued signals get up to two seconds to be
+    /// sent.
     void leave(Engine mine) {
         if (is(mine)) {
             leaving = true;
@@ -163,7 +164,7 @@ final class CurrentEngine {
         }
     }
 
-    /// Closes the node, since a later start of it is in the cluster: whatever runs here runs there, too.
+    /// Closes the node because a later incarnation is in the cluster, and would run the same processes.
     void supersede() {
         if (!superseded.getAndSet(true)) {
             log.error(

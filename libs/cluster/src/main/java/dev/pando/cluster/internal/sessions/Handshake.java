@@ -7,15 +7,18 @@ import java.util.Optional;
 
 /// One side of a session between two members, as a pure state machine.
 ///
-/// A session is a pair of numbers, one drawn by each side and never drawn again. A side is up when the
-/// other has acknowledged its number; the first data frame with the right pair is an acknowledgement too,
-/// since the sender must have been up. A side ends its session when its view loses the member, when the
-/// member says hello with a newer number (its own view had lost us for a while, which we may never have
-/// seen), when a frame is missing, or when the member says that the session is over. Then it draws a new
-/// number, so nothing of the old session can be taken for the new one.
+/// **Problem.** Members install views at different times, and a member may never learn that it was suspected. Both
+/// sides must still agree on when a session begins and ends.
 ///
-/// A side that parts says so, and from then on says so again to each hello, unless that bears the will of the
-/// other's user: so a pair stays parted until somebody wants it back, or the engine loses one of the two.
+/// **Approach.** A session is a pair of numbers, one from each side. A side is up when the other has acknowledged
+/// its number. The first data frame with the right pair also counts as an acknowledgement. A side ends the session
+/// when its view loses the member, when a frame is missing, or when the member reports the end. It also does so
+/// when the member says hello with a newer number, which means that the member had lost this side.
+///
+/// **Invariant.** A number is never reused, so no frame of an old session can be taken for one of a new session.
+///
+/// A side that disconnects sends a bye, and repeats it for each hello unless the other side's user has requested
+/// the session. So a pair stays disconnected until a user connects it again, or the engine loses one of the two.
 sealed interface Handshake {
 
     /// The member is not in the view.
@@ -31,7 +34,7 @@ sealed interface Handshake {
         }
     }
 
-    /// In the view, and not to be spoken to.
+    /// The member is in the view, but disconnected on request.
     record Parted() implements Handshake {}
 
     /// Signals flow.
@@ -56,7 +59,7 @@ sealed interface Handshake {
         /// This side ends the session, and begins another when it can.
         record Renew(Reason why) implements Event {}
 
-        /// The user of this side wants one.
+        /// The user of this side requests a session.
         record Want() implements Event {}
 
         record Tick() implements Event {}
@@ -111,7 +114,7 @@ sealed interface Handshake {
 
     /// What comes of an event.
     ///
-    /// @param fresh a number that was never used, should one be needed
+    /// @param fresh an unused number, in case one is needed
     default Move on(Event event, long fresh) {
         return switch (this) {
             case Absent absent -> absent(absent, event, fresh);
@@ -158,7 +161,7 @@ sealed interface Handshake {
                 Move.to(new Up(mine, theirs, 0, peer), new Effect.Begin(mine, theirs, peer));
             case Event.Ack(long yours, long theirs, Peer peer)
             when yours == mine && !older(theirs, state) ->
-                // Its hello was lost, or came before our view; answered here it need not be said again.
+                // Its hello was lost, or arrived before our view. Answering here saves a repetition.
                 Move.to(
                         new Up(mine, theirs, 0, peer),
                         new Effect.Begin(mine, theirs, peer),

@@ -43,8 +43,8 @@ final class LinkTable {
     /// The links that a view has removed and added.
     record ViewChange(List<PeerLink> gone, List<PeerLink> come) {}
 
-    /// Who is to be told that a session has begun or ended. Taken together with the change, so a process that finds
-    /// a node listed and subscribes then is not told that the node has come.
+    /// The subscribers to notify that a session has begun or ended. They are read atomically with the change, so a
+    /// process that sees a node listed and then subscribes gets no `NodeUp` for it.
     ///
     /// @param nodes how many are in the cluster now, with this one
     record SessionChange(List<Pid> subscribers, int nodes) {}
@@ -97,7 +97,7 @@ final class LinkTable {
         formers.put(gone, former);
     }
 
-    /// What was known of a member when it was lost.
+    /// The last known data of a lost member.
     synchronized Optional<PeerLink.Former> former(Engine.Member member) {
         return Optional.ofNullable(formers.get(member));
     }
@@ -148,7 +148,7 @@ final class LinkTable {
         subscribers.remove(pid);
     }
 
-    /// Not only when a node comes or goes: in a quiet cluster that may be never.
+    /// Runs periodically, because a quiet cluster may never have a join or a leave to trigger it.
     private void purgeSubscribers() {
         subscribers.removeIf(pid -> !node.isAlive(pid));
     }

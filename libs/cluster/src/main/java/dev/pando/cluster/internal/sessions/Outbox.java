@@ -17,11 +17,11 @@ import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// What waits to be sent to one member: control frames first, then the signals of the session at hand.
+/// The send queue for one member: control frames first, then the signals of the current session.
 ///
-/// Signals are bounded; patient senders wait while they are too many, in the order in which they came, until the
-/// session ends. Who takes signals out puts those of the waiting in, many at a time. A signal is sent in the session
-/// that it was added for, or not at all.
+/// The queue is bounded, for back-pressure. Blocking senders wait in FIFO order until there is room or the session
+/// ends. The thread that takes signals out admits the waiting ones in batches. A signal is sent in the session for
+/// which it was added, or not at all.
 final class Outbox {
 
     private static final int SIGNALS_MAX = 4096;
@@ -56,7 +56,7 @@ final class Outbox {
         }
     }
 
-    /// A patient sender, for which there was no room.
+    /// A blocking sender that waits for room.
     private static final class Waiter {
         final Thread thread = Thread.currentThread();
         final byte[] signal;
@@ -90,7 +90,7 @@ final class Outbox {
         wakeLeaving();
     }
 
-    /// Lets the sender go, and takes nothing more.
+    /// Releases the sender thread, and accepts nothing more.
     synchronized void close() {
         end();
         closed = true;
@@ -98,8 +98,7 @@ final class Outbox {
         wakeSender();
     }
 
-    /// Adds a control frame, unless the same one still waits: while a member is slow, what is repeated must
-    /// not pile up.
+    /// Adds a control frame, unless an equal one is queued. Repeated frames must not pile up for a slow member.
     synchronized void add(SessionFrame frame) {
         if (!closed && !control.contains(frame)) {
             control.add(frame);
@@ -238,7 +237,7 @@ final class Outbox {
         signalsSent += packed.count();
         bytesSent += packed.signalBytes();
         if (signals <= SIGNALS_MAX / 2 && bytes <= BYTES_MAX / 2) {
-            // Not at once for each place: who waits would send a few and wait again.
+            // Admit waiting senders in batches. Otherwise each would send a few signals and block again.
             admitWaiting();
         }
         open.sequence++;

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 /// One member of the engine's group as seen from here: the handshake's state, and a thread that sends to
 /// it.
 ///
-/// All events of a link are handled one at a time, with their effects, under its own lock; the outbox's is
-/// taken inside. Whoever handles an event that may begin or end a session has the turn of [Sessions]
-/// already.
+/// The events of a link and their effects are handled one at a time, under the link's lock, which comes before the
+/// outbox's lock. A thread that handles an event that may begin or end a session already holds the turn of
+/// [Sessions].
 final class PeerLink {
 
     private static final byte[] NONE = {};
@@ -75,13 +75,13 @@ final class PeerLink {
         event(new Handshake.Event.Appeared(), NONE);
     }
 
-    /// The member is gone for good: should it come back, it gets a new link.
+    /// The member has left the view. If it comes back, it gets a new link.
     void vanished(Reason why) {
         event(new Handshake.Event.Vanished(why), NONE);
         outbox.close();
     }
 
-    /// Ends the session, if there is one, and begins none until one of the two is told to.
+    /// Ends the session, if there is one, and begins no other until one side connects.
     void part(Reason why) {
         event(new Handshake.Event.Part(why), NONE);
     }
@@ -98,12 +98,12 @@ final class PeerLink {
         return labels;
     }
 
-    /// What the member and this node both understand; nothing until the member has said who it is.
+    /// The features that both sides support; none until the member has identified itself.
     Set<Feature> features() {
         return features;
     }
 
-    /// What has gone through the present session.
+    /// The counters of the current session.
     synchronized PeerInfo info(NodeName node, long incarnation) {
         return outbox.info(node, incarnation, labels, signalsReceived, bytesReceived);
     }
@@ -113,12 +113,12 @@ final class PeerLink {
         event(new Handshake.Event.Tick(), NONE);
     }
 
-    /// Who the member said it is.
+    /// The identity that the member has announced.
     synchronized Optional<Peer> identity() {
         return identity;
     }
 
-    /// What is left to say to the member once it is gone. Nothing when it has never said who it is.
+    /// The frame to send if the lost member turns up again; empty if it never identified itself.
     synchronized Optional<Former> former() {
         Optional<SessionFrame.Reset> over = state instanceof Handshake.Up up
                 ? Optional.of(new SessionFrame.Reset(up.theirs(), up.mine()))
@@ -136,7 +136,7 @@ final class PeerLink {
         event(new Handshake.Event.Renew(Reason.RESTARTED), NONE);
     }
 
-    /// Whether the two sides do not understand each other any more, and the session has to end.
+    /// Whether the session is out of sync and must end.
     synchronized boolean isBroken() {
         return broken;
     }
@@ -149,15 +149,14 @@ final class PeerLink {
         }
     }
 
-    /// A frame could not be sent. What was in it is lost, so its session has to end.
+    /// Ends the session after a frame could not be sent, because its signals are lost.
     void lost(SessionFrame frame) {
         if (frame instanceof SessionFrame.Data data) {
             event(new Handshake.Event.Reset(data.mine(), data.yours()), NONE);
         }
     }
 
-    /// Handles data that carries a session on, for which no turn is needed; `false` when the frame is
-    /// another one.
+    /// The fast path for data of the current session, which needs no turn; `false` for any other frame.
     synchronized boolean goesOn(SessionFrame frame) {
         if (state instanceof Handshake.Up up && frame instanceof SessionFrame.Data data && up.awaits(data)) {
             frame(frame);

@@ -9,13 +9,13 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Counts what was refused, and logs each kind at most once in an interval, with the origin of the one that was logged.
+/// Counts refused input, and logs each kind at most once per interval, with the origin of one occurrence.
 ///
 /// Some kinds come in a healthy cluster, too: they are logged as warnings only where there are many of them.
 final class Refusals {
 
     static final Duration INTERVAL = Duration.ofMinutes(1);
-    /// As many in an interval are no accident.
+    /// This many in one interval are not accidental.
     static final int MANY = 50;
 
     private static final Logger log = LoggerFactory.getLogger(Cluster.class);
@@ -69,18 +69,19 @@ final class Refusals {
         }
     }
 
-    /// Which one of an interval is the first to warn of.
+    /// The count within an interval at which a kind becomes a warning.
     private static int worthAWarning(Refusal kind) {
         return switch (kind) {
-            // Whoever looks whether the port is open says nothing, and nor does a member that ends while it connects.
+            // Port probes send nothing, and neither does a member that ends while it connects.
             case HALF_OPEN -> MANY;
-            // While nodes join, leave or meet again, each hears the others before it knows that they are members.
+            // While nodes join, leave or merge, each receives messages before it knows that the senders are
+            // members.
             case STRANGER -> Integer.MAX_VALUE;
             case GREETING, TLS, LENGTH, MESSAGE, COOKIE, SESSION, SIGNAL -> 1;
         };
     }
 
-    /// What was done, and to whom.
+    /// The log text for the action and its origin.
     private static String done(Refusal kind) {
         return switch (kind) {
             case GREETING, TLS, LENGTH -> "closed a connection from {}";
@@ -103,7 +104,7 @@ final class Refusals {
         return tally;
     }
 
-    /// What a stranger wrote must not write log lines of its own.
+    /// Text from a non-member must not be able to forge log lines.
     private static String printable(String why) {
         String cut = why.length() > TEXT_MAX ? why.substring(0, TEXT_MAX) + "…" : why;
         return cut.replaceAll("\\p{Cntrl}", "?");

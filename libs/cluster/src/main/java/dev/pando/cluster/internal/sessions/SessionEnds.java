@@ -3,16 +3,16 @@ package dev.pando.cluster.internal.sessions;
 import dev.pando.cluster.NodeDown.Reason;
 import org.slf4j.event.Level;
 
-/// What the log says when a session has ended.
+/// The log texts for the end of a session.
 final class SessionEnds {
 
     private SessionEnds() {}
 
-    /// Has a place for the node that logs, and one for the other node.
+    /// The text has two placeholders: this node and the other node.
     static String text(Reason why) {
         return switch (why) {
             case UNREACHABLE -> "{} has lost {}: it has crashed or hangs, or the network between the two is cut";
-            case LEFT -> "{} sees that {} has left the cluster in order";
+            case LEFT -> "{} sees that {} has left the cluster gracefully";
             case DISCONNECTED -> "{} is disconnected from {}: one of the two was told to, and connect takes it back";
             case RESTARTED -> "{} sees that {} was started again; what ran there before has ended";
             case RENEWED -> "{} has lost its connection to {}, with what was on its way, and connects again";

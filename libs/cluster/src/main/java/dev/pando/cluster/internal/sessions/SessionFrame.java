@@ -7,17 +7,17 @@ import dev.pando.core.wire.WireName;
 import java.util.Map;
 import java.util.Set;
 
-/// What two members say to each other about their session.
+/// The frames of the session protocol between two members.
 ///
 /// Release 0.1 reads these frames and skips fields that it does not know. A new kind of frame needs a
 /// [Feature], a new field has to be a collection or an `Optional`.
 public sealed interface SessionFrame {
 
-    /// Spoken until answered: this is who I am, and my number for the session I want with you.
+    /// Identifies the sender and offers its session number. Repeated until it is answered.
     ///
     /// @param wanted whether a user has asked for the session
     /// @param features the names of each [Feature] of the sender; as text, since unknown constants of an enum are
-    ///     refused. Release 0.1 tells none
+    ///     refused. Release 0.1 sends none
     @WireName("dev.pando.cluster.SessionFrame$Hello")
     record Hello(
             int version,
@@ -29,7 +29,7 @@ public sealed interface SessionFrame {
             Set<String> features)
             implements SessionFrame {}
 
-    /// Answers a hello: I have seen your number, and this is mine.
+    /// Acknowledges the number of a hello, and carries the sender's own number.
     ///
     /// @param features as in a hello
     @WireName("dev.pando.cluster.SessionFrame$Ack")
@@ -44,17 +44,17 @@ public sealed interface SessionFrame {
     @WireName("dev.pando.cluster.SessionFrame$Data")
     record Data(long mine, long yours, long sequence, byte[] signals) implements SessionFrame {}
 
-    /// The session you take these signals for is over on my side.
+    /// The session of the receiver's signals has ended on the sender's side.
     @WireName("dev.pando.cluster.SessionFrame$Reset")
     record Reset(long yours, long mine) implements SessionFrame {}
 
-    /// I part, and want no session until one of us is told to.
+    /// The sender disconnects, and wants no session until one side connects.
     @WireName("dev.pando.cluster.SessionFrame$Bye")
     record Bye(long yours, long mine, NodeDown.Reason why) implements SessionFrame {}
 
-    /// A later start of your node has taken its place.
+    /// A later incarnation has replaced the receiver's node.
     ///
-    /// @param node whom this is for
+    /// @param node the node that was replaced
     /// @param by the incarnation of the later start
     @Requires(Feature.SUPERSEDED)
     @WireName("dev.pando.cluster.SessionFrame$Superseded")

@@ -40,9 +40,9 @@ import org.slf4j.event.Level;
 
 /// All sessions of one node: the transport that a cluster gives it.
 ///
-/// Sessions begin and end one at a time, each under the turn, so that of two starts of one node the earlier
-/// is down before the later is up. Locks are taken in this order: turn, link, [LinkTable]; a second link's
-/// only under the turn.
+/// Sessions begin and end one at a time, under a lock called the *turn*. So an earlier incarnation of a node is
+/// down before a later one is up. Lock order: turn, link, [LinkTable]. The lock of a second link may be taken only
+/// under the turn.
 public final class Sessions implements Transport {
 
     private static final Logger log = LoggerFactory.getLogger(Cluster.class);
@@ -68,7 +68,7 @@ public final class Sessions implements Transport {
     private final MemberNames names;
     private final Refusals refusals;
 
-    /// What one engine tells; nothing once it was left.
+    /// Receives the events of one engine, and ignores them once that engine was replaced.
     private record EngineListener(Sessions sessions, Engine engine) implements Engine.Listener {
         @Override
         public void view(Engine.View installed) {
@@ -240,7 +240,7 @@ public final class Sessions implements Transport {
         }
     }
 
-    /// A member that was dropped has not noticed, and waits for answers that do not come: tells it.
+    /// Notifies a dropped member that has not noticed, and would wait for answers for ever.
     private void stray(Engine heard, Engine.Member from) {
         links.lost(from)
                 .filter(_ -> engine.is(heard))
@@ -261,13 +261,13 @@ public final class Sessions implements Transport {
         // Reads the link before it checks the engine, so that an old engine never gets a link of its successor.
         PeerLink link = links.of(from).orElse(null);
         if (link == null || !engine.is(heard)) {
-            // A stranger, or a member whose view came first; it says hello again.
+            // The sender is a non-member, or installed its view before this node did. It will repeat its hello.
             refusals.add(Refusal.STRANGER, names.of(from), "it is no member");
             return;
         }
         if (bytes.length == 0) {
-            // It has come before the view that makes its sender a member. The engine has kept its place in the order
-            // and nothing else; the sender says it again, or begins a new session.
+            // The frame arrived before the view that made its sender a member, so the engine dropped its content.
+            // The sender repeats it or begins a new session.
             refusals.add(Refusal.STRANGER, names.of(from), "it was no member when it sent this");
             return;
         }
@@ -291,8 +291,8 @@ public final class Sessions implements Transport {
         }
     }
 
-    /// Refuses a member that speaks another version, has this node's name, or is an earlier start of a node
-    /// we are in session with. Data may begin a session as an ack does.
+    /// Refuses a member that uses another version, has this node's name, or is an earlier start of a node we are
+    /// in session with. Data may begin a session as an ack does.
     private boolean admits(PeerLink link, SessionFrame frame) {
         return switch (frame) {
             case SessionFrame.Hello hello
@@ -320,7 +320,8 @@ public final class Sessions implements Transport {
         NodeName.of(name);
         if (name.equals(node.name().toString())) {
             if (incarnation > node.incarnation()) {
-                // This node closes, perhaps before its hello has arrived: the other one would never know why.
+                // This node is closing, possibly before its hello has arrived. Without the hello the peer would
+                // never know why.
                 link.outbox().add(hello(freshNumber(), false));
                 engine.supersede();
             }
@@ -365,7 +366,7 @@ public final class Sessions implements Transport {
         }
     }
 
-    /// That signals are lost is told by the end of their session, unless there is more to it.
+    /// Whether a failure needs no log line of its own, because the end of the session reports the lost signals.
     private boolean isExpected(Engine running, SessionFrame frame, Throwable why) {
         return !engine.is(running) || (frame instanceof SessionFrame.Data && why instanceof RuntimeException);
     }
@@ -387,7 +388,7 @@ public final class Sessions implements Transport {
         return new SessionFrame.Ack(theirs, mine, node.name().toString(), node.incarnation(), labels, featureNames);
     }
 
-    /// What this node and a member both understand, of what the member has told.
+    /// The features that this node shares with those that a member has announced.
     Set<Feature> common(Set<String> told) {
         Set<Feature> common = EnumSet.noneOf(Feature.class);
         features.stream().filter(feature -> told.contains(feature.name())).forEach(common::add);
@@ -400,10 +401,10 @@ public final class Sessions implements Transport {
         scheduler.at(host.clock().nanos() + tick.toNanos(), link::tick);
     }
 
-    /// Ends the session with an earlier start of the same node, should it be there still.
+    /// Ends any remaining session with an earlier incarnation of the same node.
     Receiver begun(PeerLink link, Peer peer, Session session) {
         links.session(peer.node()).ifPresent(earlier -> earlier.link().drop());
-        // Before it is listed: whoever finds it there may send at once.
+        // Open it before listing it, because a thread that finds it may send at once.
         Receiver receiver = door().up(peer, session);
         LinkTable.SessionChange change = links.begun(link, peer);
         log.info("{} is connected to {}. Nodes in its cluster: {}", node.name(), peer.node(), change.nodes());
@@ -425,7 +426,7 @@ public final class Sessions implements Transport {
         waiters.wake();
     }
 
-    /// How many are told, for tests.
+    /// The number of subscribers, for tests.
     int subscribers() {
         return links.subscribers();
     }

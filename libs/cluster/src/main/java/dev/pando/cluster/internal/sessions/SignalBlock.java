@@ -2,8 +2,8 @@ package dev.pando.cluster.internal.sessions;
 
 import java.util.Arrays;
 
-/// Signals for one data frame, as they come: each behind its length, in four bytes. They lie in one piece, so that a
-/// small signal costs its copy and nothing more, on both sides.
+/// The signals of one data frame, each prefixed by a four-byte length. They share one buffer, so a small signal
+/// costs only one copy on each side.
 final class SignalBlock {
 
     static final int BYTES_MAX = 48_000;
@@ -19,7 +19,7 @@ final class SignalBlock {
 
         /// Takes the next one.
         ///
-        /// @param block holds it from one index up to before another
+        /// @param block contains the signal in the given range, whose end is exclusive
         /// @return whether to go on
         boolean take(byte[] block, int from, int end);
     }
@@ -29,7 +29,7 @@ final class SignalBlock {
         bytes = new byte[busy ? BYTES_MAX : FIRST];
     }
 
-    /// Whether a signal can be added: one always can.
+    /// Whether a signal fits. The first signal always does.
     boolean takes(byte[] signal) {
         return count == 0 || length + Integer.BYTES + signal.length <= BYTES_MAX;
     }
@@ -60,7 +60,7 @@ final class SignalBlock {
         return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
     }
 
-    /// Hands over the signals of a block that has come, until the taker wants no more.
+    /// Passes the signals of a received block to the taker, until it declines.
     ///
     /// @return whether all were there and were taken
     static boolean all(byte[] block, Taker taker) {

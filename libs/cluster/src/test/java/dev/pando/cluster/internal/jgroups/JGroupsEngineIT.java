@@ -92,7 +92,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What JGroups is really told, and what it does with strangers, losses and partitions.
+/// What JGroups is really told, and what it does with outsiders, losses and partitions.
 class JGroupsEngineIT {
 
     private static final Name EARS = new Name("ears");
@@ -189,7 +189,7 @@ class JGroupsEngineIT {
         }
     }
 
-    /// The two kinds of news come from different members, in any order.
+    /// The two kinds of reports come from different members, in any order.
     @Test
     void whoIsSuspectedAfterAReportThatItLivesIsWatchedAgain() {
         try (LocalCluster three = new LocalCluster(3)) {
@@ -361,7 +361,7 @@ class JGroupsEngineIT {
         }
     }
 
-    /// Strangers lose their connection in the second sweep, after ten seconds and more.
+    /// Outsiders lose their connection in the second sweep, after ten seconds and more.
     private static void assertSoonerThanSwept(long begun) {
         assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(8));
     }
@@ -645,9 +645,9 @@ class JGroupsEngineIT {
         return discard;
     }
 
-    // ---- strangers
+    // ---- outsiders
 
-    /// What a stranger would have run.
+    /// What an outsider would have run.
     private static final class Bomb implements Serializable {
         private static final long serialVersionUID = 1;
         private static final AtomicInteger EXPLODED = new AtomicInteger();
@@ -816,7 +816,7 @@ class JGroupsEngineIT {
         assertTalking(parties.get(0), parties.get(1));
     }
 
-    /// The connection is still good: a stranger's message on it reaches the node, and is refused there.
+    /// The connection is still good: an outsider's message on it reaches the node, and is refused there.
     private static void assertHeard(Socket socket, Party party) throws IOException {
         long before = party.cluster().refused(Refusal.STRANGER);
         send(socket, RawSocket.single(signed(new BytesMessage((Address) null, new byte[] {1}))));

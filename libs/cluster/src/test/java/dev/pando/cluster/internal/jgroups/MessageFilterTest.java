@@ -20,7 +20,7 @@ import org.jgroups.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What strangers may say, and how much of it.
+/// What outsiders may say, and how much of it.
 class MessageFilterTest {
 
     private final Address member = UUID.randomUUID();
@@ -146,7 +146,7 @@ class MessageFilterTest {
         assertThat(refused).containsExactly(Refusal.STRANGER, Refusal.STRANGER, Refusal.STRANGER, Refusal.COOKIE);
     }
 
-    /// It has no view yet, and all are strangers to it.
+    /// It has no view yet, and all are outsiders to it.
     @Test
     void whoJoinsHearsTheCluster() {
         guard.viewChanged(List.of());

@@ -52,7 +52,7 @@ class SocketDetectorTest {
     }
 
     @Test
-    void nobodyIsToldOfAHeartbeatThatWasLate() {
+    void aLateHeartbeatIsNotBroadcast() {
         detector.down(new Event(Event.UNSUSPECT, other));
 
         assertThat(sent).isEmpty();

@@ -363,7 +363,7 @@ class WireAttackIT {
         assertUp();
     }
 
-    // ---- frames of strangers
+    // ---- frames of outsiders
 
     /// Bytes of a frame that could be, changed here and there, cut off, or with a payload of noise.
     @Test
@@ -428,7 +428,7 @@ class WireAttackIT {
                 .putHeader(ClassConfigurator.getProtocolId(GMS.class), new GMS.GmsHeader(type, member));
     }
 
-    /// What a stranger would have run.
+    /// What an outsider would have run.
     private static final class Bomb implements Serializable {
         private static final long serialVersionUID = 1;
         private static final AtomicInteger EXPLODED = new AtomicInteger();
@@ -524,10 +524,10 @@ class WireAttackIT {
 
     @Test
     void joinsWithAnotherCookieOrWithout() throws IOException {
-        Party stranger = local.join(local.config(2).cookie(Cookie.random()), "stranger");
+        Party outsider = local.join(local.config(2).cookie(Cookie.random()), "outsider");
         awaitRefused(Refusal.COOKIE, 1);
-        assertThat(stranger.cluster().nodes()).isEmpty();
-        stranger.node().close();
+        assertThat(outsider.cluster().nodes()).isEmpty();
+        outsider.node().close();
         assertThat(awaitLines("counted as COOKIE"))
                 .hasSize(1)
                 .allMatch(line -> line.contains(" at 127.0.0.1:" + local.port(2)));

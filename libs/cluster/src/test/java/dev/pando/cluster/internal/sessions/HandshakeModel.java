@@ -25,7 +25,7 @@ final class HandshakeModel {
         }
     }
 
-    /// What travels: the event it will be for the receiver, and, for data, who sent it in which session.
+    /// A frame in transit: the event it will be for the receiver, and, for data, who sent it in which session.
     record Frame(Event event, Optional<Load> load) {}
 
     record Load(Pair session, long sequence) {}

@@ -4,7 +4,7 @@ import dev.pando.core.spi.Host;
 import dev.pando.core.spi.Scheduler;
 import java.util.function.Consumer;
 
-/// The JVM's scheduler, which tells what it is about to do. Who is told of a thread that parks must not block: a lock
+/// The JVM's scheduler, with hooks before each operation. The hook for a thread that parks must not block: a lock
 /// inside could use up the thread's permit, and its wake-up would be lost.
 ///
 /// @param parking with the thread that parks; one that is unparked in between does not park at all
@@ -29,7 +29,7 @@ record HookedScheduler(Scheduler on, Consumer<Thread> parking, Consumer<Thread> 
         return new HookedScheduler(on, parking, unparking, told);
     }
 
-    /// The JVM's clock and chance with this scheduler.
+    /// The JVM's clock and randomness with this scheduler.
     Host host() {
         Host jvm = Host.jvm();
         jvm.scheduler().close();

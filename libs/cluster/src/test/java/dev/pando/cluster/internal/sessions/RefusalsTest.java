@@ -85,7 +85,7 @@ class RefusalsTest {
 
     /// Each node that joins is heard before it is known as a member.
     @Test
-    void whoIsNoMemberYetIsNothingToTellOf() {
+    void aFrameOfAJoiningNodeCausesNoWarning() {
         for (int i = 0; i < 1000; i++) {
             refusals.add(Refusal.STRANGER, "there", "early");
         }
@@ -96,7 +96,7 @@ class RefusalsTest {
 
     /// Load balancers look whether the port is open, and members end while they connect.
     @Test
-    void aConnectionThatSaysNothingIsToldOfWhenThereAreMany() {
+    void aConnectionThatSaysNothingIsReportedWhenThereAreMany() {
         for (int i = 1; i < Refusals.MANY; i++) {
             refusals.add(Refusal.HALF_OPEN, "there", "it went");
         }

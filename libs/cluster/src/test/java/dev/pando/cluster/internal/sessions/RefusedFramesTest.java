@@ -119,12 +119,12 @@ class RefusedFramesTest extends SessionsFixture {
     @Test
     void aNonMemberIsNotHeard() {
         Party a = join("a");
-        Puppet stranger = new Puppet("b@localhost", 1);
+        Puppet outsider = new Puppet("b@localhost", 1);
 
-        stranger.says(a, stranger.hello(1, 10));
+        outsider.says(a, outsider.hello(1, 10));
 
         Waits.until("the hello is counted", () -> a.cluster().refused(Refusal.STRANGER) == 1);
         assertThat(a.cluster().nodes()).isEmpty();
-        assertThat(stranger.heard).isEmpty();
+        assertThat(outsider.heard).isEmpty();
     }
 }

@@ -316,7 +316,7 @@ class SessionLifecycleTest extends SessionsFixture {
         Pid echo = b.node().start(new Echo());
         a.say(echo, "x");
 
-        a.engine().to(b.engine()).fail(new NoClassDefFoundError("planted"));
+        a.engine().to(b.engine()).fail(new NoClassDefFoundError("injected"));
         BlockingQueue<Object> lost = calling(a.node(), echo, new Echo.Say("lost"));
 
         assertThat(Waits.next(lost)).isEqualTo(new ExitReason.NoConnection(b.name()));

@@ -67,7 +67,7 @@ class SessionLogTest extends SessionsFixture {
                 .hasSize(2)
                 .last()
                 .asString()
-                .startsWith("INFO ada@localhost sees that bob@localhost has left the cluster in order");
+                .startsWith("INFO ada@localhost sees that bob@localhost has left the cluster gracefully");
     }
 
     @Test
@@ -82,7 +82,7 @@ class SessionLogTest extends SessionsFixture {
                 }))
                 .containsExactlyInAnyOrder(
                         "INFO a@localhost leaves its cluster",
-                        "INFO b@localhost sees that a@localhost has left the cluster in order. Nodes in its cluster:"
+                        "INFO b@localhost sees that a@localhost has left the cluster gracefully. Nodes in its cluster:"
                                 + " 1");
     }
 

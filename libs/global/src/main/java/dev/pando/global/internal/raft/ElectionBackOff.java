@@ -4,8 +4,8 @@ import java.util.random.RandomGenerator;
 
 /// The random part of the time for which a voter waits for votes. Its upper limit doubles with each failed election.
 ///
-/// By itself MicroRaft adds a tenth of the fixed time at most. On a busy machine the votes take longer than that, and
-/// voters that ask again at almost the same time take each other's votes away.
+/// By itself MicroRaft adds a tenth of the fixed time at most. On a busy machine the votes take longer than that,
+/// and candidates that retry at almost the same time split the vote.
 final class ElectionBackOff implements RandomGenerator {
 
     private static final int DOUBLINGS_MAX = 6;

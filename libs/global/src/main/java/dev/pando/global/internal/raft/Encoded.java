@@ -4,7 +4,7 @@ import dev.pando.core.Node;
 import dev.pando.core.wire.WireName;
 import java.util.Arrays;
 
-/// Something as bytes, compared by them: voters keep keys and values that they need not understand.
+/// A serialized value, compared by its bytes. Voters store keys and values without knowing their types.
 @SuppressWarnings("ArrayRecordComponent") // compared by content, see below
 @WireName("dev.pando.global.Encoded")
 public record Encoded(byte[] bytes) {

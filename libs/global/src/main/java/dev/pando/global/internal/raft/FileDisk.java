@@ -20,10 +20,11 @@ public final class FileDisk implements Disk {
     private static final String NEXT = "voter.log.next";
     private static final String LOCK = "voter.lock";
 
-    /// The file grows by so many zeros at a time: to force one that has grown takes a disk several times as long.
+    /// The file is preallocated in steps of this size, because syncing a file that has grown takes several times
+    /// as long.
     private static final int ROOM = 1 << 20;
 
-    /// The folders that this JVM uses. Whoever was killed has not closed its own; its successor takes it over.
+    /// The folders that this JVM uses. A killed voter has not closed its folder, so its successor takes it over.
     ///
     /// Nobody else may open a lock file and close it again: on some systems this ends every lock that the JVM has
     /// on it.
@@ -134,7 +135,7 @@ public final class FileDisk implements Disk {
         }
     }
 
-    /// Without it a loss of power may bring the old name back. Windows has no such thing, and needs none.
+    /// Syncs the folder. Otherwise a power failure could undo the rename. Windows neither supports nor needs this.
     private void forceFolder() throws IOException {
         if (folder.getFileSystem().getSeparator().equals("/")) {
             try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {

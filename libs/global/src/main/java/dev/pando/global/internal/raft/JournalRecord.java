@@ -15,7 +15,7 @@ public sealed interface JournalRecord {
     /// The wire names of these types begin with this. They stay as release 0.1 had them.
     String RELEASED = "dev.pando.global.Kept$";
 
-    /// Records go by the names of their fields, so that releases may differ in them.
+    /// Fields are identified by name, so releases may add and remove them.
     Codec CODEC = Codec.builder().roots(JournalRecord.class).build();
 
     /// The registry that a log belongs to. Logs of release 0.1 do not say it.
@@ -27,16 +27,16 @@ public sealed interface JournalRecord {
         }
     }
 
-    /// Whose log this is.
+    /// The voter that owns this log.
     @WireName(RELEASED + "Self")
     record Owner(RaftVoter voter, boolean voting, Optional<Home> home) implements JournalRecord {}
 
-    /// The voter was taken out. It founds no group again, whatever its configuration says: with others like it
-    /// that would be a second one.
+    /// The voter was removed. It never bootstraps a group again, whatever its configuration says, because that
+    /// could create a second group.
     @WireName(RELEASED + "Retired")
     record Retired(NodeName name, Optional<Home> home) implements JournalRecord {}
 
-    /// Who were the voters at first.
+    /// The initial voters.
     @WireName(RELEASED + "Founders")
     record Founders(Group group) implements JournalRecord {}
 
@@ -50,7 +50,7 @@ public sealed interface JournalRecord {
         }
     }
 
-    /// The entries from this one on count no more.
+    /// The entries from this index on are discarded.
     @WireName(RELEASED + "Undone")
     record Truncated(long from) implements JournalRecord {}
 

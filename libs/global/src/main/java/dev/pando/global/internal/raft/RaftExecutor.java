@@ -97,7 +97,7 @@ final class RaftExecutor implements RaftNodeExecutor {
         }
     }
 
-    /// MicroRaft's clock: measures, and tells no time of day.
+    /// MicroRaft's clock. It is monotonic, and not a wall clock.
     static final class RaftTime extends Clock {
 
         private final dev.pando.core.spi.Clock clock;
@@ -109,7 +109,7 @@ final class RaftExecutor implements RaftNodeExecutor {
             this.start = clock.nanos();
         }
 
-        /// Lets time pass at once: a leader that was silent for so long is given up.
+        /// Advances the clock, so that the election timeout expires at once.
         void skip(Duration time) {
             ahead += time.toMillis();
         }

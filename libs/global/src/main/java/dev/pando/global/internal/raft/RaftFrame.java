@@ -4,7 +4,7 @@ import dev.pando.core.wire.WireName;
 import java.util.List;
 import java.util.Optional;
 
-/// What voters say to each other: MicroRaft's messages as records, which travel and are kept on disk.
+/// MicroRaft's messages as serializable records, for the network and the disk.
 ///
 /// The names are those of the Raft paper. `query` and `flow` are numbers that an answer gives back.
 public sealed interface RaftFrame {
@@ -12,14 +12,14 @@ public sealed interface RaftFrame {
     /// The wire names of these types begin with this. They stay as release 0.1 had them.
     String RELEASED = "dev.pando.global.RaftFrame$";
 
-    /// Somewhat more than the name of a voter has.
+    /// An upper bound for the size of a voter's name.
     int NAME_BYTES = 100;
 
     int term();
 
-    /// Tells a follower what it lacks.
+    /// Sends a follower its missing entries.
     ///
-    /// @param entries the first of those, as many as can travel; it is sent the others when it has them
+    /// @param entries as many of them as fit into a message. The rest follow after the acknowledgement
     @WireName(RELEASED + "AppendEntries")
     record AppendEntries(
             int term,
@@ -51,7 +51,7 @@ public sealed interface RaftFrame {
     /// Offers a snapshot to a follower that lacks more than the log has.
     ///
     /// @param chunk empty when the follower has to ask for the chunks
-    /// @param holders who can be asked for them
+    /// @param holders the voters that can supply the chunks
     @WireName(RELEASED + "InstallSnapshot")
     record InstallSnapshot(
             int term,
@@ -109,7 +109,7 @@ public sealed interface RaftFrame {
             }
         }
 
-        /// Other voters.
+        /// A change of the voters.
         @WireName(RELEASED + "Operation$Regroup")
         record ChangeMembers(List<RaftVoter> members, List<RaftVoter> voting, RaftVoter changed, String mode)
                 implements Operation {
@@ -125,7 +125,7 @@ public sealed interface RaftFrame {
         }
     }
 
-    /// Who votes, as of an entry of the log.
+    /// The voters as of an entry of the log.
     @WireName(RELEASED + "Group")
     record Group(long index, List<RaftVoter> members, List<RaftVoter> voting) {
         public Group {

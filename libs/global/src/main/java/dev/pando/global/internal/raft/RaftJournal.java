@@ -26,16 +26,15 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// A voter's log on its disk: records one behind the other, written anew without what a snapshot has made
-/// superfluous.
+/// A voter's log on disk: an append-only file of records, which is compacted after each snapshot.
 ///
-/// Each record bears a checksum, and up to where the file is forced whenever the record is there. A loss of power
-/// may tear what was not: the first record that is not whole and all behind it are cut off then, for nobody was
-/// told of them. But a record that is damaged or missing although another one says that it was forced holds what
-/// others rely on: then the voter refuses to start.
+/// Each record has a checksum, and the position up to which the file was synced when it was written. A power
+/// failure may tear the unsynced tail. The first incomplete record and all later ones are then truncated, which is
+/// safe because they were never acknowledged. But if a later record shows that a damaged one was synced, other
+/// voters rely on it, and the voter refuses to start.
 ///
-/// What is read was written, but whether it was forced is not known: the system may hold it for a process that
-/// was killed, or for a disk that has failed. So the file is written anew before anybody relies on it.
+/// Data that is read at the start may not be synced: after a kill or a disk error it can exist only in the page
+/// cache. So the file is rewritten before the voter relies on it.
 public final class RaftJournal implements RaftStore, Closeable {
 
     /// Length, checksum, and up to where the file is forced.
@@ -47,7 +46,7 @@ public final class RaftJournal implements RaftStore, Closeable {
     private long forced;
     private @Nullable IOException failure;
 
-    // The same as on the disk, to write it anew: the objects are those that MicroRaft has.
+    // A copy of the disk's content, for rewriting it. The objects are shared with MicroRaft.
     private JournalRecord.@Nullable Owner self;
     private JournalRecord.@Nullable Retired retired;
     private JournalRecord.@Nullable Founders founders;
@@ -60,11 +59,11 @@ public final class RaftJournal implements RaftStore, Closeable {
         this.home = home;
     }
 
-    /// Reads what is there.
+    /// Reads the journal from the disk.
     ///
-    /// @param voter whose log it is to be
-    /// @param home the registry that it is to be of
-    /// @param configured the voters that the node was told of
+    /// @param voter the voter that must own the log
+    /// @param home the registry that it must belong to
+    /// @param configured the configured voters
     /// @throws IOException when the disk fails, or what is on it is damaged, another voter's or another registry's
     public static RaftJournal open(Disk disk, NodeName voter, JournalRecord.Home home, List<NodeName> configured)
             throws IOException {
@@ -72,7 +71,7 @@ public final class RaftJournal implements RaftStore, Closeable {
         if (journal.readAll(disk.read())) {
             journal.requireOwner(voter);
             journal.requireHome(voter, configured);
-            // Who has a part of a snapshot only is sent all of it again.
+            // A voter with an incomplete snapshot is sent all of it again.
             journal.snapshots.tailMap(journal.snapshotIndex(), false).clear();
             journal.compact();
         }
@@ -81,7 +80,7 @@ public final class RaftJournal implements RaftStore, Closeable {
 
     // ---- reading
 
-    /// Whether there is anything.
+    /// Reads all records, and returns whether there are any.
     private boolean readAll(byte[] bytes) throws IOException {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         long promised = 0;
@@ -93,7 +92,7 @@ public final class RaftJournal implements RaftStore, Closeable {
             replay(content, at);
         }
         int torn = in.position();
-        // The first record comes with a replacement, whole.
+        // The first record is written by an atomic replacement, so it cannot be torn.
         boolean begins = torn > 0 || !in.hasRemaining();
         if (!begins || promised > torn || isForced(in, torn)) {
             throw new IOException(disk + " is damaged at byte " + torn + ", in what others rely on;"
@@ -182,7 +181,7 @@ public final class RaftJournal implements RaftStore, Closeable {
         }
     }
 
-    /// Who votes as far as this log tells.
+    /// The voters according to this log.
     private List<NodeName> voters() {
         return entries.descendingMap().values().stream()
                 .map(entry -> RaftModels.entry(entry).operation())
@@ -215,7 +214,7 @@ public final class RaftJournal implements RaftStore, Closeable {
         return retired != null;
     }
 
-    /// What the voter has left when it was here last; empty when it has never got as far as to vote.
+    /// The state from the voter's last run; empty if it has never voted.
     Optional<RestoredRaftState> restore() {
         if (self == null || founders == null || term == null) {
             return Optional.empty();
@@ -261,7 +260,7 @@ public final class RaftJournal implements RaftStore, Closeable {
         return snapshot().map(SnapshotEntry::getIndex).orElse(0L);
     }
 
-    /// The latest that is complete.
+    /// The latest complete snapshot.
     private Optional<SnapshotEntry> snapshot() {
         return snapshots.descendingMap().values().stream()
                 .filter(chunks -> chunks.firstEntry().getValue().getSnapshotChunkCount() == chunks.size())
@@ -280,7 +279,7 @@ public final class RaftJournal implements RaftStore, Closeable {
 
     // ---- writing
 
-    /// Why the disk can no longer be relied on: what was to be written may be there or not.
+    /// Why the disk can no longer be trusted: the last write may or may not have happened.
     Optional<IOException> failure() {
         return Optional.ofNullable(failure);
     }
@@ -297,7 +296,7 @@ public final class RaftJournal implements RaftStore, Closeable {
         length += out.capacity();
     }
 
-    /// Puts these in the place of all there is. They are forced before one of them counts, and say so.
+    /// Replaces the whole file by these records. They are synced before the replacement, and are marked as synced.
     private void replace(List<JournalRecord> all) throws IOException {
         List<byte[]> contents = all.stream().map(JournalRecord.CODEC::encode).toList();
         long size =
@@ -422,7 +421,7 @@ public final class RaftJournal implements RaftStore, Closeable {
         return all;
     }
 
-    /// Replaces all there is, for a voter that joins a group.
+    /// Replaces the whole journal, for a voter that joins a group.
     ///
     /// @param first the founders of the group
     void join(int current, RaftVoter voter, List<RaftVoter> first) throws IOException {
@@ -433,7 +432,7 @@ public final class RaftJournal implements RaftStore, Closeable {
         replace(all());
     }
 
-    /// Begins anew for a group that others have left, with a snapshot in the place of the log.
+    /// Restarts the journal from a snapshot, after a forced removal of voters.
     ///
     /// @param group of the index that the snapshot has
     void begin(int now, RaftFrame.Group group, List<Encoded> parts) throws IOException {
@@ -447,7 +446,7 @@ public final class RaftJournal implements RaftStore, Closeable {
         replace(all());
     }
 
-    /// Forgets all but that the voter was taken out.
+    /// Erases everything except the fact that the voter was removed.
     void retire() throws IOException {
         retired = new JournalRecord.Retired(owner(), Optional.of(home));
         self = null;

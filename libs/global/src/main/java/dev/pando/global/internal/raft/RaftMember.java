@@ -55,7 +55,7 @@ public final class RaftMember implements Closeable {
 
     private static final long SNAPSHOT_BYTES = 32 << 20;
 
-    /// More elections than lost voters can have held unheard: their leader is not followed when they come back.
+    /// More terms than the lost voters can have used unnoticed, so their leader is not followed if they come back.
     private static final int FORCED_TERMS = 1_000;
 
     /// What the members replicate.
@@ -63,7 +63,7 @@ public final class RaftMember implements Closeable {
 
         /// Applies a command that a majority has in its logs.
         ///
-        /// @return the result for whoever has proposed it
+        /// @return the result for the proposer
         Object apply(Encoded command);
 
         /// The state in parts, each of which fits into a message.
@@ -72,16 +72,16 @@ public final class RaftMember implements Closeable {
         /// Replaces the state by that of a snapshot.
         void restore(List<Encoded> parts);
 
-        /// The command with which a new leader begins, to learn what its predecessors have left.
+        /// The no-op command with which a new leader commits the entries of its predecessors.
         Encoded newTerm();
     }
 
-    /// The way to the other members.
+    /// Sends messages to the other members.
     public interface Peers {
         void send(RaftVoter from, RaftVoter to, RaftFrame frame);
     }
 
-    /// What a node can be to the group.
+    /// The role of a node in the group.
     public enum Role {
         /// Is sent the log, and does not count for the majority.
         LEARNER(MembershipChangeMode.ADD_LEARNER),
@@ -95,7 +95,7 @@ public final class RaftMember implements Closeable {
         }
     }
 
-    /// What came of a change of members.
+    /// The outcome of a membership change.
     public sealed interface Outcome {
         record Done() implements Outcome {}
 
@@ -120,7 +120,7 @@ public final class RaftMember implements Closeable {
     private long bytes;
     private @Nullable Throwable failure;
 
-    /// Where the logs of those end who lack something, while this member leads.
+    /// The last log index of each lagging follower, while this member leads.
     private final Map<RaftVoter, Long> ends = new HashMap<>();
 
     /// @param due makes the message with which the process gives a task back to [#run]
@@ -177,7 +177,7 @@ public final class RaftMember implements Closeable {
         after(started.start(), (_, thrown) -> fail(thrown));
     }
 
-    /// Becomes a new member of a group that others have founded. It is told the log by them.
+    /// Joins an existing group as a new member. The leader then sends it the log.
     public void join(int term, RaftVoter self, List<RaftVoter> founders) throws IOException {
         journal.join(term, self, founders);
         restore();
@@ -207,9 +207,9 @@ public final class RaftMember implements Closeable {
         }
     }
 
-    /// Continues with those voters that an operator has left, and takes all that is in this member's log for agreed on.
+    /// Continues with the voters that an operator has kept, and treats this member's whole log as committed.
     ///
-    /// @param latest the highest term that any of them has heard of
+    /// @param latest the highest term that any of them has seen
     public void force(int latest, List<RaftVoter> voters) throws IOException {
         RaftNode former = Objects.requireNonNull(raft, "only a voter can continue");
         int next = Math.max(term(), latest) + FORCED_TERMS;
@@ -363,9 +363,9 @@ public final class RaftMember implements Closeable {
         voting.handle(RaftModels.message(group, from, frame));
     }
 
-    /// MicroRaft asks for pre-votes in its next term, and learns of no later one from those who refuse. If the
-    /// voter with the longest log had the lowest term, all would refuse each other for ever. A request for a vote
-    /// tells it of the term. It comes from an empty log, so it is refused.
+    /// Passes a later term to MicroRaft, which does not learn it from refused pre-votes. If the voter with the
+    /// longest log had the lowest term, all voters would refuse each other for ever. The term is passed as a vote
+    /// request from an empty log, which is refused.
     private void hearOfTerm(RaftNode voting, RaftVoter from, int term) {
         if (leader().isEmpty() && term > term() + 1) {
             voting.handle(RaftModels.message(group, from, new RaftFrame.Vote(term, 0, 0, false)));
@@ -478,7 +478,7 @@ public final class RaftMember implements Closeable {
 
     /// Has the members agree on a command.
     ///
-    /// @param then is given the result, or nothing when it may or may not be agreed on later
+    /// @param then gets the result, or empty if it is unknown whether the command will be committed
     public void replicate(Encoded command, Consumer<Optional<Object>> then) {
         RaftNode voting = raft;
         if (voting == null) {
@@ -504,7 +504,7 @@ public final class RaftMember implements Closeable {
                 (confirmed, _) -> then.accept(confirmed != null));
     }
 
-    /// Changes what a node is to the group.
+    /// Changes the role of a node.
     ///
     /// @param since the [#membersIndex] that this change is to follow
     public void change(RaftVoter member, Role role, long since, Consumer<Outcome> then) {

@@ -26,7 +26,7 @@ import io.microraft.model.message.VoteResponse;
 import java.util.List;
 import java.util.Optional;
 
-/// Turns what MicroRaft says into records and back.
+/// Converts MicroRaft's messages into records and back.
 public final class RaftModels {
 
     public static final RaftModelFactory MAKE = new DefaultRaftModelFactory();
@@ -203,7 +203,7 @@ public final class RaftModels {
                 .build();
     }
 
-    /// What the state machine is given stays a record; other voters are MicroRaft's business.
+    /// Commands for the state machine stay records. Membership changes are converted for MicroRaft.
     private static Operation operation(Object operation) {
         return switch (operation) {
             case Operation carried -> carried;

@@ -6,8 +6,8 @@ import io.microraft.RaftEndpoint;
 import java.util.Collection;
 import java.util.List;
 
-/// A voter, as MicroRaft knows it: the same one after a restart, and another one when a node that was taken out
-/// is added again, for it has forgotten what it has promised.
+/// The identity of a voter in MicroRaft. It survives a restart. A node that is removed and added again gets a new
+/// identity, because it has forgotten its votes.
 ///
 /// @param since the place in the log of the latest change of voters before it was added; 0 for founders
 @WireName("dev.pando.global.RaftVoter")

@@ -37,7 +37,7 @@ class BatchesTest {
                 .containsExactly(500, 500, 200);
     }
 
-    /// A follower that lacks more than can travel would never catch up.
+    /// A follower that lacks more than fits a message would never catch up.
     @Test
     void aFollowerIsSentTheFirstOfTheEntriesThatItLacks() {
         List<LogEntry> lacking = LongStream.rangeClosed(1, 1_000)

@@ -135,7 +135,7 @@ class NameLogTest {
             names.set(index, now);
         }
 
-        /// A peer that was told of all anew and not to the end does not know what it has.
+        /// A peer whose full sync was interrupted does not know what it has.
         void comeBack(Peer peer) {
             log.remove(peer.cursor);
             long known = peer.stale.isEmpty() ? peer.version : NameTable.NOTHING;

@@ -51,7 +51,7 @@ class NameTableModelTest {
                 (_, _) -> {
                     throw new IllegalStateException("cannot decide");
                 },
-                (one, _) -> new RegistryEntry(one.key(), one.pid(), "stranger", one.token()));
+                (one, _) -> new RegistryEntry(one.key(), one.pid(), "outsider", one.token()));
     }
 
     /// What a server is told by another one.
@@ -213,7 +213,7 @@ class NameTableModelTest {
             return share.index.all().anyMatch(grant -> grant.key.equals(key));
         }
 
-        /// A caller on another node is told of its claim before or after that node hears of it.
+        /// A caller on another node gets its answer before or after that node gets the claim.
         private void claimFrom(int caller, int at) {
             Share share = shares.get(at);
             Grant grant = caller == at ? null : claim(at);

@@ -24,7 +24,7 @@ public final class RegistryInternals {
         names.status();
     }
 
-    /// Registers a value that callers could not: one that cannot travel, as a conflict policy may return.
+    /// Registers a value that callers could not: one that is not serializable, as a conflict policy may return.
     public static void registerUnchecked(ReplicatedNames names, Object key, Pid pid, Object value) {
         names.claim(key, pid, value);
     }

@@ -16,7 +16,7 @@ class ForwardedRequestsTest {
     private final ForwardedRequests requests = new ForwardedRequests();
 
     @Test
-    void onlyWhatALostServerWasToAnswerIsToldOfAndOnlyOnce() {
+    void onlyWhatALostServerWasToAnswerIsReportedAndOnlyOnce() {
         Request older = new Request("x", ASKS, LOST);
         Request recent = new Request("y", ASKS, LOST);
         Request other = new Request("z", ASKS, THERE);
