@@ -129,7 +129,7 @@ class GroupMembershipTest extends GroupsFixture {
     }
 
     @Test
-    void whoeverIsNotifiedOfAMembersEndDoesNotFindItInAGroup() throws InterruptedException {
+    void aMemberHasLeftItsGroupsWhenItsExitIsReported() throws InterruptedException {
         Party a = party("a");
         BlockingQueue<Object> found = new LinkedBlockingQueue<>();
         for (int i = 0; i < 200; i++) {
@@ -162,7 +162,7 @@ class GroupMembershipTest extends GroupsFixture {
     }
 
     @Test
-    void whoHasLeftAllGroupsIsNotKept() {
+    void aProcessThatHasLeftAllGroupsIsNotKept() {
         Party a = party("a");
         Pid pid = a.member("g");
         a.groups().join("h", List.of(pid, pid));
@@ -203,7 +203,7 @@ class GroupMembershipTest extends GroupsFixture {
 
     /// S-19: an invalid scope.
     @Test
-    void aScopeThatDoesNotRunRefusesWhoeverJoinsAndListsNobody() {
+    void aStoppedScopeRefusesJoinsAndListsNoMembers() {
         Party a = party("a");
         Groups idle = Groups.of(a.cluster(), "idle");
         Pid pid = a.process();
@@ -220,7 +220,7 @@ class GroupMembershipTest extends GroupsFixture {
     // ---- sizes
 
     @Test
-    void aHundredThousandMembershipsAreToldToANodeThatComes() {
+    void aHundredThousandMembershipsAreReplicatedToAJoiningNode() {
         Party a = party("a");
         Party b = party("b");
         List<Pid> many = IntStream.range(0, 10_000).mapToObj(_ -> a.process()).toList();
@@ -236,7 +236,7 @@ class GroupMembershipTest extends GroupsFixture {
 
     /// All at once they exceed what one message may have several times.
     @Test
-    void groupsWithLongNamesAreToldToANodeThatComes() {
+    void groupsWithLongNamesAreReplicatedToAJoiningNode() {
         Party a = party("a");
         Party b = party("b");
         Pid pid = a.process();

@@ -91,7 +91,7 @@ class GroupMonitorTest extends GroupsFixture {
     }
 
     @Test
-    void nothingIsToldAfterDemonitorNotEvenWhatLiesInTheMailbox() throws InterruptedException {
+    void noNoticeArrivesAfterDemonitorNotEvenFromTheMailbox() throws InterruptedException {
         Party a = party("a");
         BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
         a.node().spawn(() -> {

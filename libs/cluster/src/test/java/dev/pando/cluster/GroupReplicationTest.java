@@ -138,7 +138,7 @@ class GroupReplicationTest extends GroupsFixture {
     }
 
     @Test
-    void membersComeAndGoWhileTheScopeIsDownAndAreToldAfterwards() {
+    void membersThatChangeWhileTheScopeIsDownAreReplicatedAfterwards() {
         List<Party> two = parties(2);
         Groups groups = Groups.start(two.get(0).cluster(), "s");
         Groups others = Groups.start(two.get(1).cluster(), "s");

@@ -189,7 +189,7 @@ class RefusedNodesIT {
 
     @Tag("thorough")
     @Test
-    void connectTellsWhyItFindsNobody() {
+    void connectReportsWhyItFindsNobody() {
         local.join(config(0), "node0");
         Party b = local.join(config(1).hosts(List.of()).cookie(Cookie.random()), "node1");
 
@@ -204,7 +204,7 @@ class RefusedNodesIT {
 
     /// The earlier start of the two closes, as when a node is started again elsewhere.
     @Test
-    void connectTellsThatTheOtherNodeHasTheSameName() {
+    void connectReportsThatTheOtherNodeHasTheSameName() {
         local.join(config(0), "twin");
         Party b = local.join(config(1).hosts(List.of()), "twin");
         String address = "127.0.0.1:" + local.port(0);
@@ -219,7 +219,7 @@ class RefusedNodesIT {
     }
 
     @Test
-    void connectTellsThatALaterStartOfThisNodeIsInTheCluster() {
+    void connectReportsThatALaterStartOfThisNodeIsInTheCluster() {
         Party b = local.join(config(1).hosts(List.of()), "twin");
         Party a = local.join(config(0), "node0");
         Party later = local.join(local.config(2).hosts(config(1).hosts()), "twin");

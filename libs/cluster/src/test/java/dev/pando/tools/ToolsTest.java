@@ -10,7 +10,7 @@ import org.opentest4j.TestAbortedException;
 final class ToolsTest {
 
     @Test
-    void whoseToolsAreThereGoesOn() {
+    void aTestWithAllItsToolsRuns() {
         assertThatCode(() -> {
                     Tools.need(true, "no dnsmasq");
                     Tools.need(Optional.empty());

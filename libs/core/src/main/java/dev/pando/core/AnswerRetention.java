@@ -5,7 +5,7 @@ package dev.pando.core;
 ///
 /// In each case the server keeps the answer until the caller has received it or the caller's deadline has passed.
 public enum AnswerRetention {
-    /// Keeps the answer only until then. Use this if the caller generates the id and never repeats an answered
+    /// Drops the answer once it is received. Use this if the caller generates the id and never repeats an answered
     /// request, as `Router` does. A [DurableServer] stores nothing for such a request unless it changes the state.
     UNTIL_RECEIVED,
 

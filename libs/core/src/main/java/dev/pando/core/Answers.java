@@ -54,7 +54,7 @@ final class Answers {
         return cache.add(request, answer, now());
     }
 
-    // ---- the request at hand
+    // ---- the current request
 
     /// Whether the handler should run. If not, this method has answered the request, refused it, or attached it to
     /// its first attempt.

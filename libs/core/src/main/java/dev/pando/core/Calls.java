@@ -90,7 +90,7 @@ final class Calls {
                 : context.call(message.getClass(), sent -> call(caller, to, message, timeout, repeatable, sent));
     }
 
-    /// @param context of the trace that the call belongs to; null for most
+    /// @param context the trace context of the call; null without a trace
     private <R> R call(
             @Nullable LocalProcess caller,
             Dest to,
@@ -453,7 +453,7 @@ final class Calls {
 
     /// Puts a request into a server's mailbox, or fails it.
     ///
-    /// @param context of the trace that it belongs to; null for most
+    /// @param context the trace context of the request; null without a trace
     void accept(LocalProcess server, Request request, @Nullable TraceContext context) {
         if (server.isPlain()) {
             var reason = new ExitReason.NotAccepted(

@@ -108,7 +108,7 @@ final class GenServerLoop<M, S> implements Loop {
 
     /// Handles one item, and sets the state that follows.
     ///
-    /// @return how the server ends; `null` when it goes on
+    /// @return how the server ends; `null` if it keeps running
     private Step.@Nullable Stop<S> step(Object item, S before) throws Exception {
         return switch (item) {
             case Request request -> call(request, before);

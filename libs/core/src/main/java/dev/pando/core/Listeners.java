@@ -7,7 +7,7 @@ import java.util.concurrent.CopyOnWriteArraySet;
 
 /// The local processes that a registry or supervisor notifies of changes. Thread-safe.
 ///
-/// A name is looked up anew for each notice, so that a restarted listener goes on; a pid is forgotten when its process
+/// A listener given by name is resolved for each notice, so it can be restarted. A pid is removed when its process
 /// has ended.
 ///
 /// @hidden

@@ -137,12 +137,12 @@ abstract sealed class LocalEntries permits LocalRegistry, DuplicateRegistry {
         listeners.add(listener);
     }
 
-    /// Ends [#listen]. Notices of changes that are being made may still come.
+    /// Ends [#listen]. Notices of concurrent changes may still arrive.
     public void unlisten(Address listener) {
         listeners.remove(listener);
     }
 
-    // ---- what belongs to the registry itself
+    // ---- values of the registry itself
 
     /// A value of the registry as a whole, such as a setting that its users share.
     public Optional<Object> meta(Object key) {

@@ -179,7 +179,7 @@ final class LocalProcess extends ProcessExecution {
         }
     }
 
-    // ---- what other threads see
+    // ---- reads by other threads
 
     /// The current or last message of a server; empty for a plain process.
     Optional<Object> lastMessage() {

@@ -39,7 +39,7 @@ public final class Passivation {
     /// - a caller that has not received its answer and may retry, see [Node#callOnce]
     /// - its move to another node
     ///
-    /// @param handled what [#handled] has returned
+    /// @param handled the count that [#handled] has returned
     /// @param asking gets the [Answer]
     public static void ask(Node node, Pid server, int handled, Pid asking) {
         node.deliverHere(server, new Order(handled, asking));

@@ -231,7 +231,8 @@ final class ProcessStarter {
         return closed;
     }
 
-    /// Servers go on handling messages while the node shuts down, and their handlers may need plain processes.
+    /// Whether a closing node refuses a start. Servers keep handling messages during the shutdown, and their
+    /// handlers may need plain processes.
     private boolean refuses(Behaviour behaviour) {
         if (!closed) {
             return false;
@@ -242,8 +243,7 @@ final class ProcessStarter {
 
     /// Stops the roots, last started first, and runs `then`. Does nothing when the node is closed already.
     ///
-    /// A caller that is a process of this node, and is stopped by this, exits at once; the rest goes on without
-    /// it.
+    /// If the caller is a process that this stops, it exits at once and the shutdown continues without it.
     void close(Runnable then) {
         long deadline = node.deadline(CLOSE_TIMEOUT);
         LocalProcess closer;

@@ -86,8 +86,8 @@ public final class Self {
         return self.node.calls().call(self, to, request, timeout, null);
     }
 
-    /// Puts a message into this process's own mailbox later, unless the process has ended. A server that moves
-    /// sets its timers anew, see [Handoff].
+    /// Puts a message into this process's own mailbox after a delay, unless the process has ended. A server that
+    /// moves must set its timers again, see [Handoff].
     public static Timer sendAfter(Duration delay, Object message) {
         return process().sendAfter(delay, message);
     }

@@ -22,8 +22,8 @@ public interface StateStore {
     /// @throws StateStoreException if the store does not answer in time, or refuses the change
     boolean write(String key, Token token, Change change, Duration timeout);
 
-    /// As [#write(String, Token, Change, Duration)], with effects in the same transaction. When the same change comes
-    /// again, its effects are applied once.
+    /// As [#write(String, Token, Change, Duration)], with effects in the same transaction. If the same write is
+    /// retried, its effects are applied once.
     ///
     /// @param effects in the order in which the server has added them to its [PendingCommit]
     /// @throws StateStoreException also if the store does not know an effect

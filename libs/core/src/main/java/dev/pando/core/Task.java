@@ -23,7 +23,7 @@ import java.util.stream.Gatherer;
 /// | to | use | Elixir's `Task` |
 /// |---|---|---|
 /// | get the result, or fail | [#await], [#awaitAll] | `await`, `await_many` |
-/// | look, and let it go on | [#poll], [#pollAll] | `yield`, `yield_many` |
+/// | wait, and let it keep running | [#poll], [#pollAll] | `yield`, `yield_many` |
 /// | stop it | [#cancel] | `shutdown` |
 /// | map a stream with bounded concurrency | [#mapConcurrent] | `async_stream` |
 ///
@@ -153,7 +153,7 @@ public final class Task<T> {
         return outcome.get();
     }
 
-    /// Waits for the outcome, and lets the task go on if there is none in time. A timeout of zero does not wait.
+    /// Waits for the outcome, and lets the task keep running after a timeout. A timeout of zero does not wait.
     ///
     /// ```java
     /// node.spawn(() -> {
@@ -242,8 +242,8 @@ public final class Task<T> {
     ///         .toList()));
     /// ```
     ///
-    /// A task that fails or times out is an [Outcome.Failed], and the others go on; `map(Outcome::get)` ends the
-    /// stream at the first one instead. Tasks that still run are killed when the stream short-circuits, when a
+    /// A task that fails or times out is an [Outcome.Failed], and the others continue; `map(Outcome::get)` ends
+    /// the stream at the first one instead. Tasks that still run are killed when the stream short-circuits, when a
     /// later stage throws, and when the owner ends. The stream must be sequential and run in a process.
     ///
     /// @param concurrency how many elements may be taken and not yet emitted. So a slow task holds up the stream,

@@ -442,7 +442,7 @@ final class DistributionTest {
     }
 
     @Test
-    void whoeverGivesALaterAnswerThatIsTooLargeGoesOn() {
+    void aDeferredReplyThatIsTooLargeDoesNotEndItsSender() {
         Pid desk = beta.start(new Desk());
         String large = "x".repeat(2 * Network.SIGNAL_BYTES_MAX);
         for (Node on : List.of(beta, gamma)) {
@@ -608,7 +608,7 @@ final class DistributionTest {
     // ---- monitors
 
     @Test
-    void aMonitorTellsTheEndOfAProcessElsewhere() {
+    void aMonitorReportsTheEndOfAProcessElsewhere() {
         Pid there = beta.start((ProcessBody) DistributionTest::obey, DESK);
 
         Steps.run(alpha, () -> {

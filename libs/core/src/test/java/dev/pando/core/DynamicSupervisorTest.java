@@ -185,7 +185,7 @@ final class DynamicSupervisorTest {
     }
 
     @Test
-    void aChildThatDoesNotStartIsToldAndForgotten() {
+    void aChildThatDoesNotStartIsReportedAndForgotten() {
         Pid supervisor = node.start(DynamicSupervisor.of());
         ChildSpec broken = worker(() -> {
             throw new IllegalStateException("broken");

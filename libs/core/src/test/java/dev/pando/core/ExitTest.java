@@ -368,7 +368,7 @@ final class ExitTest {
     }
 
     @Test
-    void aLeftoverIsCountedBeforeAnybodyIsTold() {
+    void aLeftoverIsCountedBeforeTheExitIsReported() {
         CountDownLatch release = new CountDownLatch(1);
 
         Steps.run(node, () -> {
@@ -390,7 +390,7 @@ final class ExitTest {
     }
 
     @Test
-    void aKillOfOneThatWasToldSomethingElseIsAKill() {
+    void aKillAfterAnotherExitSignalIsAKill() {
         CountDownLatch release = new CountDownLatch(1);
         CountDownLatch entered = new CountDownLatch(1);
         Pid deaf = node.spawn(() -> {
@@ -446,7 +446,7 @@ final class ExitTest {
     }
 
     @Test
-    void whoeverComesDuringTheEndIsToldAfterAllClaimsAreFree() {
+    void aWatcherAddedDuringTheExitIsNotifiedAfterAllClaimsAreFree() {
         CountDownLatch ending = new CountDownLatch(1);
         CountDownLatch release = new CountDownLatch(1);
         AtomicBoolean free = new AtomicBoolean();
@@ -549,7 +549,7 @@ final class ExitTest {
     }
 
     @Test
-    void aCrashThatCannotBePrintedIsToldLikeAnyOther() {
+    void aCrashThatCannotBePrintedIsReportedLikeAnyOther() {
         Steps.run(node, () -> {
             Pid riddle = Self.startLink(new Riddle());
             Self.unlink(riddle);

@@ -180,7 +180,7 @@ final class GenServerInitTest {
     }
 
     @Test
-    void launchTellsTheParentWhenTheServerServes() {
+    void launchNotifiesTheParentWhenTheServerServes() {
         Steps.run(node, () -> {
             Pid server = Self.launch(new Account("ada"));
 
@@ -190,7 +190,7 @@ final class GenServerInitTest {
     }
 
     @Test
-    void launchTellsTheParentOfAFailedInitThroughTheLink() {
+    void launchReportsAFailedInitThroughTheLink() {
         Steps.run(node, () -> {
             Self.trapExits(true);
             Pid server = Self.launch(new Stillborn(Optional.of(ExitReason.shutdown())));

@@ -385,7 +385,7 @@ final class HandoffTest {
     }
 
     @Test
-    void whoIsNotMadeForItGoesOn() {
+    void aServerWithoutHandoffRefusesToMove() {
         Pid plain = alpha.start(new DistributionTest.Desk());
 
         assertThat(refusal(plain)).isInstanceOf(ExitReason.NotAccepted.class);
@@ -393,7 +393,7 @@ final class HandoffTest {
     }
 
     @Test
-    void whoHasCallsToAnswerGoesOn() {
+    void aServerWithOpenCallsRefusesToMove() {
         Pid till = alpha.start(new Till());
         alpha.spawn(() -> Self.call(till, new Till.Hold(), Duration.ofSeconds(30)));
         Steps.until("the call is open", () -> taken(till) == 1);
@@ -428,7 +428,7 @@ final class HandoffTest {
     }
 
     @Test
-    void aFreshStartIsToldSoBeforeItServes() {
+    void aFreshStartGetsStateLostBeforeItServes() {
         Pid till = launch(beta, new Inheritance.Lost(new ExitReason.NoConnection(alpha.name())));
 
         assertThat(notes.told()).containsExactly("lost: " + new ExitReason.NoConnection(alpha.name()));

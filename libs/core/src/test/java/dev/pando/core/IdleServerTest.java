@@ -229,7 +229,7 @@ final class IdleServerTest {
 
     /// An end that follows from another tells its watchers the same reason.
     @Test
-    void whoFollowsAnEndWhileIdleTellsItsWatchers() {
+    void anIdleServerEndedByALinkNotifiesItsMonitors() {
         Pid first = idle(new Pliable());
         Pid second = idle(new Pliable());
         Steps.run(node, () -> {

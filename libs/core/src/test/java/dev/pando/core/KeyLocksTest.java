@@ -147,7 +147,7 @@ final class KeyLocksTest {
     }
 
     @Test
-    void whoeverWaitsTooLongLeavesTheQueueAndNothingInItsMailbox() {
+    void aWaiterThatTimesOutLeavesTheQueueAndNothingInItsMailbox() {
         Steps.run(node, () -> {
             Pid holder = locker("key");
 

@@ -96,7 +96,7 @@ class LeaseTest {
     }
 
     @Test
-    void whoHasGivenItsKeyUpNeedsNoLease() {
+    void aProcessWithoutKeysNeedsNoLease() {
         Pid worker = node.start(new Worker(handled));
         node.revoke(worker, "key", grant(worker, "key"));
 

@@ -26,7 +26,7 @@ final class MonitorTest {
     }
 
     @Test
-    void aDownTellsMonitorTargetAndReason() {
+    void aDownCarriesMonitorTargetAndReason() {
         Steps.run(node, () -> {
             Pid target = Self.spawn(MonitorTest::obey);
             Ref ref = Self.monitor(target);

@@ -40,7 +40,7 @@ final class MultiCallTest {
     }
 
     @Test
-    void whoDoesNotAnswerHoldsUpNobodyElse() {
+    void aSilentServerDelaysNoOther() {
         alpha.start(new DistributionTest.Desk(), DESK);
         Pid silent = beta.start(new DistributionTest.Desk(), DESK);
         beta.cast(silent, new DistributionTest.Desk.Pause());
@@ -60,7 +60,7 @@ final class MultiCallTest {
     }
 
     @Test
-    void whoIsNamedTwiceIsAskedOnce() {
+    void aServerThatIsListedTwiceIsAskedOnce() {
         Pid counted = beta.start(new DistributionTest.Desk());
 
         MultiReply<String> reply = alpha.multiCall(List.of(counted, counted), ECHO, Steps.LIMIT);

@@ -88,7 +88,7 @@ final class OlderPeerTest {
     }
 
     @Test
-    void aReasonThatItCannotReadIsToldAsText() {
+    void aReasonThatItCannotReadIsReportedAsText() {
         Pid clerk = newer.start(new Clerk());
 
         Down down = older.call(older.start(new Watcher(clerk)), new Watcher.Fate(), LIMIT);

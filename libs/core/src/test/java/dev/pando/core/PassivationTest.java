@@ -235,7 +235,7 @@ final class PassivationTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aCallThatComesWhileAServerEndsIsToldThatItWasNotHandled(boolean fails) {
+    void aCallDuringAServersExitFailsAsNotHandled(boolean fails) {
         Slow slow = new Slow(new CountDownLatch(1), new CountDownLatch(1), fails);
         Pid server = node.start(slow);
         awaitEnd(node, server);

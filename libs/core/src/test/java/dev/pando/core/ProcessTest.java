@@ -345,7 +345,7 @@ final class ProcessTest {
     }
 
     @Test
-    void whoeverFindsANameCanReachItsPid() {
+    void aPidFoundByItsNameIsReachable() {
         Thread starter = Thread.ofVirtual().start(() -> {
             for (int i = 0; i < 300; i++) {
                 Pid pid = node.start((ProcessBody) () -> Self.receive(String.class), ADA);
@@ -541,7 +541,7 @@ final class ProcessTest {
     }
 
     @Test
-    void whoeverSendsWithoutWaitingGivesWayNowAndThen() {
+    void aProcessThatOnlySendsYieldsPeriodically() {
         Roster roster = Roster.jvm();
         try (Node busy = Node.start(NodeName.of("busy"), Protocols.none(), Resources.none(), roster.host())) {
             CompletableFuture<Integer> gaveWay = new CompletableFuture<>();

@@ -118,7 +118,7 @@ final class RegistryListenerTest {
     }
 
     @Test
-    void whoeverListensNoMoreIsToldNoMore() {
+    void aRemovedListenerGetsNoMoreNotices() {
         Steps.run(node, () -> {
             unique.listen(Self.pid());
             unique.unlisten(Self.pid());
@@ -205,7 +205,7 @@ final class RegistryListenerTest {
     }
 
     @Test
-    void whoeverListensFirstAndSelectsThenHasAWholeCopy() {
+    void listeningAndThenSelectingGivesAWholeCopy() {
         for (int round = 0; round < TestEffort.rounds(20); round++) {
             Race race = new Race();
             CountDownLatch changed = new CountDownLatch(1);

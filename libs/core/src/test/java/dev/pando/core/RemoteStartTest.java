@@ -198,7 +198,7 @@ final class RemoteStartTest {
     }
 
     @Test
-    void aMonitorTellsTheReasonHoweverSoonTheEnd() {
+    void aMonitorReportsTheReasonHoweverSoonTheEnd() {
         Steps.run(alpha, () -> {
             for (int i = 0; i < 200; i++) {
                 Monitored flash = Self.spawnMonitor(beta.name(), new Flash());
@@ -209,7 +209,7 @@ final class RemoteStartTest {
     }
 
     @Test
-    void aLinkTellsTheReasonHoweverSoonTheEnd() {
+    void aLinkReportsTheReasonHoweverSoonTheEnd() {
         Steps.run(alpha, () -> {
             Self.trapExits(true);
             for (int i = 0; i < 200; i++) {

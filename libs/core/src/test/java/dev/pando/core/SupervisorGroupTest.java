@@ -267,7 +267,7 @@ final class SupervisorGroupTest {
     }
 
     @Test
-    void whoeverHasWaitedLongestGoesOnWaitingThatLong() throws InterruptedException {
+    void theBackOffStaysAtItsMaximum() throws InterruptedException {
         CountDownLatch starts = new CountDownLatch(11);
         ProcessBody failing = () -> {
             starts.countDown();
@@ -354,7 +354,7 @@ final class SupervisorGroupTest {
     }
 
     @Test
-    void aRestartOnRequestThatFailsIsToldAndTheChildStays() {
+    void aRestartOnRequestThatFailsIsReportedAndTheChildStays() {
         AtomicInteger starts = new AtomicInteger();
         Pid supervisor = node.start(Supervisor.of(ONE_FOR_ONE, ChildSpec.of("once", (ProcessServer) () -> {
             if (starts.incrementAndGet() > 1) {

@@ -100,7 +100,7 @@ final class SupervisorTest {
     }
 
     @Test
-    void aChildIsToldToStopWithShutdownOnceTheLaterOneHasEnded() {
+    void aChildGetsShutdownOnceTheLaterOneHasEnded() {
         Pliable first = new Pliable(true);
         GenServer<Ask, Integer> last = new GenServer<>() {
             @Override

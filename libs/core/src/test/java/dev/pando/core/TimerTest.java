@@ -48,7 +48,7 @@ final class TimerTest {
     }
 
     @Test
-    void cancellingTellsWhetherTheMessageWasSent() {
+    void cancellingReportsWhetherTheMessageWasSent() {
         Steps.run(node, () -> {
             Self.Timer timer = Self.sendAfter(SOON, "late");
             Steps.next(String.class);

@@ -46,7 +46,7 @@ class GlobalRegistryTest {
     }
 
     @Test
-    void whoHasRegisteredFindsItAtOnce() {
+    void aCallerReadsItsOwnRegistration() {
         try (Council council = Council.of(4)) {
             Pid elsewhere = council.holder(1);
 
@@ -122,7 +122,7 @@ class GlobalRegistryTest {
     }
 
     @Test
-    void aMessageFindsWhoeverHoldsTheKey() {
+    void aMessageReachesTheHolderOfTheKey() {
         try (Council council = Council.of(3)) {
             Pid holder = council.holder(1);
             council.on(1, () -> council.registry(1).register("a", holder, 1));
@@ -156,7 +156,7 @@ class GlobalRegistryTest {
     }
 
     @Test
-    void whoHasAllTheTimeOfTheWorldIsAnsweredToo() {
+    void aCallerWithoutATimeoutIsAnsweredToo() {
         try (Council council = Council.of(3)) {
             Duration forever = Duration.ofSeconds(Long.MAX_VALUE);
             Pid holder = council.holder(1);

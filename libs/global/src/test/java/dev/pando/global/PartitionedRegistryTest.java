@@ -138,7 +138,7 @@ class PartitionedRegistryTest {
     }
 
     @Test
-    void whoAsksAgainHoldsTheKeyAlthoughTheFirstGrantIsGivenBack() {
+    void aRetriedClaimHoldsTheKeyAlthoughTheFirstGrantIsGivenBack() {
         try (Council council = Council.of(3)) {
             int client = council.leader() % 3 + 1;
             List<Pid> pids = List.of(council.holder(client), council.holder(client));
@@ -478,7 +478,7 @@ class PartitionedRegistryTest {
 
     @ParameterizedTest
     @EnumSource
-    void whoWasTakenOutHearsOfItAndMayComeBack(Meanwhile meanwhile) {
+    void aRemovedVoterIsNotifiedAndMayComeBack(Meanwhile meanwhile) {
         try (Council council = new Council(1, 5, 3)) {
             Pid holder = council.holder(5);
             register(council, 5, "before", holder);
@@ -525,7 +525,7 @@ class PartitionedRegistryTest {
     }
 
     @Test
-    void aVoterThatLacksAllIsToldItInFewMessages() {
+    void anEmptyVoterCatchesUpInFewMessages() {
         try (Council council = new Council(1, 5, 3)) {
             Pid holder = council.holder(5);
             for (int i = 0; i < 3_000; i++) {
@@ -592,7 +592,7 @@ class PartitionedRegistryTest {
     }
 
     @Test
-    void whoIsNoVoterAnyMoreGoesOnFindingNames() {
+    void aRemovedVoterKeepsFindingNames() {
         try (Council council = new Council(1, 5, 3)) {
             // One that does not lead is not told that it is out.
             int former = council.leader() % 3 + 1;
@@ -628,7 +628,7 @@ class PartitionedRegistryTest {
     }
 
     @Test
-    void whoLosesAKeyWhileOutOfReachIsToldAfterwards() {
+    void aHolderThatLosesItsKeyInAPartitionIsNotifiedAfterwards() {
         try (Council council = new Council(1, 4, 3)) {
             Pid taken = council.holder(4);
             Pid freed = council.holder(4);

@@ -115,7 +115,7 @@ public final class Router<K> {
         return retry.call(id, retention, within -> startOrGet.apply(key, within), request, left);
     }
 
-    /// As [#call], without waiting. Requests that are under way at the same time arrive in any order.
+    /// As [#call], without waiting. Concurrent requests arrive in any order.
     ///
     /// The future completes in a process of the node, and fails with `Killed` if the node closes first.
     /// Cancelling it ends the retries, but the request may still be handled.

@@ -115,7 +115,7 @@ class ChildNoticesTest {
     }
 
     @Test
-    void whoeverListensNoLongerIsToldNothing() {
+    void aRemovedListenerGetsNoNotices() {
         try (Herd herd = new Herd(1, Worker.class)) {
             DistributedSupervisor supervisor = Supervisors.on(herd).getFirst();
             Pid listener = listener(herd.node(0));

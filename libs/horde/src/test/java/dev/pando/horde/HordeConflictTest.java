@@ -100,7 +100,7 @@ class HordeConflictTest {
 
     @Tag("thorough")
     @Test
-    void aLoserThatGoesOnIsKilledWhateverBecomesOfTheServerThatToldIt() {
+    void aLoserThatKeepsRunningIsKilledEvenIfItsServerFails() {
         try (Herd herd = new Herd(2)) {
             List<HordeRegistry> registries = Names.on(herd);
             Conflict conflict = new Conflict(herd, registries, 1, 2);

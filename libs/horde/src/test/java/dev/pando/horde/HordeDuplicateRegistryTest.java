@@ -108,7 +108,7 @@ class HordeDuplicateRegistryTest {
     }
 
     @Test
-    void whoEndsIsUnderNoKeyAndWhoHasEndedIsRefused() {
+    void anExitRemovesAllEntriesAndAnEndedProcessIsRefused() {
         try (Herd herd = new Herd(3)) {
             List<HordeDuplicateRegistry> registries = on(herd);
             Holder passing = new Holder(herd.node(1));

@@ -102,7 +102,7 @@ class HordeRegistryTest {
     }
 
     @Test
-    void aNameIsFreeOnItsNodeForWhoeverIsNotifiedOfItsHoldersEnd() {
+    void aNameIsFreeOnItsNodeWhenItsHoldersExitIsReported() {
         try (Herd herd = new Herd(2)) {
             HordeRegistry registry = Names.on(herd).getFirst();
             for (int i = 0; i < 50; i++) {

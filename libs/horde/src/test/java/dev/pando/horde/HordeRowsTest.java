@@ -144,7 +144,7 @@ class HordeRowsTest {
 
     /// H-01, 02, 05, 06, 09, 10, 12 to 15.
     @Test
-    void whoJoinsIsAMemberOfBothAndWhoLeavesIsNot() {
+    void aNodeIsAMemberOfBothUntilItLeaves() {
         try (Herd herd = new Herd(2, Worker.class)) {
             List<HordeRegistry> registries = new ArrayList<>(Names.on(herd));
             List<DistributedSupervisor> supervisors = new ArrayList<>(Supervisors.on(herd));

@@ -55,7 +55,7 @@ class HordeSyncTest {
     }
 
     @Test
-    void nodesThatMeetLaterLoseNothingThoughThereIsMuchToTell() {
+    void nodesThatMeetLaterLoseNothingInALargeSync() {
         try (Herd herd = new Herd(2)) {
             List<HordeRegistry> registries = Names.on(herd);
             herd.cut(List.of(0), List.of(1));
@@ -145,7 +145,7 @@ class HordeSyncTest {
     }
 
     @Test
-    void namesAreKeptForANodeThatIsOutOfReachAndItTellsNoneOfThemAgain() {
+    void namesOfAnUnreachableNodeAreKeptAndNotSentAgain() {
         try (Herd herd = new Herd(2)) {
             List<HordeRegistry> registries = Names.on(herd);
             register(registries.get(0), "n", new Holder(herd.node(0)), 100);
@@ -255,7 +255,7 @@ class HordeSyncTest {
     }
 
     @Test
-    void whoWasNotIntroducedIsNotListenedTo() {
+    void aServerThatWasNotIntroducedIsIgnored() {
         try (Herd herd = new Herd(2)) {
             List<HordeRegistry> registries = Names.on(herd);
             Pid outsider = new Holder(herd.node(1)).pid;

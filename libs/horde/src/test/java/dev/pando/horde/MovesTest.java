@@ -230,7 +230,7 @@ class MovesTest {
 
     /// The next node may not have heard yet that the one before the last has given the child up.
     @Test
-    void whoHasJustMovedMovesOn() {
+    void aChildThatHasJustMovedCanMoveAgain() {
         try (Herd herd = new Herd(3, Purse.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             supervisors.getFirst().startOrGet(Purse.spec("p"));
@@ -243,7 +243,7 @@ class MovesTest {
     }
 
     @Test
-    void whoCrashesBeforeItsTurnToMoveMovesAllTheSame() throws Exception {
+    void aChildThatCrashesBeforeItsMoveStillMoves() throws Exception {
         try (Herd herd = new Herd(2, Purse.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             String id = Supervisors.placedOn(herd, 0, 1).getFirst();
@@ -410,7 +410,7 @@ class MovesTest {
     }
 
     @Test
-    void whatCannotBeRestoredStartsAfreshAndIsToldSoWhenItsNodeStops() {
+    void aStateThatCannotBeRestoredIsReportedLostWhenItsNodeStops() {
         try (Herd herd = new Herd(2, Purse.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             String id = Supervisors.placedOn(herd, 1, 1).getFirst();
@@ -518,7 +518,7 @@ class MovesTest {
 
     /// H-38.
     @Test
-    void childrenStayWhenANodeComesUnlessToldToMove() {
+    void childrenStayWhenANodeJoinsUnlessAskedToMove() {
         try (Herd herd = new Herd(2, Purse.class)) {
             List<DistributedSupervisor> supervisors = new ArrayList<>(Supervisors.on(herd));
             int children = 60;

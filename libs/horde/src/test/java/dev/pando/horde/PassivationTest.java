@@ -243,7 +243,7 @@ class PassivationTest implements Setup<DistributedSupervisor> {
     }
 
     @SimulatedCluster(seeds = 3)
-    void whoeverKeepsThePidOfAnEndedChildIsToldThatThereIsNone(SimulatedNodes<DistributedSupervisor> nodes) {
+    void aCallToThePidOfAPassivatedChildFailsWithNoProcess(SimulatedNodes<DistributedSupervisor> nodes) {
         TestCluster.Member<DistributedSupervisor> member = nodes.member("n2");
         Pid pid = nodes.call(
                 member.node(),

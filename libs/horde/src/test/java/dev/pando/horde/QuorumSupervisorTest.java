@@ -56,7 +56,7 @@ class QuorumSupervisorTest {
     }
 
     @Test
-    void whoSeesTooFewVotersWaitsAndStartsNothing() {
+    void aNodeWithoutAQuorumWaitsAndStartsNothing() {
         try (Herd herd = new Herd(1, Worker.class)) {
             List<DistributedSupervisor> supervisors =
                     new ArrayList<>(Supervisors.on(herd, voters(3), (_, _, _) -> true));
@@ -97,7 +97,7 @@ class QuorumSupervisorTest {
     }
 
     @Test
-    void whoIsCutOffStopsItsChildrenAndStartsThemAgainWhenItIsBack() {
+    void aPartitionedNodeStopsItsChildrenAndRestartsThemAfterTheHeal() {
         try (Herd herd = new Herd(3, Worker.class)) {
             List<DistributedSupervisor> supervisors = on(herd);
             Supervisors.start(supervisors, CHILDREN);

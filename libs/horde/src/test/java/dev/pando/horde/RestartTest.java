@@ -230,7 +230,7 @@ class RestartTest {
     }
 
     @Test
-    void aChildThatHasFailedWaitsAsLongAsItIsToldAndCanBeTerminatedMeanwhile() {
+    void aFailedChildWaitsForItsBackOffAndCanBeTerminatedMeanwhile() {
         try (Herd herd = new Herd(2, Worker.class)) {
             Duration wait = Duration.ofMinutes(10);
             List<DistributedSupervisor> supervisors = Supervisors.on(
@@ -268,7 +268,7 @@ class RestartTest {
     }
 
     @Test
-    void whoeverHasWaitedLongestGoesOnWaitingThatLong() {
+    void theBackOffStaysAtItsMaximum() {
         try (Herd herd = new Herd(1, Worker.class, Poison.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(
                     herd,

@@ -35,7 +35,7 @@ class RouterTest {
     }
 
     @Test
-    void whoeverStartsTheProcessIsAskedAgainWhileThereIsNone() {
+    void theStartIsRetriedWhileThereIsNoProcess() {
         try (Node node = Node.start("alpha")) {
             Pid echo = node.start(new Echo());
             List<String> asked = new ArrayList<>();

@@ -62,7 +62,7 @@ class SpecTest {
     }
 
     @Test
-    void largeSpecsAreToldInPieces() {
+    void largeSpecsAreReplicatedInBatches() {
         try (Herd herd = new Herd(2, Worker.class, Parcel.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             Callers<Pid> callers = new Callers<>();

@@ -174,7 +174,7 @@ class TerminateTest {
     }
 
     @Test
-    void whoTerminatesACopyThatLosesMeanwhileIsSentToTheOneThatStays() {
+    void terminatingALosingCopyIsRedirectedToTheWinner() {
         try (Herd herd = new Herd(2, Worker.class, Stubborn.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             supervisors.get(0).startOrGet(Worker.spec("first"));

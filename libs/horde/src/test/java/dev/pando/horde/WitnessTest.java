@@ -77,7 +77,7 @@ class WitnessTest {
     }
 
     @Test
-    void whoeverIsAloneNeedsNoWitness() {
+    void aSingleNodeNeedsNoWitness() {
         try (Herd herd = new Herd(3, Worker.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             String id = Supervisors.placedOn(herd, 1, 1).getFirst();
@@ -96,7 +96,7 @@ class WitnessTest {
     }
 
     @Test
-    void whoeverWaitsForAChildThatEndsAtOnceIsTold() {
+    void aCallerOfAChildThatEndsAtOnceIsAnswered() {
         try (Herd herd = new Herd(3, Worker.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             String id = Supervisors.placedOn(herd, 1, 1).getFirst();
@@ -115,7 +115,7 @@ class WitnessTest {
     }
 
     @Test
-    void whoeverWaitsForAChildThatFailsTooOftenIsToldThatItStarted() {
+    void aCallerOfAChildThatCrashesTooOftenLearnsThatItStarted() {
         try (Herd herd = new Herd(3, Worker.class, Poison.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             String id = Supervisors.placedOn(herd, 1, 1).getFirst();
@@ -132,7 +132,7 @@ class WitnessTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
-    void whatCallersOfACrashedNodeWereToldIsStillTrue(int round) {
+    void answersOfACrashedNodeStayTrue(int round) {
         try (Herd herd = new Herd(3, Worker.class)) {
             List<DistributedSupervisor> supervisors = Supervisors.on(herd);
             Map<String, Boolean> told = new ConcurrentHashMap<>();

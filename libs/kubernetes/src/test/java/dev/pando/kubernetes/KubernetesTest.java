@@ -188,7 +188,7 @@ final class KubernetesTest {
     }
 
     @Test
-    void conditionsThatAreNotToldAreTheUsualOnes() throws Exception {
+    void missingConditionsHaveTheirDefaults() throws Exception {
         server.create(slice(endpoint("a", "10.0.0.1").withConditions(null).build()));
 
         assertThat(seats.found(strategy())).containsExactly("10.0.0.1:7800");

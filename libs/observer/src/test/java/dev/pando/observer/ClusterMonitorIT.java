@@ -78,7 +78,7 @@ final class ClusterMonitorIT {
     }
 
     @Test
-    void whoLeavesAndIsStartedAnewIsToldCountedAndMissedMeanwhile() throws InterruptedException {
+    void aRestartedNodeIsReportedCountedAndMissedMeanwhile() throws InterruptedException {
         Party first = start(0);
         Party second = start(1);
         Party third = start(2);

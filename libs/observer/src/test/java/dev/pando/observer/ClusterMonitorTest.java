@@ -114,7 +114,7 @@ final class ClusterMonitorTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void aCrashIsToldByAllOthersAndARestartAsWhatItIs(long seed) {
+    void aCrashIsReportedByAllOthersAndARestartAsWhatItIs(long seed) {
         try (var nodes = three(seed)) {
             nodes.crash("n3");
             nodes.runFor(A_WHILE);
@@ -178,7 +178,7 @@ final class ClusterMonitorTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void aPartitionIsToldOnBothSidesAndItsHealWithHowLongItWas(long seed) {
+    void aPartitionIsReportedOnBothSidesAndItsHealWithHowLongItWas(long seed) {
         try (var nodes = three(seed)) {
             nodes.partition(List.of("n1"));
             nodes.runFor(BOUND);
@@ -256,7 +256,7 @@ final class ClusterMonitorTest {
     }
 
     @Test
-    void aShortageIsToldAfterTheGraceAndItsEndAtOnce() {
+    void aShortageIsReportedAfterTheGraceAndItsEndAtOnce() {
         try (var nodes = three(1)) {
             nodes.crash("n3");
             nodes.until(() -> !party(nodes, "n1").told().isEmpty(), BOUND);
@@ -510,7 +510,7 @@ final class ClusterMonitorTest {
     }
 
     @Test
-    void nodesThatDoNotAnswerInTimeAreToldApart() {
+    void nodesThatDoNotAnswerInTimeAreListedSeparately() {
         try (var nodes = three(1)) {
             Node third = nodes.member("n3").node();
             nodes.cutOneWay(List.of("n3"), List.of("n1"));

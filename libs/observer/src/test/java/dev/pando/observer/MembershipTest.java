@@ -62,7 +62,7 @@ final class MembershipTest {
     }
 
     @Test
-    void aNewNodeARestartedOneAndOneThatReturnsAreToldApart() {
+    void aNewNodeARestartedOneAndOneThatReturnsAreDistinguished() {
         Membership membership = with(1, Map.of());
 
         assertThat(membership.up(up(A, 1), 10)).containsExactly(new NodeJoined(A, How.NEW, Optional.empty()));
@@ -125,7 +125,7 @@ final class MembershipTest {
     // ---- fewer than expected
 
     @Test
-    void fewerThanExpectedIsToldWhenTheGraceIsOverAndOnce() {
+    void fewerThanExpectedIsReportedWhenTheGraceIsOverAndOnce() {
         Membership membership = with(3, Map.of(A, 1L));
         long since = membership.shortSinceNanos().orElseThrow();
 
@@ -137,7 +137,7 @@ final class MembershipTest {
     }
 
     @Test
-    void aShortageThatEndsWithinTheGraceIsNotTold() {
+    void aShortageThatEndsWithinTheGraceIsNotReported() {
         Membership membership = with(2, Map.of(A, 1L));
         membership.down(down(A, 1, Reason.LEFT), 10);
         long since = membership.shortSinceNanos().orElseThrow();

@@ -166,7 +166,7 @@ final class ProcessTracesTest {
     }
 
     @Test
-    void aCrashMarksTheSpansOfTheHandlerAndOfItsCallerAndTellsNoContents() {
+    void aCrashMarksTheSpansOfTheHandlerAndOfItsCallerAndRevealsNoContents() {
         recorder.request(
                 "POST /failure",
                 () -> assertThatThrownBy(() -> node.call(clerk, new Clerk.Fail("Ada"), LIMIT))

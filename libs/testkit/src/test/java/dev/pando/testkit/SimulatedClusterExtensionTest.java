@@ -172,7 +172,7 @@ final class SimulatedClusterExtensionTest {
     }
 
     @Test
-    void whatTheClusterHasToldIsNotToldAgain() {
+    void aFailureWithASeedIsNotWrappedAgain() {
         assertThat(thrown(run(NeverConverges.class).testEvents().failed()))
                 .hasNoCause()
                 .message()

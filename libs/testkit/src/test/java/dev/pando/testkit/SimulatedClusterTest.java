@@ -138,7 +138,7 @@ final class SimulatedClusterTest {
 
     /// As with the flow control of the engine of production.
     @Test
-    void whoSendsMuchWaitsForWhatIsOnItsWayAndNothingIsLost() {
+    void aFastSenderGetsBackPressureAndLosesNothing() {
         int count = 10_000;
         try (Trio trio = Trio.of(5)) {
             Simulation simulation = trio.simulation();
@@ -221,7 +221,7 @@ final class SimulatedClusterTest {
     }
 
     @Test
-    void whoSendsToAnEngineThatStallsWaitsAndNothingIsLost() {
+    void aSenderToAStalledEngineWaitsAndLosesNothing() {
         try (Trio trio = Trio.of(8)) {
             Simulation simulation = trio.simulation();
             List<Integer> heard = new ArrayList<>();
@@ -290,7 +290,7 @@ final class SimulatedClusterTest {
     }
 
     @Test
-    void whoMonitorsAcrossAPartitionIsNotifiedOnce() {
+    void aMonitorAcrossAPartitionFiresOnce() {
         try (Trio trio = Trio.of(3)) {
             Simulation simulation = trio.simulation();
             Node a = trio.nodes().get(0);

@@ -178,7 +178,7 @@ final class SimulatedNodesTest {
 
     /// Also when the link was cut for a moment only, and it has not noticed anything itself.
     @Test
-    void whoeverIsGivenUpHearsNothingMoreAndNoticesThat() {
+    void aDroppedMemberDetectsTheSilence() {
         try (var nodes = observers(1, 3)) {
             nodes.simulation().suspect("n1", "n2", Duration.ofSeconds(15));
             nodes.simulation().runFor(Duration.ofSeconds(7));
@@ -247,7 +247,7 @@ final class SimulatedNodesTest {
     // ---- what is said when something is wrong
 
     @Test
-    void whatDoesNotConvergeIsToldWithTheSeedAndTheLastEvents() {
+    void aFailureToConvergeIsReportedWithTheSeedAndTheLastEvents() {
         try (var nodes = observers(7, 2)) {
             assertThatThrownBy(() -> nodes.converge(Duration.ofSeconds(1), () -> new Verdict(List.of("k is lost"))))
                     .isInstanceOf(SimulationFailure.class)

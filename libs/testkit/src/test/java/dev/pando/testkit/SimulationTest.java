@@ -179,7 +179,7 @@ final class SimulationTest {
 
     /// Two that are ready at once run in either order, by the seed.
     @Test
-    void whoRunsNextIsDrawn() {
+    void theNextThreadIsChosenAtRandom() {
         Set<String> orders = new LinkedHashSet<>();
         for (long seed = 0; seed < 200; seed++) {
             try (Simulation simulation = Simulation.of(seed)) {
@@ -456,7 +456,7 @@ final class SimulationTest {
     }
 
     @Test
-    void whoCallsAServerFromTheTestIsToldWhereToDoThat() {
+    void aCallFromTheTestThreadFailsWithAdvice() {
         Simulation simulation = Simulation.of(1);
         Node node = node(simulation, "alpha");
 

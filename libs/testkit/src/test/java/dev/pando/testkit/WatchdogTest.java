@@ -21,7 +21,7 @@ final class WatchdogTest {
     /// Another simulation may be loading a class that this one needs, on a machine that has much to do.
     @ParameterizedTest
     @CsvSource({"WAITING, 3", "TIMED_WAITING, 3", "BLOCKED, 100", "RUNNABLE, 600"})
-    void whoeverIsInOneStateForTooLongIsLost(Thread.State state, int looks) {
+    void aThreadInOneStateForTooLongIsStuck(Thread.State state, int looks) {
         Watchdog watchdog = new Watchdog(EVERY, now);
         // The state is new.
         isOver(watchdog, state);

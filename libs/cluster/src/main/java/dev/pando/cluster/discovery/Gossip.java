@@ -29,9 +29,9 @@ import java.util.Optional;
 /// | `FOREIGN` | is not of this protocol, or of another version of it |
 /// | `SECRET` | was made with another secret, or with none, or changed on its way |
 /// | `TIME` | has a time too far from this node's |
-/// | `REPEATED` | was heard before, or a later one was |
+/// | `REPEATED` | is a replay, or older than one that was received |
 /// | `ELSEWHERE` | names a node that can be reached on its own machine only, which is another one |
-/// | `FULL` | came when 1,000 nodes were kept in mind already |
+/// | `FULL` | arrived when 1,000 nodes were known already |
 ///
 /// @param port the UDP port on which all nodes send and receive; several nodes of a machine share it
 /// @param ifAddr an address of the interface to listen on; all of them when it is `0.0.0.0` or

@@ -77,7 +77,7 @@ class DnsServersTest {
 
     /// As the system's own resolver does.
     @Test
-    void whoCannotAnswerIsPassedOver() throws Exception {
+    void aServerThatCannotAnswerIsSkipped() throws Exception {
         try (NameServer unable = NameServer.start(List.of("10.0.0.7"));
                 NameServer able = NameServer.start(List.of("10.0.0.8"))) {
             DnsServers servers = new DnsServers(List.of(unable.address(), able.address()), List.of(), 1);

@@ -217,7 +217,7 @@ class GossipIT {
     }
 
     @Test
-    void whoClosesCanOpenAgain() throws Exception {
+    void aClosedDiscoveryCanBeOpenedAgain() throws Exception {
         Party a = open(gossip, 7801);
         Party b = open(gossip, 7802);
         a.awaitHeard(at(7802));

@@ -16,7 +16,7 @@ class GossipPeersTest {
     private final GossipPeers roster = new GossipPeers(clock);
 
     @Test
-    void whoIsHeardCounts() {
+    void aPeerIsListedAfterItsHeartbeat() {
         assertThat(roster.hear(2, 1, B)).isEqualTo(Outcome.NEW);
         assertThat(roster.hear(1, 1, A)).isEqualTo(Outcome.NEW);
         assertThat(roster.hear(1, 2, A)).isEqualTo(Outcome.KNOWN);
@@ -25,7 +25,7 @@ class GossipPeersTest {
     }
 
     @Test
-    void whoIsNotHeardForThirtySecondsCountsNoLonger() {
+    void aPeerExpiresAfterThirtySecondsOfSilence() {
         roster.hear(1, 1, A);
         clock.turn(GossipPeers.PEER_TTL.dividedBy(2));
         roster.hear(2, 1, B);

@@ -67,7 +67,7 @@ final class TargetsTest {
     }
 
     @Test
-    void whoIsNamedIsConnectedToAllAtOnce() {
+    void allNewTargetsAreConnectedToAtOnce() {
         assertThat(new Run().answer(A, B))
                 .containsExactly(new Targets.Effect.Connect(A), new Targets.Effect.Connect(B));
     }
@@ -82,7 +82,7 @@ final class TargetsTest {
     }
 
     @Test
-    void whoIsConnectedIsLeftAlone() {
+    void aConnectedTargetIsLeftAlone() {
         Run run = new Run();
         run.answer(A);
         run.pass(Duration.ofMillis(20));
@@ -119,7 +119,7 @@ final class TargetsTest {
     }
 
     @Test
-    void whoIsConnectedIsNotGivenUpHoweverOftenAnswersLackIt() {
+    void aConnectedTargetIsNeverGivenUp() {
         Run run = new Run();
         run.answer(A, B);
         run.reached(A, NODE_A);
@@ -134,7 +134,7 @@ final class TargetsTest {
     }
 
     @Test
-    void whoIsNotConnectedIsGivenUpAfterSeveralAnswersInARowWithoutIt() {
+    void anUnconnectedTargetIsGivenUpAfterSeveralMisses() {
         Run run = new Run();
         run.answer(A);
         run.failed(A);

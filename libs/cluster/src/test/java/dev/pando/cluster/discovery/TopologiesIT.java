@@ -190,7 +190,7 @@ final class TopologiesIT {
     }
 
     @Test
-    void whoIsOfAnotherClusterIsNotConnectedToAndIsLogged() throws InterruptedException {
+    void aNodeOfAnotherClusterIsRefusedAndLogged() throws InterruptedException {
         List<Endpoint> places = ports(2);
         Party outsider = start(places.getFirst(), Cookie.random(), hosts(List.of(places.getFirst())));
         Party one = start(places.getLast(), hosts(places));

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /// Gives virtual threads a custom scheduler, for which the JDK has no public API.
 ///
-/// This works on a JDK with the internals of JDK 25 that was started with
+/// This needs the internals of JDK 25, and the JVM option
 /// `--add-opens java.base/java.lang=ALL-UNNAMED`. Otherwise [#areOpen] returns `false`, and all other methods
 /// throw [IllegalStateException].
 ///

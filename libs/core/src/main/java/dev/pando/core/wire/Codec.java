@@ -39,7 +39,7 @@ public final class Codec {
 
     private Codec(Builder source) {
         this.source = source;
-        // The same codec may come with several protocols.
+        // Several protocols may list the same value codec.
         Set<ValueCodec<?>> values = new LinkedHashSet<>(BUILT_IN);
         values.addAll(source.values);
         shapes = new Shapes(source.roots, source.unions, source.followed, values);

@@ -23,7 +23,7 @@ abstract class RecordCode {
     /// @param shapes of the fields
     abstract Object read(WireReader in, Shape[] shapes);
 
-    // ---- what the code calls
+    // ---- methods for the generated code
 
     static void write(WireWriter out, @Nullable Object value, Shape[] shapes, int field) {
         shapes[field].write(out, present(value));

@@ -6,7 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Names the fields that you removed from a record for good, so that stored states drop their values.
+/// Names the fields that you removed from a record permanently, so that stored states drop their values.
 ///
 /// ```java
 /// @RemovedFields("fax")

@@ -10,7 +10,7 @@
 /// - `WireException` names the type that is not serializable, and the remedy.
 ///
 /// Stored states
-/// - `StateMigration` converts a state of a former type, and `RemovedFields` drops fields for good.
+/// - `StateMigration` converts a state of a former type, and `RemovedFields` drops fields permanently.
 /// - `StateFormat` reads and writes a state. `KeptFields` writes back the fields that this build does not know, and
 ///   `Lineage` finds the record that each belongs to after a change.
 ///

@@ -90,7 +90,7 @@ final class MailboxTest {
     }
 
     @Test
-    void aProducerIsToldWhomToWake() {
+    void aProducerGetsTheWaiterToWake() {
         Thread consumer = Thread.currentThread();
 
         mailbox.put("nobody waits", waker);
@@ -114,7 +114,7 @@ final class MailboxTest {
     }
 
     @Test
-    void whoWasWokenForNothingWaitsAgain() {
+    void aConsumerWaitsAgainAfterASpuriousWakeUp() {
         Thread consumer = Thread.currentThread();
 
         for (int i = 0; i < 3; i++) {
@@ -217,7 +217,7 @@ final class MailboxTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void whoLooksInFromOutsideMissesNothingThatWaits(boolean selective) throws InterruptedException {
+    void anotherThreadSeesAllWaitingMessages(boolean selective) throws InterruptedException {
         int count = TestEffort.rounds(200_000);
         Thread producer = Thread.ofPlatform().daemon().start(() -> {
             for (int i = 0; i < count; i++) {

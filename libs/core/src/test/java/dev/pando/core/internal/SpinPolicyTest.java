@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 final class SpinPolicyTest {
 
     @Test
-    void whoFindsItUsefulGoesOnWithIt() {
+    void aProcessKeepsSpinningWhileThatSucceeds() {
         short state = SpinPolicy.FRESH;
         for (int i = 0; i < 10; i++) {
             assertThat(SpinPolicy.tries(state)).isTrue();
@@ -22,7 +22,7 @@ final class SpinPolicyTest {
     }
 
     @Test
-    void whoHasJustBegunDoesWithoutItOnce() {
+    void aNewProcessSkipsTheFirstSpin() {
         assertThat(waitsWithout(SpinPolicy.AFTER_ONE, 3)).containsExactly(1, 2, 4);
     }
 

@@ -34,7 +34,7 @@ final class CarrierPoolTest {
     /// Without [CarrierPool#wake] the JDK starts no carrier when several threads wait in each of its queues, though it
     /// may have more.
     @RepeatedTest(5)
-    void whoWaitsRunsOnceTheCarriersAreMoreHoweverManyWait() throws InterruptedException {
+    void waitingThreadsRunOnceCarriersAreAdded() throws InterruptedException {
         takeAll();
         CountDownLatch waiting = startManyOnEachQueue();
 

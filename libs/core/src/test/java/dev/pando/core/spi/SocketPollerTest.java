@@ -116,7 +116,7 @@ final class SocketPollerTest {
     }
 
     @Test
-    void whoWaitsIsLetGoWhenTheWatchIsClosed() throws Exception {
+    void closingTheWatchReleasesAWaitingThread() throws Exception {
         CountDownLatch gone = new CountDownLatch(1);
         start(() -> {
             watch.awaitInput(0);
@@ -200,7 +200,7 @@ final class SocketPollerTest {
     }
 
     @Test
-    void whoComputesUntilTheNextByteGetsIt() throws Exception {
+    void aThreadThatComputesUntilTheNextByteGetsIt() throws Exception {
         assumeTrue(Runtime.getRuntime().availableProcessors() > 1);
         BlockingQueue<Integer> keeping = keepTheCarrierUntilTheNextByte(Thread::onSpinWait);
         sendEach(keeping);
@@ -208,7 +208,7 @@ final class SocketPollerTest {
 
     /// All other carriers are taken, so none can take the poller over.
     @Test
-    void whoOnlyGivesWayUntilTheNextByteGetsIt() throws Exception {
+    void aThreadThatYieldsUntilTheNextByteGetsIt() throws Exception {
         BlockingQueue<Integer> keeping = keepTheCarrierUntilTheNextByte(scheduler::giveWay);
         awaitThat(watch::asksForInput);
         CountDownLatch taken = new CountDownLatch(parallelism);
@@ -306,7 +306,7 @@ final class SocketPollerTest {
     }
 
     @Test
-    void whoTalksWithoutPauseKeepsNoReaderWaiting() throws Exception {
+    void busyProcessesDoNotStarveAReader() throws Exception {
         int pairs = 2 * Runtime.getRuntime().availableProcessors();
         for (int i = 0; i < pairs; i++) {
             talk();

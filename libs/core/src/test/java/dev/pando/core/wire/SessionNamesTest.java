@@ -87,7 +87,7 @@ class SessionNamesTest {
     // ---- what is told once
 
     @Test
-    void aNameIsToldOnceInASession() {
+    void aNameIsDefinedOnceInASession() {
         byte[] first = frame(TRIANGLE);
         byte[] second = frame(TRIANGLE);
 
@@ -101,7 +101,7 @@ class SessionNamesTest {
     }
 
     @Test
-    void anotherNameOfTheSameTypeIsToldWhenItIsNeeded() {
+    void anotherNameOfTheSameTypeIsDefinedWhenItIsNeeded() {
         read(frame(TRIANGLE));
         Shape red = new Shape("red", List.of(), Colour.RED);
 
@@ -109,14 +109,14 @@ class SessionNamesTest {
     }
 
     @Test
-    void whatWasNotTakenIsToldAgain() {
+    void namesOfAFrameThatWasNotTakenAreDefinedAgain() {
         assertThat(send(codec, TRIANGLE, _ -> false)).isFalse();
 
         assertThat(read(frame(TRIANGLE))).isEqualTo(TRIANGLE);
     }
 
     @Test
-    void whatCouldNotBeWrittenTellsNothing() {
+    void aFailedWriteDefinesNoNames() {
         assertThatThrownBy(() -> send(codec, List.of(TRIANGLE, new Later(Optional.empty())), _ -> true))
                 .isInstanceOf(WireException.class);
 
@@ -124,7 +124,7 @@ class SessionNamesTest {
     }
 
     @Test
-    void aRefusedValueHasToldItsNames() {
+    void aRefusedValueStillDefinesItsNames() {
         Codec more = codec.extended().roots(Later.class).build();
 
         byte[] unknown = frame(more, List.of(new Later(Optional.of("x")), TRIANGLE));
@@ -193,7 +193,7 @@ class SessionNamesTest {
     // ---- what breaks a session
 
     @Test
-    void aNumberThatWasNeverToldBreaksIt() {
+    void anUndefinedNumberBreaksTheSession() {
         isBroken(point(2 * 77 - 1), "name 77 was never defined");
     }
 

@@ -75,7 +75,7 @@ class GrantBookTest {
     }
 
     @Test
-    void whoInsistsTakesTheKeyFromItsHolder() {
+    void aForcedClaimTakesTheKeyFromItsHolder() {
         long alpha = begin(ALPHA, 1);
         long beta = begin(BETA, 1);
         ask(alpha, 1, claim(7));
@@ -87,7 +87,7 @@ class GrantBookTest {
     }
 
     @Test
-    void onlyTheHolderGivesAKeyUpAndAnOperatorWhoeverHoldsIt() {
+    void onlyTheHolderOrAnOperatorFreesAKey() {
         long alpha = begin(ALPHA, 1);
         long beta = begin(BETA, 1);
         long stamp = stamp(ask(alpha, 1, claim(7)));

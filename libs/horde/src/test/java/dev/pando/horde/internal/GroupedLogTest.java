@@ -107,7 +107,7 @@ class GroupedLogTest {
     }
 
     @Test
-    void ofSeveralReasonsTheLastIsTold() {
+    void ofSeveralReasonsTheLastIsReported() {
         eventLog.add(Level.WARN, "tries again to start", "a", "no disk");
         eventLog.add(Level.WARN, "tries again to start", "b", "no network");
         eventLog.add(Level.WARN, "has no place for", "c", "no node");

@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
 /// | path | 200 | 503 |
 /// |---|---|---|
 /// | `/live` | the node's processes run | they do not answer, or the node is closed: restart the program |
-/// | `/ready` | all checks hold | one line for each check that does not, or the program is told to end |
+/// | `/ready` | all checks hold | one line for each check that does not, or the program is shutting down |
 ///
 /// `/live` says nothing of other nodes, so a partition causes no restarts. There is no TLS and no password: anyone
 /// who reaches the port can read these answers. [#serve] adds more, such as the console, which asks for a token

@@ -60,7 +60,7 @@ final class ChildRowsTest {
     }
 
     @Test
-    void anEndIsToldWithTheNodeWhereItWas() {
+    void anEndIsReportedWithTheNodeWhereItWas() {
         ChildRows first = next(ChildRows.NONE, Cause.STARTED, child("x", A), child("y", B));
         ChildRows second = next(first, Cause.STARTED, child("y", B));
 

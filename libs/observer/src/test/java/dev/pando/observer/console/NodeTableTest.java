@@ -195,7 +195,7 @@ final class NodeTableTest {
     }
 
     @Test
-    void whatHappenedSinceTheLastAnswerIsToldOnce() {
+    void eventsSinceTheLastAnswerAreReportedOnce() {
         table.up(B, new TreeMap<>(), NOW);
         Crash crash = new Crash(3, NOW, new Pid(B, 1, 1), "Cart 'ada'", "IOException");
 

@@ -43,7 +43,7 @@ final class TimelineTest {
     }
 
     @Test
-    void whatHappenedWhileNobodyWatchedIsToldInOrder() {
+    void eventsWithoutAReaderAreReportedInOrder() {
         Event lost = event(Event.Kind.NODE_DOWN, "lost", 1);
         Event again = Event.of(Instant.EPOCH.plusSeconds(60), A, lost.kind(), lost.subject(), lost.text(), 1);
         Event moved = Event.of(Instant.EPOCH.plusSeconds(1), A, Event.Kind.CHILD_MOVED, "carts", "moved", 9);

@@ -25,7 +25,7 @@ final class OpenPortsTest {
     }
 
     @Test
-    void whoeverKeepsAConnectionListens() throws Exception {
+    void anEndpointThatKeepsAConnectionHasAListener() throws Exception {
         try (ServerSocket silent = listen(0)) {
             assertThat(OpenPorts.among(List.of(place(0), place(1)))).containsExactly(place(0));
             assertThat(silent.isClosed()).isFalse();

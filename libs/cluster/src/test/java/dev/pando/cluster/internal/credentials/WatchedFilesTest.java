@@ -90,7 +90,7 @@ class WatchedFilesTest {
     }
 
     @Test
-    void whatStaysWrongIsToldOnceAndTheFormerValueStays() throws IOException {
+    void aLastingErrorIsLoggedOnceAndTheFormerValueStays() throws IOException {
         WatchedFiles<String> files = watched();
 
         Files.delete(two);

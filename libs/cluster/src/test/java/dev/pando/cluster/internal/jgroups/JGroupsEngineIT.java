@@ -191,7 +191,7 @@ class JGroupsEngineIT {
 
     /// The two kinds of reports come from different members, in any order.
     @Test
-    void whoIsSuspectedAfterAReportThatItLivesIsWatchedAgain() {
+    void aMemberSuspectedAfterAReportThatItLivesIsWatchedAgain() {
         try (LocalCluster three = new LocalCluster(3)) {
             List<Party> parties = List.of(three.join(0), three.join(1), three.join(2));
             LocalCluster.assertTogether(parties);

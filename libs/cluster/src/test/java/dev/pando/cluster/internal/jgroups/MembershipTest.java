@@ -44,13 +44,13 @@ class MembershipTest {
     }
 
     @Test
-    void whoeverHearsAllOthersLeadsAfterItsMerge() {
+    void aMemberThatReachesAllOthersLeadsAfterItsMerge() {
         assertThat(merged(List.of(lowest), List.of(self, higher))).containsExactly(self, lowest, higher);
     }
 
     /// It would drop the one that it does not hear, and the next merge would bring that one back, without end.
     @Test
-    void whoeverHasLostSomebodyLetsAnotherMemberLead() {
+    void aMemberThatHasLostALinkLetsAnotherOneLead() {
         links.heartbeatsMissed(List.of(lost));
         links.unanswered(List.of(lost));
 

@@ -73,7 +73,7 @@ class MessageFilterTest {
 
     /// One that was falsely excluded goes on sending; it must not have to wait when it wants to merge.
     @Test
-    void whoSendsMuchDataMayStillMergeAndBeFound() {
+    void aNonMemberThatSendsMuchDataMayStillMergeAndBeFound() {
         int admitted = 0;
         for (int i = 1; i < 100_000; i++) {
             admitted += admits(data(nonMember, i)) ? 1 : 0;
@@ -91,7 +91,7 @@ class MessageFilterTest {
     }
 
     @Test
-    void aHeartbeatOfWhoeverIsNoMemberIsReported() {
+    void aHeartbeatOfANonMemberIsReported() {
         List<Address> strays = new ArrayList<>();
         guard.onStray(strays::add);
 
@@ -108,7 +108,7 @@ class MessageFilterTest {
     /// Of two members that get a new view, the first may ask the second whether it lives before that one has the view.
     /// It drops whoever does not answer.
     @Test
-    void whoeverAsksWhetherThisNodeLivesIsAnsweredForAsLongAsItIsNoMember() {
+    void aNonMembersLivenessCheckIsAnswered() {
         List<Address> strays = new ArrayList<>();
         guard.onStray(strays::add);
         short suspicion = ClassConfigurator.getProtocolId(VERIFY_SUSPECT2.class);
@@ -123,7 +123,7 @@ class MessageFilterTest {
     }
 
     @Test
-    void whoBecomesAMemberMakesRoom() {
+    void aNonMemberThatJoinsFreesItsSlot() {
         for (int i = 1; i < MessageFilter.NON_MEMBERS_MAX; i++) {
             assertThat(admits(data(UUID.randomUUID(), 1))).isTrue();
         }
@@ -148,7 +148,7 @@ class MessageFilterTest {
 
     /// It has no view yet, and all are outsiders to it.
     @Test
-    void whoJoinsHearsTheCluster() {
+    void aJoiningNodeAcceptsMessagesOfTheCluster() {
         guard.viewChanged(List.of());
 
         for (int i = 0; i < 2 * MessageFilter.NON_MEMBERS_MAX; i++) {

@@ -97,7 +97,7 @@ class ReachableMembersTest {
 
     /// The end of its connections tells that at once.
     @Test
-    void whoeverHasCrashedIsLeftToTheGroup() {
+    void aCrashedMemberIsLeftToTheGroup() {
         links.unanswered(List.of(far));
         links.unanswered(List.of(far));
 

@@ -59,7 +59,7 @@ class SuspectVerifierTest {
     }
 
     @Test
-    void whoseProcessIsThereIsAskedAgain() {
+    void aSuspectWhoseJvmStillRunsIsAskedAgain() {
         verifier.run();
         verifier.run();
 
@@ -68,7 +68,7 @@ class SuspectVerifierTest {
     }
 
     @Test
-    void whoseProcessHasEndedIsDropped() {
+    void aSuspectWhoseJvmHasEndedIsDropped() {
         verifier.run();
         connected.clear();
         verifier.run();
@@ -77,7 +77,7 @@ class SuspectVerifierTest {
     }
 
     @Test
-    void whoHasSaidNothingForLongIsDropped() {
+    void aSilentSuspectIsDropped() {
         verifier = verifier(Duration.ZERO);
         suspectBySocket();
         verifier.run();
@@ -86,7 +86,7 @@ class SuspectVerifierTest {
     }
 
     @Test
-    void whoseHeartbeatsAreMissingIsNotAskedAgain() {
+    void aSuspectWithoutHeartbeatsIsNotAskedAgain() {
         verifier = verifier(LONG);
         verifier.up(new Event(Event.SUSPECT, List.of(suspect)));
         verifier.run();

@@ -545,7 +545,7 @@ class WireAttackIT {
     }
 
     @Test
-    void whoeverAsksToJoinBeforeDiscoveryKnowsItIsNamedByItsAddress() throws IOException {
+    void aJoinerThatDiscoveryDoesNotKnowIsNamedByItsAddress() throws IOException {
         Socket socket = RawSocket.greeted(local.port(0));
         sockets.add(socket);
         Message join = gms(GMS.GmsHeader.JOIN_REQ)

@@ -44,7 +44,7 @@ class ConnectTest extends SessionsFixture {
     }
 
     @Test
-    void whoFindsANodeListedCanCallItAtOnce() throws InterruptedException {
+    void aListedNodeCanBeCalledAtOnce() throws InterruptedException {
         List<Party> both = two();
         Party a = both.get(0);
         Party b = both.get(1);
@@ -66,7 +66,7 @@ class ConnectTest extends SessionsFixture {
     }
 
     @Test
-    void whoFindsANodeListedAndSubscribesThenIsNotToldThatItHasCome() throws InterruptedException {
+    void aSubscriberGetsNoNodeUpForANodeThatWasListedBefore() throws InterruptedException {
         List<Party> both = two();
         Party a = both.get(0);
         Party b = both.get(1);

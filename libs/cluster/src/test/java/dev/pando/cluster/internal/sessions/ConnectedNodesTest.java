@@ -50,7 +50,7 @@ class ConnectedNodesTest extends SessionsFixture {
     }
 
     @Test
-    void nodesTellEachOtherTheirFeatures() throws InterruptedException {
+    void nodesExchangeTheirFeatures() throws InterruptedException {
         List<Party> both = two();
 
         for (int i = 0; i < 2; i++) {
@@ -62,7 +62,7 @@ class ConnectedNodesTest extends SessionsFixture {
     }
 
     @Test
-    void aNodeThatTellsNoFeaturesHasNone() throws InterruptedException {
+    void aNodeThatAnnouncesNoFeaturesHasNone() throws InterruptedException {
         Party a = join("a");
         BlockingQueue<Object> atA = notices(a);
         Puppet former = new Puppet("b@localhost", 1);
@@ -121,7 +121,7 @@ class ConnectedNodesTest extends SessionsFixture {
     /// What a signal does may ask for the nodes, and each of the threads here holds a lock that the other could want.
     @ParameterizedTest
     @ValueSource(strings = {"peers", "labels"})
-    void whoLooksAtThePeersIsInNobodysWay(String question) throws InterruptedException {
+    void readingThePeersBlocksNothing(String question) throws InterruptedException {
         Node node = node("a", Host.jvm());
         Sessions sessions =
                 new Sessions(node, Collections.emptySortedMap(), Feature.all(), 1000, ClusterConfig.FAILURE_TIMEOUT);

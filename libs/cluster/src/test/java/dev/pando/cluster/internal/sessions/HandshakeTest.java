@@ -80,7 +80,7 @@ class HandshakeTest {
     }
 
     @Test
-    void whoHasPartedAnswersNoHelloButThatOfAUser() {
+    void aDisconnectedSideAnswersOnlyAUsersHello() {
         assertThat(on(new Parted(), new Event.Hello(70)))
                 .isEqualTo(Move.to(new Parted(), new Effect.SendBye(70, 0, Reason.DISCONNECTED)));
         assertThat(on(OFFERING, new Event.Bye(5, 0, Reason.DISCONNECTED))).isEqualTo(Move.to(new Parted()));

@@ -68,7 +68,7 @@ class HungMemberTest extends SessionsFixture {
     }
 
     @Test
-    void whoAsksAHungMemberWaitsNoLongerThanItHasTo() throws InterruptedException {
+    void aCallToAHungMemberEndsAtItsTimeout() throws InterruptedException {
         List<Party> both = two();
         Party a = both.get(0);
         Party b = both.get(1);

@@ -38,7 +38,7 @@ class JobsTest extends SessionsFixture {
 
     @ParameterizedTest
     @EnumSource(Odd.Kind.class)
-    void aJobWithoutAResultThatCanBeToldFailsAtOnce(Odd.Kind kind) throws InterruptedException {
+    void aJobWithoutASerializableResultFailsAtOnce(Odd.Kind kind) throws InterruptedException {
         List<Party> both = two();
         Cluster a = both.get(0).cluster();
 

@@ -93,7 +93,7 @@ class RefusedFramesTest extends SessionsFixture {
     }
 
     @Test
-    void aSignalThatGoesByANameThatWasNotToldEndsTheSession() throws InterruptedException {
+    void aSignalWithAnUndefinedNameEndsTheSession() throws InterruptedException {
         Party a = join("a");
         Puppet b = new Puppet("b@localhost", 1);
         a.engine().sees(a.engine(), b.engine);

@@ -108,7 +108,7 @@ class SessionLifecycleTest extends SessionsFixture {
     }
 
     @Test
-    void whoEndsItsSubscriptionHearsNoMore() throws InterruptedException {
+    void anEndedSubscriptionGetsNoMoreNotices() throws InterruptedException {
         List<Party> both = two();
         Party a = both.get(0);
         Party b = both.get(1);
@@ -168,7 +168,7 @@ class SessionLifecycleTest extends SessionsFixture {
     }
 
     @Test
-    void whoeverWaitsForMembersIsWokenByTheLastOfThem() throws InterruptedException {
+    void aWaitForMembersEndsWithTheLastOfThem() throws InterruptedException {
         Party a = join("a");
         Party b = join("b");
         Party c = join("c");

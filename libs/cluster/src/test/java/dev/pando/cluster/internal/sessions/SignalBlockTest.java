@@ -62,7 +62,7 @@ class SignalBlockTest {
     }
 
     @Test
-    void whoWantsNoMoreGetsNoMore() {
+    void aTakerThatDeclinesGetsNoMoreSignals() {
         SessionFrame.Data frame = Signals.frame(1, 2, 3, List.of(new byte[1], new byte[2], new byte[3]));
         List<Integer> sizes = new ArrayList<>();
 

@@ -108,7 +108,7 @@ class FileDiskTest {
     }
 
     @Test
-    void whoeverWasKilledWritesNothingBesideItsSuccessor() throws IOException {
+    void aKilledVoterWritesNothingBesideItsSuccessor() throws IOException {
         FileDisk killed = FileDisk.open(root);
         killed.append(bytes("before"));
 

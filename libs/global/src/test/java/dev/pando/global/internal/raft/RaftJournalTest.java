@@ -388,7 +388,7 @@ class RaftJournalTest {
     }
 
     @Test
-    void aLogOfRelease01BelongsToWhoeverOpensItFirstWithTheSameVoters() throws IOException {
+    void aLogOfRelease01BelongsToTheFirstRegistryWithTheSameVoters() throws IOException {
         Sheet log = ofRelease01();
 
         assertThatThrownBy(() -> open(log, HOME, VOTER))

@@ -177,7 +177,7 @@ final class NameTable {
         return index.find(own, key);
     }
 
-    // ---- what is sent to peers
+    // ---- updates to peers
 
     /// Starts to replicate the own log to a peer.
     ///
@@ -201,7 +201,7 @@ final class NameTable {
         return Optional.ofNullable(cursors.get(peer));
     }
 
-    // ---- what comes from peers
+    // ---- updates from peers
 
     /// Notes that a server is reachable.
     ///

@@ -47,7 +47,8 @@ sealed interface RegistryProtocol {
 
     /// The answer to [Release] and [ReleaseClaim].
     ///
-    /// @param changes what was given up. If a claim had changed instead: its current value, which is still held.
+    /// @param changes the claims that were released. If a claim had changed instead, this has its current value,
+    ///     which is still held.
     @WireName("dev.pando.horde.RegistryProtocol$Released")
     record Released(Pid server, List<NameChange> changes) {
 

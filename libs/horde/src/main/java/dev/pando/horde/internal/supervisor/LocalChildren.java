@@ -49,7 +49,7 @@ final class LocalChildren {
     /// The data of a child that is not replicated.
     private static final class Local {
         final RestartHistory restarts;
-        /// Servers that wait for it to run.
+        /// The servers that wait for the child to run.
         final Set<Pid> requesters = new LinkedHashSet<>(2);
         /// The requester whose request started the child.
         Optional<Pid> starter = Optional.empty();
@@ -458,7 +458,7 @@ final class LocalChildren {
                 .ifPresent(entry -> launch(entry.key()));
     }
 
-    // ---- children that end for good, or go on elsewhere
+    // ---- children that end permanently or move
 
     /// Permanently stops a child of this node, or an orphan.
     void terminate(Entry entry, From<Terminated> from) {

@@ -74,7 +74,7 @@ final class Merges {
         this.eventLog = eventLog;
     }
 
-    // ---- what this node has to pass on
+    // ---- states that this node must deliver
 
     /// Holds the state of a losing copy until the winner has merged it.
     ///
@@ -189,7 +189,7 @@ final class Merges {
                 .toList();
     }
 
-    // ---- what is merged here
+    // ---- states that are merged here
 
     /// Merges a state into a child of this node. If the child does not run here, no confirmation is sent. The
     /// sender will learn where the child runs, and send the state there.

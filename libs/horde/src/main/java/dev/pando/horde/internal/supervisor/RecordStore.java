@@ -95,7 +95,7 @@ final class RecordStore {
         return replica.isContested(key);
     }
 
-    // ---- what this node decides
+    // ---- local decisions
 
     /// Claims a child that has no owner. The claim is published by the child's start, which follows in the same
     /// step.
@@ -173,7 +173,7 @@ final class RecordStore {
         publish(key);
     }
 
-    // ---- what other nodes tell
+    // ---- updates from other nodes
 
     /// Applies another node's record of a child. If the owner was lost while the record was in transit, the child
     /// becomes an orphan.
@@ -253,7 +253,7 @@ final class RecordStore {
         directory.remove((String) key.value());
     }
 
-    // ---- what other nodes are told
+    // ---- updates to other nodes
 
     private void publish(Payload key) {
         peers.changed(key);

@@ -168,7 +168,7 @@ class NameLogTest {
     }
 
     @Property(tries = 150)
-    void whoHasBeenToldAllHasWhatIsInTheLog(@ForAll long seed) {
+    void aFullSyncCopiesTheWholeLog(@ForAll long seed) {
         Random random = new Random(seed);
         Model model = new Model(PEERS);
         for (int step = 0; step < 300; step++) {
@@ -190,7 +190,7 @@ class NameLogTest {
     }
 
     @Property(tries = 30)
-    void whoLacksLittleIsToldLittle(@ForAll @IntRange(max = 200) int lacking, @ForAll @IntRange(max = 900) int ended) {
+    void aPeerThatLacksLittleGetsASmallDelta(@ForAll @IntRange(max = 200) int lacking, @ForAll @IntRange(max = 900) int ended) {
         Model model = new Model(1);
         Peer peer = model.peers.getFirst();
         for (int i = 0; i < 3_000; i++) {

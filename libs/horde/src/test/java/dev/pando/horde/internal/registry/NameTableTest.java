@@ -157,7 +157,7 @@ class NameTableTest {
     }
 
     @Test
-    void theEndOfAHolderIsToldBeforeTheNextOne() {
+    void theEndOfAHolderIsReportedBeforeTheNextOne() {
         Grant first = a.grant("x", 1);
         Grant ended = a.index.ended("x", first.pid, 1).orElseThrow();
 
@@ -169,7 +169,7 @@ class NameTableTest {
     }
 
     @Test
-    void theEndOfAHolderIsToldBeforeOneOfAnotherNodeComes() {
+    void theEndOfAHolderIsReportedBeforeOneOfAnotherNodeComes() {
         Grant first = a.grant("x", 1);
         b.grant("x", 2);
         Grant ended = a.index.ended("x", first.pid, 1).orElseThrow();
@@ -295,7 +295,7 @@ class NameTableTest {
     }
 
     @Test
-    void whoClaimsAKeyAnewIsNotGivenTheValueOfAnOlderClaim() {
+    void aNewClaimDoesNotGetTheValueOfAnOlderOne() {
         ConflictPolicy union = ConflictPolicy.merging(NameTableTest::union);
         Share winner = Share.unique("a", union);
         Share loser = Share.unique("b", union);
@@ -356,7 +356,7 @@ class NameTableTest {
     }
 
     @Test
-    void whoComesBackIsToldOnlyWhatIsNew() {
+    void aReturningPeerGetsOnlyTheDelta() {
         a.meet(b);
         for (int i = 0; i < 100; i++) {
             a.grant("n" + i, i);
@@ -403,7 +403,7 @@ class NameTableTest {
     }
 
     @Test
-    void whoIsInterruptedWhileBeingNotifiedAllBeginsAnew() {
+    void anInterruptedFullSyncStartsAgain() {
         a.meet(b);
         for (int i = 0; i < 10; i++) {
             a.grant("n" + i, i);
@@ -482,7 +482,7 @@ class NameTableTest {
     }
 
     @Test
-    void whoStandsBackIsFoundWhenTheBetterClaimEnds() {
+    void aLosingClaimIsFoundWhenTheWinningOneEnds() {
         Grant first = a.grant("x", 1);
         b.grant("x", 2);
         c.meet(a);

@@ -70,7 +70,7 @@ class QuorumRulesTest {
     }
 
     @Test
-    void whoIsNoVoterNeedsAMajorityOfThemToo() {
+    void aNonVoterNeedsAMajorityToo() {
         QuorumDetector detector = new QuorumDetector(of(3), X);
         detector.came(A);
         assertThat(detector.look(0, true)).isEqualTo(QuorumDetector.Change.NONE);
@@ -82,7 +82,7 @@ class QuorumRulesTest {
     }
 
     @Test
-    void whoHasSleptSeesNobodyUntilTheyComeAgain() {
+    void aPausedNodeCountsNoPeerUntilItIsReportedAgain() {
         QuorumDetector detector = met();
 
         detector.clear();
@@ -126,7 +126,7 @@ class QuorumRulesTest {
     }
 
     @Test
-    void whoIsNoVoterHearsOfTheReleaseFromVoters() {
+    void aNonVoterLearnsOfTheReleaseFromVoters() {
         FailureReports reports = new FailureReports(of(3), X);
         Owner gone = new Owner(C, 1);
         reports.look(0, Set.of(gone), _ -> false);

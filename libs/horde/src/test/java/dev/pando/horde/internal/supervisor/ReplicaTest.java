@@ -59,7 +59,7 @@ class ReplicaTest {
     }
 
     @Test
-    void replicasThatTellEachOtherAllTheyKnowAgree() {
+    void replicasThatExchangeAllRecordsConverge() {
         for (int seed = 0; seed < 100; seed++) {
             agreeByTelling(seed);
         }
