@@ -190,7 +190,8 @@ class NameLogTest {
     }
 
     @Property(tries = 30)
-    void aPeerThatLacksLittleGetsASmallDelta(@ForAll @IntRange(max = 200) int lacking, @ForAll @IntRange(max = 900) int ended) {
+    void aPeerThatLacksLittleGetsASmallDelta(
+            @ForAll @IntRange(max = 200) int lacking, @ForAll @IntRange(max = 900) int ended) {
         Model model = new Model(1);
         Peer peer = model.peers.getFirst();
         for (int i = 0; i < 3_000; i++) {
