@@ -3,11 +3,16 @@ package dev.pando.donations;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.UnableToExecuteStatementException;
+import org.jdbi.v3.core.statement.Update;
 import org.joda.money.Money;
 
 /// Records adjustments. Those of one donation are numbered from 1, and the numbers are unique: of two that are recorded
@@ -19,14 +24,15 @@ record Adjustments(Handle handle) {
     /// A donation before its next adjustment.
     private record Balance(Money left, int adjustments) {}
 
-    Adjusting add(Adjustment adjustment, Optional<ClientKey> key) throws SQLException {
+    /// @param time of the refund; empty for the present time of the database
+    Adjusting add(Adjustment adjustment, Optional<ClientKey> key, Optional<Instant> time) throws SQLException {
         return handle.inTransaction(_ -> {
             lockDonation(adjustment.donationId());
             for (int tries = 1; ; tries++) {
                 // PostgreSQL gives up a transaction that had an error.
                 Savepoint before = handle.getConnection().setSavepoint();
                 try {
-                    return tryToAdd(adjustment, key);
+                    return tryToAdd(adjustment, key, time);
                 } catch (UnableToExecuteStatementException | SQLException e) {
                     if (tries == TRIES_MAX || !LedgerException.isUniqueViolation(e)) {
                         throw e;
@@ -46,7 +52,8 @@ record Adjustments(Handle handle) {
                 .list();
     }
 
-    private Adjusting tryToAdd(Adjustment adjustment, Optional<ClientKey> key) throws SQLException {
+    private Adjusting tryToAdd(Adjustment adjustment, Optional<ClientKey> key, Optional<Instant> time)
+            throws SQLException {
         Optional<Balance> balance = balance(adjustment.donationId());
         // Looked for last: a balance that is too low may be so because of this very adjustment.
         Optional<Adjustment> sameId = find(adjustment.id());
@@ -63,7 +70,7 @@ record Adjustments(Handle handle) {
             return new Adjusting.TooMuch(left);
         }
         String id = sameId.isEmpty() ? adjustment.id() : key.orElseThrow().clientId();
-        insert(under(id, adjustment), balance.get().adjustments() + 1);
+        insert(under(id, adjustment), balance.get().adjustments() + 1, time);
         if (key.isPresent()) {
             ClientKeys.ADJUSTMENT.insert(handle.getConnection(), Map.of(id, key.get()));
         }
@@ -114,12 +121,15 @@ record Adjustments(Handle handle) {
                 .findFirst();
     }
 
-    private void insert(Adjustment adjustment, int number) {
-        handle.createUpdate("""
-            insert into adjustment (id, donation_id, nr, amount, reason, currency, region, source)
-            select :id, id, :nr, :amount, :reason, currency, region, source from donation where id = :donationId
-            """)
-                .bind("id", adjustment.id())
+    private void insert(Adjustment adjustment, int number, Optional<Instant> time) {
+        Update insert = handle.createUpdate(
+                """
+                insert into adjustment (id, donation_id, nr, amount, reason, currency, region, source%s)
+                select :id, id, :nr, :amount, :reason, currency, region, source%s from donation where id = :donationId
+                """.formatted(time.isPresent() ? ", recorded_at" : "", time.isPresent() ? ", :time" : ""));
+        time.ifPresent(given ->
+                insert.bind("time", OffsetDateTime.ofInstant(given.truncatedTo(ChronoUnit.MICROS), ZoneOffset.UTC)));
+        insert.bind("id", adjustment.id())
                 .bind("donationId", adjustment.donationId())
                 .bind("nr", number)
                 .bind("amount", adjustment.amount().getAmount())

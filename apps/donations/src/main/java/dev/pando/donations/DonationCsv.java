@@ -3,6 +3,8 @@ package dev.pando.donations;
 import dev.pando.donations.files.DonationFile;
 import dev.pando.donations.files.FileRow;
 import dev.pando.donations.files.TableRow;
+import dev.pando.donations.internal.imports.GiftIds;
+import dev.pando.donations.internal.imports.RowIds;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.stream.Stream;

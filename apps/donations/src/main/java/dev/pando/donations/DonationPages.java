@@ -73,8 +73,12 @@ record DonationPages(Handle handle) {
                 .bind("id", id)
                 .map((row, _) -> new Place(Group.of(row), time(LedgerRows.time(row, "donated_at")), id))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "after is no cursor of this ledger: pass the one that came with the former page"));
+                .orElseThrow(DonationPages::unknownCursor);
+    }
+
+    static IllegalArgumentException unknownCursor() {
+        return new IllegalArgumentException(
+                "after is no cursor of this ledger: pass the one that came with the former page");
     }
 
     /// @param first where to begin
@@ -142,7 +146,7 @@ record DonationPages(Handle handle) {
     }
 
     /// One entry more than the limit says that there is a next page.
-    private static DonationPage page(List<Entry> found, int limit) {
+    static DonationPage page(List<Entry> found, int limit) {
         if (found.size() <= limit) {
             return new DonationPage(found, Optional.empty());
         }

@@ -82,6 +82,9 @@ record DonationTable(TokenFence fence, GroupTotals totals) implements FencedTabl
     @Override
     public List<Recording> write(Connection connection, List<Entry> entries) throws SQLException {
         Predicate<Entry> isCounted = totals.add(connection, entries);
+        var slots = new SlotChanges();
+        entries.stream().filter(isCounted).forEach(entry -> slots.add(entry, Sum.of(entry)));
+        slots.write(connection);
         LedgerDialect dialect = LedgerDialect.of(connection);
         try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
             for (Entry entry : entries) {
@@ -110,6 +113,7 @@ record DonationTable(TokenFence fence, GroupTotals totals) implements FencedTabl
         try (Statement statement = connection.createStatement()) {
             statement.executeUpdate("insert into donation (id) select id from donation where 1 = 0");
             statement.executeUpdate("update donation_total set donations = donations where 1 = 0");
+            statement.executeUpdate("update donation_slot set donations = donations where 1 = 0");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.pando.donations;
 
 import dev.pando.core.Token;
+import dev.pando.donations.internal.imports.ErasedIds;
 import dev.pando.sql.Admission;
 import dev.pando.sql.FencedTable;
 import dev.pando.sql.TokenFence;

@@ -1,5 +1,6 @@
 package dev.pando.donations;
 
+import dev.pando.donations.internal.imports.ErasedIds;
 import java.sql.SQLException;
 import java.text.Normalizer;
 import java.time.Instant;
@@ -29,6 +30,7 @@ record Erasure(Handle handle) {
 
     /// Returns how many donations had the name.
     long erase(String name, Optional<String> author, Instant now) throws SQLException {
+        LedgerLock.lock(handle);
         List<Row> rows = rowsOf(name);
         List<Row> named = rows.stream().filter(row -> !row.isErased()).toList();
         try (PreparedBatch names = handle.prepareBatch("update donation set donor = ? where id = ?")) {
@@ -81,6 +83,8 @@ record Erasure(Handle handle) {
         try (PreparedBatch donations = handle.prepareBatch("update donation set id = ?, worker = ? where id = ?");
                 PreparedBatch refunds =
                         handle.prepareBatch("update adjustment set donation_id = ? where donation_id = ?");
+                PreparedBatch claims =
+                        handle.prepareBatch("update import_row set id = ? where id = ? and kind = 'DONATION'");
                 PreparedBatch fences = handle.prepareBatch("delete from token_fence where fence_key = ?")) {
             for (Row row : revealing) {
                 String id = ids.replacement(row.id())
@@ -91,10 +95,12 @@ record Erasure(Handle handle) {
                 // The worker of an imported row is the sum of the hashes in its file.
                 donations.add(id, ids.hash(row.worker()), row.id());
                 refunds.add(id, row.id());
+                claims.add(id, row.id());
                 fences.add(row.id());
             }
             donations.execute();
             refunds.execute();
+            claims.execute();
             fences.execute();
         }
     }

@@ -7,7 +7,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
-import java.util.Comparator;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,40 +27,15 @@ final class GroupTotals {
     /// Of the writer's lock timeout each: half a second in all, far more than other nodes need for a commit.
     private static final int LOCK_TRIES = 10;
 
-    private record Group(String currency, String region, String source) {
-
-        /// All nodes take the rows in this order, so that none waits for another one in a circle.
-        static final Comparator<Group> ORDER = Comparator.comparing(Group::currency)
-                .thenComparing(Group::region)
-                .thenComparing(Group::source);
-
-        static Group of(Entry entry) {
-            Donation donation = entry.donation();
-            return new Group(donation.amount().getCurrencyUnit().getCode(), donation.region(), entry.source());
-        }
-    }
-
-    private record Sum(long donations, BigDecimal amount, BigDecimal zakat) {
-
-        static Sum of(Entry entry) {
-            return new Sum(
-                    1, entry.donation().amount().getAmount(), entry.zakat().getAmount());
-        }
-
-        Sum plus(Sum other) {
-            return new Sum(donations + other.donations, amount.add(other.amount), zakat.add(other.zakat));
-        }
-    }
-
     /// Groups whose rows were locked for too long, and are not waited for. Only the writer's thread uses it.
-    private final Set<Group> blocked = new TreeSet<>(Group.ORDER);
+    private final Set<Group> blocked = new TreeSet<>();
 
     /// Adds donations that the same transaction records. If another node adds the first of a group at the same time,
     /// this fails with a violated key, and the transaction is to be tried again.
     ///
     /// @return which donations were added
     Predicate<Entry> add(Connection connection, List<Entry> entries) throws SQLException {
-        SortedMap<Group, Sum> sums = new TreeMap<>(Group.ORDER);
+        SortedMap<Group, Sum> sums = new TreeMap<>();
         entries.forEach(entry -> sums.merge(Group.of(entry), Sum.of(entry), Sum::plus));
         if (LedgerDialect.of(connection) != LedgerDialect.POSTGRES) {
             add(connection, sums);
@@ -86,9 +61,36 @@ final class GroupTotals {
         return _ -> false;
     }
 
+    /// Takes counted donations out of the sums and their slots, in the transaction that deletes them.
+    static void remove(Connection connection, List<Entry> entries) throws SQLException {
+        SortedMap<Group, Sum> sums = new TreeMap<>();
+        var slots = new SlotChanges();
+        for (Entry entry : entries) {
+            sums.merge(Group.of(entry), Sum.of(entry).negated(), Sum::plus);
+            slots.add(entry, Sum.of(entry).negated());
+        }
+        add(connection, sums);
+        slots.write(connection);
+        try (Statement statement = connection.createStatement()) {
+            statement.executeUpdate("""
+                delete from donation_slot
+                where (currency, region, source)
+                    in (select currency, region, source from donation_total where donations = 0)
+                """);
+            statement.executeUpdate("delete from donation_total where donations = 0");
+        }
+    }
+
+    /// Keeps all other writers away from some groups until the commit.
+    static void lock(Connection connection, Set<Group> groups) throws SQLException {
+        SortedMap<Group, Sum> nothing = new TreeMap<>();
+        groups.forEach(group -> nothing.put(group, new Sum(0, BigDecimal.ZERO, BigDecimal.ZERO)));
+        add(connection, nothing);
+    }
+
     /// The groups whose rows another transaction has locked. Keeps no lock itself.
     private static Set<Group> locked(Connection connection, Set<Group> groups, Savepoint before) throws SQLException {
-        Set<Group> locked = new TreeSet<>(Group.ORDER);
+        Set<Group> locked = new TreeSet<>();
         try (PreparedStatement select = connection.prepareStatement("""
             select 1 from donation_total t where currency = ? and region = ? and source = ? and not exists (
                 select 1 from donation_total where currency = t.currency and region = t.region and source = t.source
@@ -115,7 +117,7 @@ final class GroupTotals {
             update donation_total set donations = donations + ?, amount = %s, zakat = %s
             where currency = ? and region = ? and source = ?
             """.formatted(dialect.plus("amount", "?"), dialect.plus("zakat", "?")));
-        SortedMap<Group, Sum> fresh = new TreeMap<>(Group.ORDER);
+        SortedMap<Group, Sum> fresh = new TreeMap<>();
         int number = 0;
         for (Map.Entry<Group, Sum> sum : sums.entrySet()) {
             if (known[number++] == 0) {

@@ -229,6 +229,9 @@ final class H2LedgerServer implements AutoCloseable {
             statement.execute("alter user " + USER + " set password '" + password + "'");
             statement.execute("grant select, insert on donation, adjustment, client_key to " + USER);
             statement.execute("grant select on schema public to " + USER);
+            statement.execute("grant insert on import_file, import_row to " + USER);
+            statement.execute("grant update on ledger_lock to " + USER);
+            statement.execute("grant insert, update on ledger_import, import_sum, donation_slot to " + USER);
             statement.execute("grant select, insert, update on token_fence, donation_total to " + USER);
         }
         return password;

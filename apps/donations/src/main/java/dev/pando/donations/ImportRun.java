@@ -1,47 +1,39 @@
 package dev.pando.donations;
 
 import dev.pando.donations.FileImport.Comparison;
-import java.time.Duration;
-import java.util.Iterator;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
+import dev.pando.donations.internal.imports.ImportPlan;
+import dev.pando.donations.internal.imports.LedgerView;
+import dev.pando.donations.internal.imports.Match;
+import dev.pando.donations.internal.imports.Match.Verdict;
+import dev.pando.donations.internal.imports.Outcome;
+import dev.pando.donations.internal.imports.RefundPlan;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Records in a ledger the donations of some files that it lacks.
+/// Records the donations and refunds of some files that a ledger lacks, as one import that can be undone.
 ///
 /// ```java
-/// var run = new ImportRun(ledger, FileImport.read(files, "gifts", Overlap.ASK, (file, row) -> {}));
-/// if (!run.compare().inDoubt()) {
-///     ImportRun.Counts counts = run.record(now -> {});
+/// var run = new ImportRun(ledger, FileImport.of(files, "gifts", Overlap.ASK, (file, item) -> {}), "treasurer");
+/// if (run.plan().question().isEmpty()) {
+///     run.record(counts -> {});
+///     ImportResult result = run.result();
 /// }
 /// ```
 ///
-/// Each donation is recorded once. A run that was interrupted or has failed goes on when the same files are imported
-/// again.
+/// Each row is recorded once. An import is not one transaction: if it is interrupted, [Ledger#imports] shows what
+/// it has recorded, and importing the same files resumes it. Not thread-safe.
 public final class ImportRun {
-
-    /// A ledger commits donations that wait together.
-    private static final int PARALLEL = 1_000;
-
-    private static final int STEP = 1_000;
-
-    /// How often a donation is tried while the ledger is away, each time for as long as the ledger waits.
-    private static final int TRIES = 30;
-
-    private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final Ledger ledger;
     private final FileImport files;
-    private final AtomicLong recorded = new AtomicLong();
-    private final AtomicLong known = new AtomicLong();
-    private final AtomicLong different = new AtomicLong();
-    private final AtomicLong tried = new AtomicLong();
-    private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
+    private final String author;
+    private long undos;
+    private @Nullable ImportPlan plan;
+    private @Nullable ImportResult result;
 
     /// What has become of the donations.
     ///
@@ -55,95 +47,125 @@ public final class ImportRun {
         }
     }
 
+    /// An import whose author is the user of this process.
     public ImportRun(Ledger ledger, FileImport files) {
+        this(ledger, files, System.getProperty("user.name", "unknown"));
+    }
+
+    /// @param author the name that [Ledger#imports] shows; one line
+    public ImportRun(Ledger ledger, FileImport files, String author) {
         this.ledger = ledger;
         this.files = files;
+        this.author = ImportLog.requireAuthor(author);
     }
 
-    /// Finds out which of the donations the ledger has. To be called once, before [#record].
+    /// What an import of these files into an empty ledger would do.
+    public static ImportResult preview(FileImport files) {
+        return new ImportPlan(files.files(), LedgerView.EMPTY).expected();
+    }
+
+    /// What [#record] would do. The first call compares the files with the ledger; no call changes the ledger.
+    public ImportResult plan() {
+        return planned().expected();
+    }
+
+    private ImportPlan planned() {
+        if (plan == null) {
+            undos = ledger.run("cannot be read", LedgerLock::undos);
+            plan = new ImportPlan(files.files(), new StoredLedgerView(ledger));
+            files.comparedBy(plan);
+        }
+        return plan;
+    }
+
+    /// The [#plan] in short.
     public Comparison compare() {
-        try (Stream<Entry> entries = ledger.entries(DonationQuery.all().source(files.source()))) {
-            Comparison comparison = files.compare(entries, ledger::erasedIds);
-            known.set(comparison.recorded());
-            return comparison;
+        ImportResult expected = plan();
+        return new Comparison(
+                expected.known().count() + expected.different().count(),
+                expected.recorded().count(),
+                expected.question().isPresent());
+    }
+
+    /// Records what the [#plan] has found missing. To be called once.
+    ///
+    /// @param listener called after each thousand donations
+    /// @throws IllegalStateException if the plan has a question
+    /// @throws LedgerException if the ledger refuses a row, stays unavailable for minutes, or has an import undone
+    ///     meanwhile; some of the rows may be recorded
+    /// @throws InterruptedException if the calling thread is interrupted; some of the rows may be recorded
+    public Counts record(Consumer<Counts> listener) throws InterruptedException {
+        ImportPlan planned = planned();
+        planned.expected().question().ifPresent(question -> {
+            throw new IllegalStateException(question.text());
+        });
+        var writer = new ImportWriter(ledger, files.files(), author, undos);
+        var outcome = new Outcome();
+        inBatches(planned.pairedIds(), ids -> writer.claim(ImportRows.DONATION, ids));
+        inBatches(planned.matches(), batch -> {
+            record(batch, writer, outcome);
+            listener.accept(outcome.counts());
+        });
+        RefundPlan refunds = planned.refunds();
+        inBatches(refunds.pairedIds().stream(), ids -> writer.claim(ImportRows.REFUND, ids));
+        inBatches(refunds.missing().stream(), writer::recordRefunds);
+        result = planned.result(writer.finish(), outcome);
+        return outcome.counts();
+    }
+
+    private static void record(List<Match> batch, ImportWriter writer, Outcome outcome) throws InterruptedException {
+        List<Match> missing = new ArrayList<>();
+        List<String> found = new ArrayList<>();
+        for (Match match : batch) {
+            if (match.verdict().isNew()) {
+                missing.add(match);
+                continue;
+            }
+            outcome.add(match.verdict(), match.amount());
+            if (match.verdict() != Verdict.DIFFERENT) {
+                match.entry().ifPresent(entry -> found.add(entry.donation().id()));
+            }
+        }
+        if (!found.isEmpty()) {
+            writer.claim(ImportRows.DONATION, found);
+        }
+        if (!missing.isEmpty()) {
+            List<Verdict> verdicts = writer.recordDonations(missing);
+            for (int i = 0; i < missing.size(); i++) {
+                outcome.add(verdicts.get(i), missing.get(i).amount());
+            }
         }
     }
 
-    /// Records the others, many at a time.
+    /// What [#record] has done.
     ///
-    /// @param listener told after each thousand donations, by any thread
-    /// @throws LedgerException if the ledger refuses one, or stays away for minutes
-    /// @throws InterruptedException if the calling thread is interrupted; some of the donations are recorded
-    public Counts record(Consumer<Counts> listener) throws InterruptedException {
-        var room = new Semaphore(PARALLEL);
-        try (Stream<Entry> missing = files.missing();
-                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            try {
-                Iterator<Entry> rest = missing.iterator();
-                while (failure.get() == null && rest.hasNext()) {
-                    Entry entry = rest.next();
-                    room.acquire();
-                    threads.execute(() -> {
+    /// @throws IllegalStateException if that has not returned yet
+    public ImportResult result() {
+        if (result == null) {
+            throw new IllegalStateException("the import is not recorded: call record first, or plan for a dry run");
+        }
+        return result;
+    }
+
+    private interface BatchAction<T> {
+        void accept(List<T> batch) throws InterruptedException;
+    }
+
+    /// Closes the stream. An iterator would let the action throw, but would buffer all rows of a file.
+    private static <T> void inBatches(Stream<T> rows, BatchAction<T> action) throws InterruptedException {
+        try (rows) {
+            boolean isComplete = rows.gather(Gatherers.windowFixed(ImportRows.BATCH_ROWS))
+                    .allMatch(batch -> {
                         try {
-                            record(entry, listener);
-                        } finally {
-                            room.release();
+                            action.accept(batch);
+                            return true;
+                        } catch (InterruptedException e) {
+                            return false;
                         }
                     });
-                }
-                room.acquire(PARALLEL);
-            } finally {
-                // After an interrupt, there are some that wait for the ledger.
-                threads.shutdownNow();
+            if (!isComplete) {
+                throw new InterruptedException();
             }
-        }
-        RuntimeException thrown = failure.get();
-        if (thrown != null) {
-            throw thrown;
-        }
-        // Those that were left out are in the ledger.
-        long others = recorded.get() + different.get();
-        return new Counts(recorded.get(), files.summary().gifts() - others, different.get());
-    }
-
-    private void record(Entry entry, Consumer<Counts> listener) {
-        try {
-            switch (recording(entry)) {
-                case Recording.Recorded() -> recorded.incrementAndGet();
-                case Recording.Duplicate(Entry _, boolean sameContent) ->
-                    (sameContent ? known : different).incrementAndGet();
-                case Recording.Refused _ ->
-                    throw new LedgerException(
-                            "donation " + entry.donation().id() + " is being recorded by somebody else");
-            }
-            if (tried.incrementAndGet() % STEP == 0) {
-                listener.accept(new Counts(recorded.get(), known.get(), different.get()));
-            }
-        } catch (RuntimeException e) {
-            failure.compareAndSet(null, e);
-        }
-    }
-
-    private Recording recording(Entry entry) {
-        for (int i = 1; ; i++) {
-            try {
-                return ledger.record(entry);
-            } catch (LedgerException e) {
-                if (!e.isTemporary() || i == TRIES || !pause()) {
-                    throw e;
-                }
-            }
-        }
-    }
-
-    /// Returns `false` at once on an interrupted thread: the import is being ended.
-    private static boolean pause() {
-        try {
-            Thread.sleep(PAUSE);
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
         }
     }
 }

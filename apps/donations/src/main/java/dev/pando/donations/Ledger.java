@@ -1,6 +1,6 @@
 package dev.pando.donations;
 
-import static org.jdbi.v3.core.transaction.TransactionIsolationLevel.REPEATABLE_READ;
+import static org.jdbi.v3.core.transaction.TransactionIsolationLevel.SERIALIZABLE;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.pando.core.Node;
@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,6 +33,8 @@ import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
 import org.jdbi.v3.core.statement.StatementExceptions;
 import org.jdbi.v3.core.statement.StatementExceptions.MessageRendering;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The authority on what was donated: a table with a unique key on the donation id, and a fence
 /// against workers that have lost it. Thread-safe. Every operation blocks, at most for the
@@ -39,6 +42,8 @@ import org.jdbi.v3.core.statement.StatementExceptions.MessageRendering;
 /// fails. A failed [#record(Entry)] may or may not have reached the table, so it is simply tried again.
 /// After an outage, each connection of the pool can fail once more when it reads.
 public final class Ledger implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(Ledger.class);
 
     static final TokenFence FENCE = TokenFence.in("token_fence");
     static final int FETCH_ROWS = 1_000;
@@ -95,8 +100,8 @@ public final class Ledger implements AutoCloseable {
             ledger.run(
                     "cannot be used",
                     handle -> handle.execute(
-                            "select counted, stamp, nr from donation, token_fence, adjustment, client_key where 1 ="
-                                    + " 0"));
+                            "select counted, stamp, nr from donation, token_fence, adjustment, client_key, ledger_lock"
+                                    + " where 1 = 0"));
         } catch (LedgerException e) {
             ledger.close();
             throw e;
@@ -113,8 +118,8 @@ public final class Ledger implements AutoCloseable {
         return record(new DonationWrites.Write(entry, Optional.empty()));
     }
 
-    /// As [#record(Entry)], and stores the client with the donation. It is a [Recording.Duplicate] too if the ledger
-    /// has a donation of this key under another id.
+    /// As [#record(Entry)], and stores the client with the donation. It is a [Recording.Duplicate] too if the
+    /// ledger has a donation of this key under another id.
     ///
     /// @throws IllegalArgumentException if the donation's id is not [ClientKey#id] or [ClientKey#clientId]
     public Recording record(Entry entry, ClientKey key) {
@@ -160,15 +165,20 @@ public final class Ledger implements AutoCloseable {
         return report("where counted in (true, false) and source = :source", Map.of("source", source));
     }
 
-    /// One snapshot, so that the figures agree with each other while others go on recording.
     private LedgerReport report(String where, Map<String, String> bindings) {
+        return snapshot(handle -> report(handle, where, bindings));
+    }
+
+    /// Reads from one snapshot, so that figures agree with each other while others go on recording.
+    <T> T snapshot(HandleCallback<T, SQLException> work) {
         return run("cannot be read", handle -> {
             if (!config.isPostgres()) {
-                return handle.inTransaction(REPEATABLE_READ, snapshot -> report(snapshot, where, bindings));
+                // H2 takes the snapshot of each table when it first reads it, unless the level is serializable.
+                return handle.inTransaction(SERIALIZABLE, work);
             }
             // JDBC would set the isolation of the session, which PgBouncer shares with others.
             handle.execute("set transaction isolation level repeatable read");
-            return report(handle, where, bindings);
+            return work.withHandle(handle);
         });
     }
 
@@ -215,8 +225,8 @@ public final class Ledger implements AutoCloseable {
         return missing;
     }
 
-    /// Some of the donations, by source, currency and region, and then by time. Their order stays the same while others
-    /// go on recording. The time that this takes depends on the size of the page, not on that of the ledger.
+    /// Some of the donations, by source, currency and region, and then by time. Their order stays the same while
+    /// others go on recording. The time that this takes depends on the size of the page, not on that of the ledger.
     ///
     /// @throws IllegalArgumentException if the query's cursor is not from this ledger
     public DonationPage page(DonationQuery query) {
@@ -233,6 +243,55 @@ public final class Ledger implements AutoCloseable {
                 .flatMap(page -> page.orElseThrow().entries().stream());
     }
 
+    /// The donations whose donor's name contains a text, in any case and with or without accents, the newest first.
+    /// For a rare name, this reads all donations that the query's filters find.
+    ///
+    /// @param donor empty to find all
+    /// @throws IllegalArgumentException if the query's cursor is not from this ledger
+    public DonationPage search(DonationQuery query, String donor) {
+        return run("cannot be read", handle -> new DonorSearch(handle).read(query, donor));
+    }
+
+    /// Gross, refunded and net sums by period, currency, region and source, at one moment.
+    ///
+    /// Whole months and years, in any of today's time zones, take a time that grows with the groups, the months and
+    /// the refunds, but not with the donations. A month that the query cuts is summed from its donations. So is a
+    /// group to which a node of release 0.2 has added since the last call.
+    public PeriodTotals totals(TotalsQuery query) {
+        var sums = new PeriodSums(query);
+        PeriodTotals totals = snapshot(sums::read);
+        if (sums.needsRepair()) {
+            try {
+                var _ = write("cannot store its sums by month", sums::repair);
+            } catch (LedgerException e) {
+                log.warn("totals by period are exact but slow until this succeeds: {}", e.getMessage());
+            }
+        }
+        return totals;
+    }
+
+    /// Some refunds, the oldest first. The query's `from` and `until` apply to the time of the refund, and its
+    /// other filters to the donation.
+    ///
+    /// @throws IllegalArgumentException if the query's cursor is not from this ledger
+    public RefundPage refunds(DonationQuery query) {
+        return run("cannot be read", handle -> new Refunds(handle).page(query));
+    }
+
+    /// The refunds of some donations, such as those of a page, the oldest first.
+    public List<Refund> refundsOf(Collection<String> donationIds) {
+        return run("cannot be read", handle -> new Refunds(handle).of(donationIds));
+    }
+
+    Stream<Refund> allRefunds(DonationQuery query) {
+        DonationQuery first = query.limit(DonationQuery.LIMIT_MAX);
+        return Stream.iterate(
+                        Optional.of(refunds(first)),
+                        Optional::isPresent,
+                        page -> page.flatMap(RefundPage::next).map(next -> refunds(first.after(next))))
+                .flatMap(page -> page.orElseThrow().refunds().stream());
+    }
+
     /// What the whole ledger holds, by currency, region and source, at one moment.
     public List<GroupTotal> totals() {
         return run("cannot be read", GroupTotals::read);
@@ -242,18 +301,33 @@ public final class Ledger implements AutoCloseable {
     public Adjusting adjust(Adjustment adjustment) {
         return write(
                 "cannot record " + adjustment.id(),
-                handle -> new Adjustments(handle).add(adjustment, Optional.empty()));
+                handle -> new Adjustments(handle).add(adjustment, Optional.empty(), Optional.empty()));
     }
 
-    /// Takes back a part of a donation or all of it, once for each key, and stores the client as the author. If another
-    /// client has the adjustment's id, the adjustment gets [ClientKey#clientId]; [#findAdjustment] returns it.
+    /// Takes back a part of a donation or all of it, once for each key, and stores the client as the author. If
+    /// another client has the adjustment's id, the adjustment gets [ClientKey#clientId]; [#findAdjustment] returns
+    /// it.
     ///
     /// @throws IllegalArgumentException if the adjustment's id is not [ClientKey#id] or [ClientKey#clientId]
     public Adjusting adjust(Adjustment adjustment, ClientKey key) {
+        return adjust(adjustment, key, Optional.empty());
+    }
+
+    /// As [#adjust(Adjustment, ClientKey)], for a refund that was made at another time than now.
+    ///
+    /// @throws IllegalArgumentException if the time is not in the years 1 to 9999
+    public Adjusting adjust(Adjustment adjustment, ClientKey key, Instant time) {
+        if (time.isBefore(DonationQuery.TIME_MIN) || !time.isBefore(DonationQuery.TIME_MAX)) {
+            throw new IllegalArgumentException("time must be in the years 1 to 9999");
+        }
+        return adjust(adjustment, key, Optional.of(time));
+    }
+
+    private Adjusting adjust(Adjustment adjustment, ClientKey key, Optional<Instant> time) {
         key.requireId(adjustment.id());
         return write(
                 "cannot record " + adjustment.id(),
-                handle -> new Adjustments(handle).add(adjustment, Optional.of(key)));
+                handle -> new Adjustments(handle).add(adjustment, Optional.of(key), time));
     }
 
     /// The adjustment that was recorded under a key.
@@ -266,8 +340,8 @@ public final class Ledger implements AutoCloseable {
         return run("cannot be read", handle -> new Adjustments(handle).of(donationId));
     }
 
-    /// Replaces a donor's name wherever it stands, in any Unicode normalization form. An imported donation whose id is
-    /// a hash of the name gets a keyed hash as its id. All else stays, and so do the sums. For an H2 ledger of a
+    /// Replaces a donor's name wherever it stands, in any Unicode normalization form. An imported donation whose id
+    /// is a hash of the name gets a keyed hash as its id. All else stays, and so do the sums. For an H2 ledger of a
     /// [LedgerServer], call it in the server's process.
     ///
     /// @return how many donations had the name
@@ -291,13 +365,27 @@ public final class Ledger implements AutoCloseable {
         return erased;
     }
 
-    /// Empty if no erasure has replaced an id.
-    Optional<ErasedIds> erasedIds() {
-        return run("cannot be read", handle -> ErasedIds.read(handle.getConnection()));
+    /// The imports of this release, the newest first. Undone ones are among them.
+    public List<ImportRecord> imports() {
+        return snapshot(handle -> new ImportLog(handle).read(1, Long.MAX_VALUE));
     }
 
-    /// Writes a backup of an embedded ledger while it is in use: a ZIP file, readable by its owner only, with the files
-    /// of the ledger's folder. Unpack it into an empty folder to restore the ledger. For an H2 ledger of a
+    /// Removes the donations and refunds that an import has recorded, and leaves a trace in [#imports]. Its files
+    /// can then be imported again; erased donors stay erased.
+    ///
+    /// A row stays as long as another import has it in its files too. The undo works in batches: if it is
+    /// interrupted, the totals fit what is left, and calling it again resumes it. It stops the imports that are
+    /// running, which can be resumed too. For an H2 ledger of a [LedgerServer], call it in the server's process.
+    ///
+    /// @param author the name for the trace; one line
+    /// @param withRefunds whether to remove donations that were refunded since, with those refunds
+    public Undoing undoImport(long number, String author, boolean withRefunds) throws InterruptedException {
+        return new ImportUndo(this, number, withRefunds)
+                .run(ImportLog.requireAuthor(author), host.clock().now());
+    }
+
+    /// Writes a backup of an embedded ledger while it is in use: a ZIP file, readable by its owner only, with the
+    /// files of the ledger's folder. Unpack it into an empty folder to restore the ledger. For an H2 ledger of a
     /// [LedgerServer], call it in the server's process. Prefer [BackupFile], which works on every database, from
     /// any process, and verifies what it writes.
     ///
@@ -320,8 +408,8 @@ public final class Ledger implements AutoCloseable {
         return writer.silence().compareTo(config.timeout()) >= 0;
     }
 
-    /// The database's or driver's message that explains why the ledger [is cut off][#isCutOff]; empty if the database
-    /// only does not answer.
+    /// The database's or driver's message that explains why the ledger [is cut off][#isCutOff]; empty if the
+    /// database only does not answer.
     public Optional<String> outageCause() {
         return writer.outageCause();
     }
@@ -339,16 +427,16 @@ public final class Ledger implements AutoCloseable {
         host.scheduler().close();
     }
 
-    private <T> T run(String problem, HandleCallback<T, SQLException> work) {
+    <T> T run(String problem, HandleCallback<T, SQLException> work) {
         return run(jdbi, problem, work);
     }
 
     /// Runs one transaction that writes, and returns when it is on the disk.
-    private <T> T write(String problem, HandleCallback<T, SQLException> work) {
+    <T> T write(String problem, HandleCallback<T, SQLException> work) {
         return run(problem, handle -> inWriteTransaction(handle, work));
     }
 
-    private <T> T writeAsOwner(String problem, HandleCallback<T, SQLException> work) {
+    <T> T writeAsOwner(String problem, HandleCallback<T, SQLException> work) {
         return runAsOwner(problem, handle -> inWriteTransaction(handle, work));
     }
 

@@ -8,10 +8,15 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jdbi.v3.core.Handle;
 import org.joda.money.CurrencyUnit;
 import org.joda.money.Money;
 
-/// Reads rows of the ledger.
+/// Reads and deletes rows of the ledger.
 final class LedgerRows {
 
     private LedgerRows() {}
@@ -31,6 +36,27 @@ final class LedgerRows {
                 row.getString("node"),
                 row.getString("worker"),
                 Token.of(row.getString("token")));
+    }
+
+    /// The entries that have one of the ids, by id.
+    static Map<String, Entry> entries(Handle handle, Collection<String> ids) {
+        Map<String, Entry> entries = new HashMap<>();
+        if (!ids.isEmpty()) {
+            handle.createQuery("select * from donation where id in (<ids>) order by id")
+                    .bindList("ids", List.copyOf(ids))
+                    .map((row, _) -> entry(row))
+                    .forEach(entry -> entries.put(entry.donation().id(), entry));
+        }
+        return entries;
+    }
+
+    /// @param condition ends with the column that has the ids
+    static void delete(Handle handle, String table, String condition, Collection<String> ids) {
+        if (!ids.isEmpty()) {
+            handle.createUpdate("delete from " + table + " where " + condition + " in (<ids>)")
+                    .bindList("ids", List.copyOf(ids))
+                    .execute();
+        }
     }
 
     /// A time that is not null. SQLite has it as microseconds since the epoch.

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 record LedgerTable(String name, Map<String, Type> columns) {
 
     /// The version of the latest migration.
-    static final int SCHEMA = 5;
+    static final int SCHEMA = 6;
 
     /// In the order in which they are restored.
     static final List<LedgerTable> ALL = List.of(
@@ -49,7 +49,20 @@ record LedgerTable(String name, Map<String, Type> columns) {
             named("token_fence").with(TEXT, "fence_key", "node").with(INTEGER, "stamp", "incarnation"),
             named("client_key").with(TEXT, "kind", "id", "client", "key_hash"),
             named("erasure").with(TEXT, "author", "erased_at").with(INTEGER, "donations"),
-            named("erasure_key").with(INTEGER, "id").with(TEXT, "secret"));
+            named("erasure_key").with(INTEGER, "id").with(TEXT, "secret"),
+            named("ledger_import")
+                    .with(INTEGER, "nr", "rejected", "kept")
+                    .with(TEXT, "content", "source", "author", "started_at", "state", "undone_by", "undone_at"),
+            named("import_file").with(INTEGER, "import_nr", "file_nr").with(TEXT, "name", "fingerprint"),
+            named("import_sum").with(INTEGER, "import_nr", "entries").with(TEXT, "kind", "currency", "amount"),
+            named("import_row").with(TEXT, "id", "kind").with(INTEGER, "import_nr", "file_nr", "line"),
+            named("erased_row")
+                    .with(TEXT, "source", "id", "amount", "fingerprint")
+                    .with(INTEGER, "line"),
+            named("donation_slot")
+                    .with(TEXT, "currency", "region", "source")
+                    .with(INTEGER, "slot", "donations")
+                    .with(MONEY, "amount", "zakat"));
 
     /// Converts a column's values to and from a text that is the same for every database.
     enum Type {

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class BackupFileTest {
 
     /// A restored ledger has these from its own migration.
-    private static final Set<String> NOT_COPIED = Set.of("donation_history", "flyway_schema_history");
+    private static final Set<String> NOT_COPIED = Set.of("donation_history", "flyway_schema_history", "ledger_lock");
 
     private static final ClientKey KEY = new ClientKey(Optional.of("office"), "k1");
 
@@ -101,9 +101,11 @@ class BackupFileTest {
         Path gifts = Files.writeString(
                 folder.resolve("gifts.csv"), "donor,amount,currency,region\nBen,10.50,EUR,eu\nCy,0.01,EUR,eu\n");
         DonationFile file = DonationFile.open(gifts, FileOptions.standard());
-        new ImportRun(ledger, FileImport.read(List.of(file), "gifts", FileImport.Overlap.ASK, (_, _) -> {}))
-                .record(_ -> {});
+        FileImport read = FileImport.read(List.of(file), "gifts", FileImport.Overlap.ASK, (_, _) -> {});
+        new ImportRun(ledger, read).record(_ -> {});
         ledger.erase("Ben");
+        ledger.undoImport(1, "auditor", false);
+        new ImportRun(ledger, read).record(_ -> {});
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.pando.donations.Recording.Duplicate;
 import dev.pando.donations.Recording.Recorded;
 import dev.pando.donations.files.DonationFile;
 import dev.pando.donations.files.FileOptions;
+import dev.pando.donations.internal.imports.RowIds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

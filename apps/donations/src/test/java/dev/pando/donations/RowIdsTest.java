@@ -4,6 +4,7 @@ import static dev.pando.donations.CsvFiles.MAPPING;
 import static dev.pando.donations.CsvFiles.ids;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pando.donations.internal.imports.RowIds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +15,6 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @SuppressWarnings("deprecation") // The CSV reader of 0.1 is still promised.
 class RowIdsTest {
@@ -99,27 +98,6 @@ class RowIdsTest {
             for (Donation donation : CsvFiles.donations(rows)) {
                 assertThat(ledger.record(Samples.entry(donation)))
                         .isEqualTo(new Recording.Duplicate(Samples.entry(donation), true));
-            }
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(longs = {0, -1, Long.MIN_VALUE, 1L << 32})
-    void everyNumberIsCounted(long number) {
-        var counts = new HashCounts();
-
-        assertThat(counts.add(number)).isEqualTo(1);
-        assertThat(counts.add(number)).isEqualTo(2);
-        assertThat(counts.add(number + 1)).isEqualTo(1);
-    }
-
-    @Test
-    void countsSurviveGrowthAndCrowding() {
-        var counts = new HashCounts();
-        for (int time = 1; time <= 3; time++) {
-            for (long number = 0; number < 5_000; number++) {
-                // The low bits, which choose the place, take few values.
-                assertThat(counts.add(number << 8)).isEqualTo(time);
             }
         }
     }

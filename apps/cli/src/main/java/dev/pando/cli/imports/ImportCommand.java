@@ -2,12 +2,14 @@ package dev.pando.cli.imports;
 
 import dev.pando.cli.Subcommand;
 import dev.pando.cli.UsageException;
+import dev.pando.cli.ledger.CommandLedger;
 import dev.pando.donations.FileImport;
+import dev.pando.donations.ImportResult;
+import dev.pando.donations.ImportRun;
 import dev.pando.donations.files.Reading;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -44,12 +47,8 @@ public final class ImportCommand implements Subcommand, Callable<Integer> {
     @Option(names = "--input", paramLabel = "FILE", description = "The same as FILE.")
     List<String> inputs = List.of();
 
-    @Option(
-            names = "--ledger",
-            paramLabel = "FOLDER",
-            description = "Where to record, as pando demo --ledger does. Made if need be.")
-    @Nullable
-    Path ledger;
+    @Mixin
+    CommandLedger ledger = new CommandLedger();
 
     @Mixin
     ServiceOptions service = new ServiceOptions();
@@ -84,11 +83,11 @@ public final class ImportCommand implements Subcommand, Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Optional<ServiceClient.Target> target = service.target();
-        if (ledger == null && target.isEmpty() && !dryRun) {
+        if (!ledger.isGiven() && target.isEmpty() && !dryRun) {
             throw new UsageException(
                     "pass --ledger FOLDER or --to URL to record, or --dry-run to see what the files hold");
         }
-        if (ledger != null && target.isPresent()) {
+        if (ledger.isGiven() && target.isPresent()) {
             throw new UsageException("pass either --ledger or --to, not both");
         }
         try (var spool = new Spool();
@@ -96,19 +95,32 @@ public final class ImportCommand implements Subcommand, Callable<Integer> {
                 var rejected = new Rejections(rejects)) {
             FileImport gifts = read(tables, rejected);
             rejected.print(spec.commandLine().getErr());
-            if (gifts.summary().gifts() == 0) {
+            if (gifts.accounts().donations().count()
+                            + gifts.accounts().refunds().count()
+                    == 0) {
                 throw new UsageException(
                         rejected.isEmpty()
                                 ? "no donations in what was given"
                                 : "none of the rows is a donation, see above");
             }
-            ImportReport report = ImportReport.of(gifts.summary());
+            ImportResult result;
             if (target.isPresent()) {
                 var client = new ServiceClient(target.get(), ServiceClient.RETRY_TIMEOUT, this::say);
-                report = report.with(record(gifts, new ServiceImport(client, reading, sent(spool))));
-            } else if (ledger != null && (!dryRun || Files.exists(ledger))) {
-                report = report.with(record(gifts, LedgerFolder.open(ledger)));
+                result = record(gifts, new ServiceImport(client, reading, sent(spool)));
+            } else if (ledger.isGiven() && (!dryRun || ledger.exists())) {
+                result = record(gifts, new LedgerImport(ledger.openOrCreate()));
+            } else {
+                result = ImportRun.preview(gifts);
             }
+            result.question().ifPresent(question -> {
+                throw OverlapQuestion.of(question, spec);
+            });
+            // Without a ledger the result says something only about rows that the files have twice.
+            boolean hasRepeats = result.known().count() + result.different().count() > 0;
+            Optional<ImportResult> inLedger =
+                    Optional.of(result).filter(_ -> target.isPresent() || ledger.isGiven() || hasRepeats);
+            inLedger.ifPresent(found -> found.notes().forEach(this::note));
+            var report = new ImportReport(gifts.accounts(), inLedger, dryRun);
             PrintWriter out = spec.commandLine().getOut();
             out.println(json ? report.json() : report.text());
             if (dryRun) {
@@ -116,17 +128,32 @@ public final class ImportCommand implements Subcommand, Callable<Integer> {
                         tables.previews(), json ? spec.commandLine().getErr() : out);
             }
             out.flush();
-            return 0;
+            return inLedger.map(this::exitCode).orElse(ExitCode.OK);
         }
     }
 
-    private ImportReport.Recorded record(FileImport gifts, Destination destination) throws InterruptedException {
+    /// Fails after the report if a donation has lost its id to a concurrent writer, or if nothing has reached the
+    /// ledger.
+    private int exitCode(ImportResult result) {
+        boolean hasLost = result.different().count() > 0 && reading.overlap() != FileImport.Overlap.SAME;
+        long inLedger = result.recorded().count()
+                + result.known().count()
+                + result.refundsRecorded().count()
+                + result.refundsKnown().count();
+        return hasLost || (inLedger == 0 && result.refundsUnmatched().count() > 0) ? ExitCode.USAGE : ExitCode.OK;
+    }
+
+    private void note(String line) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println(line);
+        err.flush();
+    }
+
+    private ImportResult record(FileImport gifts, Destination destination) throws InterruptedException {
         var progress = new Progress(spec.commandLine().getErr(), isTerminal());
         try (destination;
                 var _ = new Interruption(spec.commandLine().getErr(), progress)) {
-            ImportReport.Recorded result = destination.record(gifts, dryRun, progress);
-            progress.at(result.done(), result.done());
-            return result;
+            return destination.record(gifts, dryRun, progress);
         } finally {
             progress.end();
         }
@@ -137,9 +164,7 @@ public final class ImportCommand implements Subcommand, Callable<Integer> {
     }
 
     private void say(String text) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println("pando: " + text);
-        err.flush();
+        note("pando: " + text);
     }
 
     private List<String> given() {
@@ -177,7 +202,7 @@ public final class ImportCommand implements Subcommand, Callable<Integer> {
             OutputFiles.write("--save-layout", savedLayout, reading.options().text());
         }
         try {
-            return FileImport.read(tables.files(), reading.source(), reading.overlap(), rejected::see);
+            return FileImport.of(tables.files(), reading.source(), reading.overlap(), rejected::see);
         } catch (IllegalArgumentException e) {
             throw new UsageException(e);
         }

@@ -1,120 +1,113 @@
 package dev.pando.cli.imports;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import dev.pando.cli.Json;
-import dev.pando.donations.files.FileSummary;
-import java.io.UncheckedIOException;
-import java.math.BigDecimal;
+import static dev.pando.cli.imports.Figures.counted;
+import static dev.pando.cli.imports.Figures.sums;
+
+import dev.pando.cli.imports.Figures.Sums;
+import dev.pando.donations.ImportResult;
+import dev.pando.donations.ImportRun;
+import dev.pando.donations.files.Accounts;
+import dev.pando.donations.files.Accounts.Tally;
+import dev.pando.donations.files.FileItem.LeftOut;
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.StringJoiner;
-import java.util.TreeMap;
-import org.joda.money.Money;
 
-/// What an import found, with amounts as text, so that no reader of JSON rounds them.
+/// Accounts for every row of an import. Donations, refunds, rows left out and rejected rows add up to the files,
+/// and the lines about the ledger add up to the donations and to the refunds.
 ///
-/// @param records donations
-/// @param totals their sums by currency
-/// @param refunds rows with a negative amount, which are no donations
-/// @param refunded their sums by currency, which the totals do not take into account
-/// @param totalRows rows that add up others
-/// @param zeroRows rows with an amount of zero
-/// @param ledger what became of the donations, if a ledger or a service was named
-record ImportReport(
-        long records,
-        long rejected,
-        SortedMap<String, String> totals,
-        long refunds,
-        SortedMap<String, String> refunded,
-        long totalRows,
-        long zeroRows,
-        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Recorded> ledger) {
-
-    /// What a ledger did with the donations, or would do.
-    ///
-    /// @param recorded new ones
-    /// @param known those that it had already
-    /// @param different those whose id it had already, with another donation
-    record Recorded(long recorded, long known, long different) {
-
-        long done() {
-            return recorded + known + different;
-        }
-    }
-
-    static ImportReport of(FileSummary summary) {
-        return new ImportReport(
-                summary.gifts(),
-                summary.rejected(),
-                texts(summary.totals()),
-                summary.refunds(),
-                texts(summary.refunded()),
-                summary.totalRows(),
-                summary.zeroRows(),
-                Optional.empty());
-    }
-
-    ImportReport with(Recorded result) {
-        return new ImportReport(records, rejected, totals, refunds, refunded, totalRows, zeroRows, Optional.of(result));
-    }
-
-    private static SortedMap<String, String> texts(SortedMap<String, Money> sums) {
-        SortedMap<String, String> texts = new TreeMap<>();
-        sums.forEach((currency, sum) -> texts.put(currency, sum.getAmount().toPlainString()));
-        return texts;
-    }
+/// @param result empty if no ledger and no service was named
+/// @param dryRun whether the result is a plan
+record ImportReport(Accounts accounts, Optional<ImportResult> result, boolean dryRun) {
 
     String json() {
-        try {
-            return Json.mapper().enable(SerializationFeature.INDENT_OUTPUT).writeValueAsString(this);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("rows", accounts.rows());
+        json.put("records", accounts.donations().count());
+        json.put("totals", Figures.texts(accounts.donations().sums()));
+        json.put("refunds", accounts.refunds().count());
+        json.put("refunded", Figures.texts(accounts.refunds().sums()));
+        json.put("rejected", accounts.rejected().count());
+        json.put("rejectedSums", Figures.texts(accounts.rejected().sums()));
+        Map<String, Sums> leftOut = new LinkedHashMap<>();
+        accounts.leftOut().forEach((reason, tally) -> leftOut.put(reason, Sums.of(tally)));
+        json.put("leftOut", leftOut);
+        json.put("totalRows", leftOut(LeftOut.TOTAL) + leftOut(LeftOut.OTHER_TOTAL));
+        json.put("zeroRows", leftOut(LeftOut.ZERO));
+        result.ifPresent(ledger -> {
+            json.put(
+                    "ledger",
+                    new ImportRun.Counts(
+                            ledger.recorded().count(),
+                            ledger.known().count(),
+                            ledger.different().count()));
+            json.put("import", json(ledger));
+        });
+        return Figures.json(json);
+    }
+
+    private long leftOut(String reason) {
+        return Optional.ofNullable(accounts.leftOut().get(reason))
+                .map(Tally::count)
+                .orElse(0L);
+    }
+
+    private static Map<String, Object> json(ImportResult ledger) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        ledger.number().ifPresent(number -> json.put("number", number));
+        json.put("recorded", Sums.of(ledger.recorded()));
+        json.put("known", Sums.of(ledger.known()));
+        json.put("different", Sums.of(ledger.different()));
+        json.put("refundsRecorded", Sums.of(ledger.refundsRecorded()));
+        json.put("refundsKnown", Sums.of(ledger.refundsKnown()));
+        json.put("refundsUnmatched", Sums.of(ledger.refundsUnmatched()));
+        return json;
     }
 
     String text() {
         var text = new StringJoiner(System.lineSeparator());
-        text.add(counted(records, "donation", "donations") + sums(totals));
-        if (refunds > 0) {
-            text.add(counted(refunds, "refund", "refunds") + sums(refunded) + ", not taken off");
+        text.add(counted(accounts.donations(), "donation"));
+        if (accounts.refunds().count() > 0) {
+            text.add(counted(accounts.refunds(), "refund"));
         }
-        if (totalRows > 0) {
-            text.add(counted(totalRows, "total row", "total rows") + ", left out");
+        accounts.leftOut()
+                .forEach((reason, tally) ->
+                        text.add(counted(tally.count(), "row") + " left out (" + reason + ")" + sums(tally)));
+        if (accounts.rejected().count() > 0) {
+            text.add(counted(accounts.rejected().count(), "row") + " rejected" + sums(accounts.rejected()));
         }
-        if (zeroRows > 0) {
-            text.add(counted(zeroRows, "row", "rows") + " with an amount of zero, left out");
-        }
-        if (rejected > 0) {
-            text.add(counted(rejected, "row", "rows") + " rejected");
-        }
-        ledger.ifPresent(result -> {
-            text.add(counted(result.recorded(), "donation", "donations") + " new in the ledger, "
-                    + "%,d there already".formatted(result.known()));
-            if (result.different() > 0) {
-                text.add(counted(result.different(), "id", "ids") + " there already with another donation");
+        text.add(counted(accounts.rows(), "row") + " in all"
+                + (accounts.extraItems() == 0
+                        ? ""
+                        : ", with " + counted(accounts.extraItems(), "further amount") + " in the same rows"));
+        result.ifPresent(ledger -> {
+            add(text, "donation", ledger.recorded(), ledger.known());
+            addMissing(text, "donation", ledger.different(), "another donation has the id");
+            if (accounts.refunds().count() > 0) {
+                add(text, "refund", ledger.refundsRecorded(), ledger.refundsKnown());
+                addMissing(text, "refund", ledger.refundsUnmatched(), "no donation fits");
+            }
+            ledger.number().ifPresent(number -> text.add("This is import " + number + "; pando undo takes it back."));
+            if (dryRun) {
+                text.add("This is a dry run: nothing was recorded.");
             }
         });
         return text.toString();
     }
 
-    static String counted(long count, String one, String many) {
-        return String.format(Locale.ROOT, "%,d %s", count, count == 1 ? one : many);
+    private static void add(StringJoiner text, String noun, Tally recorded, Tally known) {
+        text.add(counted(recorded.count(), noun)
+                + String.format(Locale.ROOT, " new in the ledger, %,d there already", known.count()));
+        if (!recorded.sums().isEmpty() && !known.sums().isEmpty()) {
+            text.add("  new" + sums(recorded)).add("  there already" + sums(known));
+        }
     }
 
-    private static String sums(SortedMap<String, String> sums) {
-        var text = new StringJoiner(", ", ": ", "").setEmptyValue("");
-        sums.forEach((currency, sum) -> text.add(currency + " " + grouped(new BigDecimal(sum))));
-        return text.toString();
-    }
-
-    static String grouped(Money amount) {
-        return grouped(amount.getAmount());
-    }
-
-    private static String grouped(BigDecimal amount) {
-        return String.format(Locale.ROOT, "%,." + amount.scale() + "f", amount);
+    private static void addMissing(StringJoiner text, String noun, Tally tally, String reason) {
+        if (tally.count() > 0) {
+            text.add(counted(tally.count(), noun) + " not recorded (" + reason + ")" + sums(tally));
+        }
     }
 }

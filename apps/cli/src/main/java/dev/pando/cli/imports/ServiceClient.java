@@ -13,8 +13,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -29,7 +32,7 @@ final class ServiceClient implements AutoCloseable {
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration UPLOAD_TIMEOUT = Duration.ofMinutes(15);
+    private static final Duration LONG_TIMEOUT = Duration.ofMinutes(15);
     private static final Duration PAUSE_MIN = Duration.ofMillis(100);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Pattern SECONDS = Pattern.compile("[0-9]{1,6}");
@@ -38,6 +41,7 @@ final class ServiceClient implements AutoCloseable {
     private static final int REDIRECTED = 300;
     private static final int UNAUTHORIZED = 401;
     private static final int NOT_FOUND = 404;
+    private static final int CONFLICT = 409;
     private static final int TOO_MANY = 429;
     private static final int UNAVAILABLE = 503;
 
@@ -91,7 +95,7 @@ final class ServiceClient implements AutoCloseable {
     JsonNode post(String path, String type, Path body) throws InterruptedException {
         try {
             return json(send(request(path)
-                    .timeout(UPLOAD_TIMEOUT)
+                    .timeout(LONG_TIMEOUT)
                     .header("Content-Type", type)
                     // A service that refuses says so before the file is sent.
                     .expectContinue(true)
@@ -99,6 +103,28 @@ final class ServiceClient implements AutoCloseable {
         } catch (FileNotFoundException e) {
             throw new UsageException(body + " is gone", e);
         }
+    }
+
+    /// Posts without a body. Returns the result, or the problem after 404 and 409.
+    JsonNode post(String path) throws InterruptedException {
+        HttpResponse<String> answer = send(request(path).timeout(LONG_TIMEOUT).POST(BodyPublishers.noBody()));
+        return answer.statusCode() == NOT_FOUND || answer.statusCode() == CONFLICT ? body(answer) : json(answer);
+    }
+
+    /// Replaces the content of a file by the resource at a path. Returns false if there is none of this media type.
+    boolean download(String path, String type, Path file) throws InterruptedException {
+        HttpResponse<String> answer = send(
+                request(path).timeout(LONG_TIMEOUT),
+                head -> head.statusCode() == OK
+                        ? BodySubscribers.mapping(
+                                BodySubscribers.ofFile(
+                                        file, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING),
+                                _ -> "")
+                        : BodyHandlers.ofString().apply(head));
+        if (answer.statusCode() != OK && answer.statusCode() != NOT_FOUND) {
+            throw refusal(answer);
+        }
+        return answer.headers().firstValue("Content-Type").orElse("").startsWith(type);
     }
 
     private HttpRequest.Builder request(String path) {
@@ -109,13 +135,18 @@ final class ServiceClient implements AutoCloseable {
 
     /// The first answer that is more than a delay.
     private HttpResponse<String> send(HttpRequest.Builder builder) throws InterruptedException {
+        return send(builder, BodyHandlers.ofString());
+    }
+
+    private HttpResponse<String> send(HttpRequest.Builder builder, BodyHandler<String> body)
+            throws InterruptedException {
         HttpRequest request = builder.build();
         long deadline = System.nanoTime() + retryTimeout.toNanos();
         boolean reported = false;
         while (true) {
             Delay delay;
             try {
-                HttpResponse<String> answer = http.send(request, BodyHandlers.ofString());
+                HttpResponse<String> answer = http.send(request, body);
                 reached = true;
                 if (answer.statusCode() != TOO_MANY && answer.statusCode() != UNAVAILABLE) {
                     return answer;
@@ -152,19 +183,23 @@ final class ServiceClient implements AutoCloseable {
 
     private JsonNode json(HttpResponse<String> answer) {
         JsonNode body = body(answer);
-        if (answer.statusCode() == UNAUTHORIZED) {
-            throw failure(
-                    target.token().isPresent()
-                            ? "the service does not know this token"
-                            : "the service needs a token. Set PANDO_TOKEN, or pass --token-file FILE");
-        }
         if (answer.statusCode() < OK || answer.statusCode() >= REDIRECTED) {
-            throw failure(detail(answer));
+            throw refusal(answer);
         }
         if (!body.isObject()) {
             throw failure("this is no donation service. Pass another URL");
         }
         return body;
+    }
+
+    private UsageException refusal(HttpResponse<String> answer) {
+        if (answer.statusCode() != UNAUTHORIZED) {
+            return failure(detail(answer));
+        }
+        return failure(
+                target.token().isPresent()
+                        ? "the service does not know this token"
+                        : "the service needs a token. Set PANDO_TOKEN, or pass --token-file FILE");
     }
 
     private static String detail(HttpResponse<String> answer) {

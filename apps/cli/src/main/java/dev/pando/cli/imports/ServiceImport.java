@@ -3,18 +3,31 @@ package dev.pando.cli.imports;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.pando.cli.UsageException;
 import dev.pando.donations.FileImport;
+import dev.pando.donations.FileImport.Overlap;
+import dev.pando.donations.ImportResult;
+import dev.pando.donations.ImportResult.Answer;
+import dev.pando.donations.ImportResult.Question;
+import dev.pando.donations.files.Accounts.Tally;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -42,8 +55,7 @@ final class ServiceImport implements Destination {
     }
 
     @Override
-    public ImportReport.Recorded record(FileImport gifts, boolean dryRun, Progress progress)
-            throws InterruptedException {
+    public ImportResult record(FileImport gifts, boolean dryRun, Progress progress) throws InterruptedException {
         JsonNode status = begin(dryRun);
         String path = "/imports/" + encoded(status.path("id").asText());
         Duration pause = PAUSE_MIN;
@@ -55,18 +67,19 @@ final class ServiceImport implements Destination {
                             () -> new UsageException("the node that ran the import has stopped, and some donations may"
                                     + " be missing. Run the same command again to go on"));
             if (status.path("state").asText().equals("recording")) {
-                progress.at(result(status).done(), status.path("donations").asLong());
+                long done = Stream.of("recorded", "known", "different")
+                        .map(status::path)
+                        .mapToLong(JsonNode::asLong)
+                        .sum();
+                progress.at(done, status.path("donations").asLong());
             }
         }
-        if (!status.path("overlapping").isEmpty()) {
-            throw Destination.question(
-                    status.path("known").asLong(), status.path("donations").asLong(), places(status));
-        }
-        if (status.has("problem")) {
+        ImportResult result = result(status);
+        if (status.has("problem") && result.question().isEmpty()) {
             throw new UsageException("the service has not recorded all: "
                     + status.path("problem").asText());
         }
-        return result(status);
+        return result;
     }
 
     private JsonNode begin(boolean dryRun) throws InterruptedException {
@@ -107,28 +120,55 @@ final class ServiceImport implements Destination {
         files.put(unique, file);
     }
 
-    private static ImportReport.Recorded result(JsonNode status) {
-        return new ImportReport.Recorded(
-                status.path("recorded").asLong(),
-                status.path("known").asLong(),
-                status.path("different").asLong());
+    private ImportResult result(JsonNode status) {
+        return new ImportResult(
+                status.has("number") ? OptionalLong.of(status.path("number").asLong()) : OptionalLong.empty(),
+                tally(status, "recorded"),
+                tally(status, "known"),
+                tally(status, "different"),
+                tally(status, "refundsRecorded"),
+                tally(status, "refundsKnown"),
+                tally(status, "refundsUnmatched"),
+                local(status.path("notes")),
+                question(status));
     }
 
-    /// The places of an overlap, with the names that the files have here.
-    private List<String> places(JsonNode status) {
-        List<String> places = new ArrayList<>();
-        status.path("overlapping").forEach(place -> places.add(local(place.asText())));
-        return places;
+    /// A service of release 0.2 answers with counts of donations only.
+    private static Tally tally(JsonNode status, String name) {
+        return status.has("ledger")
+                ? Figures.tally(status.path("ledger").path(name))
+                : new Tally(status.path(name).asLong(), new TreeMap<>());
     }
 
-    /// A text that begins with the name of a sent file, with the name that the user gave instead.
+    private Optional<Question> question(JsonNode status) {
+        if (status.path("overlapping").isEmpty()) {
+            return Optional.empty();
+        }
+        JsonNode asked = status.path("questions").path(0);
+        List<Answer> answers = asked.path("choices")
+                .valueStream()
+                .map(choice -> new Answer(
+                        Overlap.valueOf(choice.at("/options/overlap/0").asText().toUpperCase(Locale.ROOT)),
+                        choice.path("label").asText()))
+                .toList();
+        String text = asked.path("text").asText(status.path("problem").asText());
+        return Optional.of(new Question(local(text), local(status.path("overlapping")), answers));
+    }
+
+    private List<String> local(JsonNode texts) {
+        return texts.valueStream().map(text -> local(text.asText())).toList();
+    }
+
+    /// A text whose places have the names that the user gave, instead of those under which the files were sent.
     private String local(String text) {
-        return files.entrySet().stream()
-                .filter(file -> text.startsWith(file.getKey()))
-                .max(Comparator.comparingInt(file -> file.getKey().length()))
-                .map(file ->
-                        file.getValue().name() + text.substring(file.getKey().length()))
-                .orElse(text);
+        String names = files.keySet().stream()
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .map(Pattern::quote)
+                .collect(Collectors.joining("|"));
+        return Pattern.compile("(?<=^|such as |, )(?:" + names + ")")
+                .matcher(text)
+                .replaceAll(sent -> Matcher.quoteReplacement(
+                        Objects.requireNonNull(files.get(sent.group())).name()));
     }
 
     /// The parameters are called as the options.

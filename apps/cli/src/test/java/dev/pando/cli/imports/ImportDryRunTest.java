@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,8 +38,9 @@ class ImportDryRunTest {
         Outcome outcome = Outcome.of("import", file, "--dry-run", "--json");
 
         assertThat(outcome.exit()).as(outcome.err()).isZero();
-        assertThat(outcome.json())
-                .isEqualTo(Map.of(
+        assertThat(new HashMap<Object, Object>(outcome.json()))
+                .containsAllEntriesOf(Map.of(
+                        "rows", 7,
                         "records", 3,
                         "rejected", 1,
                         "totals", Map.of("JPY", "1000", "EUR", "1250.50", "KWD", "12.500"),
@@ -49,7 +51,7 @@ class ImportDryRunTest {
         assertThat(outcome.err()).contains("a.csv:6: amount is not a number", "a.csv:8: a total, left out");
         assertThat(Outcome.of("import", file, "--dry-run").out())
                 .startsWith("3 donations: EUR 1,250.50, JPY 1,000, KWD 12.500")
-                .contains("1 refund: EUR 1.00, not taken off");
+                .contains("1 refund: EUR 1.00", "1 row left out (a total", "1 row rejected", "7 rows in all");
     }
 
     @Test
@@ -85,7 +87,8 @@ class ImportDryRunTest {
         assertThat(Outcome.of("import", file, copy, "--dry-run", "--currency", "EUR", "--region", "x")
                         .err())
                 .contains("b.csv: has the same donations as ", "--overlap same", "--overlap other");
-        assertThat(Outcome.of(with(command, "same")).json().get("records")).isEqualTo(2);
+        assertThat(Outcome.of(with(command, "same")).json().get("ledger"))
+                .isEqualTo(Map.of("recorded", 2, "known", 2, "different", 0));
         assertThat(Outcome.of(with(command, "other")).json().get("records")).isEqualTo(4);
     }
 

@@ -2,6 +2,7 @@ package dev.pando.cli.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pando.cli.ledger.OpenLedger;
 import dev.pando.core.NodeName;
 import dev.pando.core.Token;
 import dev.pando.donations.CsvMapping;
@@ -118,8 +119,8 @@ class ImportLedgerTest {
         gifts("donor,amount\n" + rows);
         Path whole = folder.resolve("ledger");
         Path cut = folder.resolve("cut");
-        try (LedgerFolder from = LedgerFolder.open(whole);
-                LedgerFolder to = LedgerFolder.open(cut);
+        try (OpenLedger from = Outcome.ledger(whole);
+                OpenLedger to = Outcome.ledger(cut);
                 var entries = from.ledger().entries(DonationQuery.all())) {
             entries.filter(entry -> entry.donation().id().hashCode() % 3 != 0).forEach(to.ledger()::record);
         }
@@ -137,7 +138,7 @@ class ImportLedgerTest {
         Path file = Files.writeString(folder.resolve("old.csv"), "donor,amount\nAda,\"1,250.00\"\nBen,20\nBen,20\n");
         CsvMapping mapping =
                 CsvMapping.of("import", "donor", "amount", new CsvMapping.Fixed("EUR"), new CsvMapping.Fixed("x"));
-        try (LedgerFolder ledger = LedgerFolder.open(folder.resolve("ledger"));
+        try (OpenLedger ledger = Outcome.ledger(folder.resolve("ledger"));
                 DonationCsv rows = DonationCsv.open(file, mapping)) {
             for (CsvRow row : rows) {
                 var donation = ((CsvRow.Parsed) row).donation();
@@ -166,7 +167,11 @@ class ImportLedgerTest {
 
         Outcome more = gifts("id,donor,amount\n7,Ada,10\n8,Ada,10\n7,Ben,10\n", "--id", "id");
 
-        assertThat(more.exit()).as(more.err()).isZero();
+        assertThat(more.exit()).isEqualTo(2);
+        assertThat(more.err()).contains("1 of 3 donations have an id that a different donation has", ".csv:4");
+        assertThat(gifts("id,donor,amount\n7,Ada,10\n8,Ada,10\n7,Ben,10\n", "--id", "id", "--overlap", "same")
+                        .out())
+                .contains("1 donation not recorded (another donation has the id): EUR 10.00");
         assertThat(held()).isEqualTo("2 {EUR=20.00}");
     }
 

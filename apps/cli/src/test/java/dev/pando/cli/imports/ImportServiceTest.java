@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.pando.cli.UsageException;
+import dev.pando.cli.ledger.OpenLedger;
 import dev.pando.donations.Donation;
 import dev.pando.donations.DonationQuery;
 import dev.pando.donations.Ledger;
@@ -126,7 +127,7 @@ class ImportServiceTest {
         assertThat(remote.exit()).as(remote.err()).isZero();
         assertThat(remote).isEqualTo(local);
         assertThat(remote.out()).contains("3 donations new in the ledger, 0 there already");
-        try (LedgerFolder recorded = LedgerFolder.open(ledger)) {
+        try (OpenLedger recorded = Outcome.ledger(ledger)) {
             assertThat(donations(service.ledger, "a & b")).isEqualTo(donations(recorded.ledger(), "a & b"));
         }
         assertThat(through(service.url(), all).out()).contains("0 donations new in the ledger, 3 there already");

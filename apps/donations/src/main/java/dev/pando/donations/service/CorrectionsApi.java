@@ -5,12 +5,18 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.pando.donations.Adjusting;
 import dev.pando.donations.Adjustment;
 import dev.pando.donations.ClientKey;
+import dev.pando.donations.Donation;
 import dev.pando.donations.Donor;
 import dev.pando.donations.Entry;
 import dev.pando.donations.Ledger;
+import dev.pando.donations.Refund;
+import dev.pando.donations.RefundPage;
 import io.helidon.webserver.http.ServerRequest;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import org.joda.money.Money;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,15 +47,22 @@ final class CorrectionsApi {
 
     private Reply adjust(ServerRequest request) throws IOException {
         ClientKey key = IdempotencyKey.of(request);
-        Adjustment adjustment = adjustment(key.id(), body(request, "donation", "amount", "currency", "reason"));
-        return switch (ledger.adjust(adjustment, key)) {
+        StrictJson body = body(request, "donation", "amount", "currency", "reason", "time");
+        Adjustment adjustment = adjustment(key.id(), body);
+        Optional<Instant> time =
+                body.has("time") ? Optional.of(DonationBody.time("time", body.text("time"))) : Optional.empty();
+        Adjusting result = time.isPresent()
+                ? StrictJson.checked("time", time.get(), given -> ledger.adjust(adjustment, key, given))
+                : ledger.adjust(adjustment, key);
+        return switch (result) {
             case Adjusting.Adjusted _ -> {
                 // Before the next read, which may fail. Not the donation's id: that may be a hash of the donor's name.
                 audit.info("{} refunded {}; key_hash {}", author(), adjustment.amount(), key.clientId());
-                yield Reply.json(CREATED, json(ledger.findAdjustment(key).orElseThrow()));
+                yield Reply.json(
+                        CREATED, json(refund(ledger.findAdjustment(key).orElseThrow(CorrectionsApi::noDonation))));
             }
             case Adjusting.Duplicate(Adjustment existing, boolean sameContent)
-            when sameContent -> Reply.json(OK, json(existing));
+            when sameContent && hasTime(existing, time) -> Reply.json(OK, json(refund(existing)));
             case Adjusting.Duplicate _ ->
                 throw Problem.of(
                         Problem.CONFLICT,
@@ -64,6 +77,18 @@ final class CorrectionsApi {
         };
     }
 
+    private boolean hasTime(Adjustment adjustment, Optional<Instant> time) {
+        return time.isEmpty() || refund(adjustment).time().equals(time.get().truncatedTo(ChronoUnit.MICROS));
+    }
+
+    /// An undo may have removed it meanwhile.
+    private Refund refund(Adjustment adjustment) {
+        return ledger.refundsOf(List.of(adjustment.donationId())).stream()
+                .filter(refund -> refund.adjustment().id().equals(adjustment.id()))
+                .findFirst()
+                .orElseThrow(CorrectionsApi::noDonation);
+    }
+
     private static Adjustment adjustment(String id, StrictJson body) {
         Money amount = DonationBody.money(body);
         String reason = body.line("reason", REASON_LENGTH_MAX);
@@ -71,31 +96,54 @@ final class CorrectionsApi {
     }
 
     private Reply adjustments(ServerRequest request) {
-        String id = Parameters.of(request, "donation")
-                .text("donation")
-                .orElseThrow(() -> Problem.field("donation", "is missing; send the id of a donation"));
+        if (request.query().contains("donation")) {
+            return ofDonation(
+                    Parameters.of(request, "donation").text("donation").orElseThrow());
+        }
+        RefundPage page =
+                StrictJson.checked("after", Filters.query(Filters.of(request, "limit", "after")), ledger::refunds);
+        ObjectNode body = json(page.refunds());
+        page.next().ifPresent(next -> body.put("next", next));
+        return Reply.ok(body);
+    }
+
+    private Reply ofDonation(String id) {
         Entry entry = ledger.find(id).orElseThrow(CorrectionsApi::noDonation);
-        List<Adjustment> adjustments = ledger.adjustments(id);
+        List<Refund> refunds = ledger.refundsOf(List.of(id));
         Money left = entry.donation()
                 .amount()
-                .minus(adjustments.stream().map(Adjustment::amount).toList());
-        ObjectNode body = Reply.object().put("left", LedgerApi.text(left));
-        ArrayNode all = body.putArray("adjustments");
-        adjustments.forEach(adjustment -> all.add(json(adjustment)));
-        return Reply.ok(body);
+                .minus(refunds.stream()
+                        .map(refund -> refund.adjustment().amount())
+                        .toList());
+        return Reply.ok(json(refunds).put("left", LedgerApi.text(left)));
     }
 
     private static Problem noDonation() {
         return Problem.of(Problem.NOT_FOUND, "the ledger has no donation with this id");
     }
 
-    private static ObjectNode json(Adjustment adjustment) {
-        return Reply.object()
+    private static ObjectNode json(List<Refund> refunds) {
+        ObjectNode body = Reply.object();
+        ArrayNode all = body.putArray("adjustments");
+        refunds.forEach(refund -> all.add(json(refund)));
+        return body;
+    }
+
+    private static ObjectNode json(Refund refund) {
+        Adjustment adjustment = refund.adjustment();
+        ObjectNode json = Reply.object()
                 .put("id", adjustment.id())
                 .put("donation", adjustment.donationId())
+                .put("donor", refund.entry().donation().donor().name())
                 .put("amount", LedgerApi.text(adjustment.amount()))
                 .put("currency", adjustment.amount().getCurrencyUnit().getCode())
+                .put("zakat", LedgerApi.text(refund.zakat()))
+                .put("region", refund.entry().donation().region())
+                .put("source", refund.entry().source())
                 .put("reason", adjustment.reason());
+        return refund.time().equals(Donation.TIME_UNKNOWN)
+                ? json
+                : json.put("time", refund.time().toString());
     }
 
     /// The name is in the body, since URLs are logged on their way.

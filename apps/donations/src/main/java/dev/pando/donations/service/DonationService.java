@@ -73,6 +73,7 @@ public final class DonationService implements Supervisable {
         this.operations = Stream.of(
                         new DonationsApi(node, ledger, config.limits()).operations(),
                         new LedgerApi(ledger).operations(),
+                        new HistoryApi(ledger).operations(),
                         new CorrectionsApi(ledger, config.limits()).operations(),
                         new ImportsApi(node, ledger, imports, config.limits()).operations(),
                         new NoticesApi(node, notices, config.limits()).operations(),

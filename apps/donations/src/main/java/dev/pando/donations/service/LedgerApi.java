@@ -1,6 +1,9 @@
 package dev.pando.donations.service;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
+import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.pando.donations.Donation;
 import dev.pando.donations.DonationPage;
@@ -8,9 +11,22 @@ import dev.pando.donations.DonationQuery;
 import dev.pando.donations.Entry;
 import dev.pando.donations.GroupTotal;
 import dev.pando.donations.Ledger;
+import dev.pando.donations.LedgerExport;
+import dev.pando.donations.PeriodTotal;
+import dev.pando.donations.PeriodTotals;
+import dev.pando.donations.TotalsQuery;
+import dev.pando.donations.TotalsQuery.By;
+import dev.pando.donations.files.Accounts.Tally;
 import io.helidon.webserver.http.ServerRequest;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.BiFunction;
+import java.util.Map;
+import java.util.Optional;
 import org.joda.money.Money;
 
 /// Shows what the ledger holds.
@@ -26,7 +42,8 @@ final class LedgerApi {
         return List.of(
                 Operation.get("/donations", Role.READ, this::page),
                 Operation.get("/donations/{+id}", Role.READ, this::find),
-                Operation.get("/totals", Role.READ, this::totals));
+                Operation.get("/totals", Role.READ, this::totals),
+                Operation.get("/export", Role.READ, this::export));
     }
 
     private Reply find(ServerRequest request) {
@@ -38,59 +55,86 @@ final class LedgerApi {
     }
 
     private Reply page(ServerRequest request) {
-        DonationQuery query =
-                query(Parameters.of(request, "source", "region", "currency", "from", "until", "limit", "after"));
-        DonationPage page = StrictJson.checked("after", query, ledger::page);
+        Parameters given = Filters.of(request, "donor", "limit", "after");
+        Optional<String> donor = given.text("donor");
+        DonationPage page = StrictJson.checked(
+                "after",
+                Filters.query(given),
+                query -> donor.isPresent() ? ledger.search(query, donor.get()) : ledger.page(query));
         ObjectNode body = Reply.object();
-        ArrayNode donations = body.putArray("donations");
-        page.entries().forEach(entry -> donations.add(json(entry.donation(), entry.zakat(), entry.source())));
+        body.putArray("donations").addAll(withRefunded(page.entries()));
         page.next().ifPresent(next -> body.put("next", next));
         return Reply.ok(body);
     }
 
-    private static DonationQuery query(Parameters given) {
-        DonationQuery query = DonationQuery.all();
-        query = with(query, given, "source", DonationQuery::source);
-        query = with(query, given, "region", DonationQuery::region);
-        query = with(query, given, "currency", DonationQuery::currency);
-        query = with(query, given, "after", DonationQuery::after);
-        query = with(query, given, "from", (all, text) -> all.from(DonationBody.time("from", text)));
-        query = with(query, given, "until", (all, text) -> all.until(DonationBody.time("until", text)));
-        return with(query, given, "limit", (all, text) -> all.limit(limit(text)));
-    }
-
-    private static int limit(String text) {
-        if (!text.matches("[0-9]{1,4}")) {
-            throw Problem.field("limit", "is not a number from 1 to " + DonationQuery.LIMIT_MAX);
-        }
-        return Integer.parseInt(text);
-    }
-
-    private static DonationQuery with(
-            DonationQuery query,
-            Parameters given,
-            String name,
-            BiFunction<DonationQuery, String, DonationQuery> filter) {
-        return given.text(name)
-                .map(text -> StrictJson.checked(name, text, value -> filter.apply(query, value)))
-                .orElse(query);
+    private List<ObjectNode> withRefunded(List<Entry> entries) {
+        Map<String, Money> refunded = new HashMap<>();
+        ledger.refundsOf(entries.stream().map(entry -> entry.donation().id()).toList())
+                .forEach(refund -> refunded.merge(
+                        refund.adjustment().donationId(), refund.adjustment().amount(), Money::plus));
+        return entries.stream()
+                .map(entry -> {
+                    Donation donation = entry.donation();
+                    Money zero = Money.zero(donation.amount().getCurrencyUnit());
+                    return json(donation, entry.zakat(), entry.source())
+                            .put("refunded", text(refunded.getOrDefault(donation.id(), zero)));
+                })
+                .toList();
     }
 
     private Reply totals(ServerRequest request) {
-        Parameters.none(request);
+        Parameters given = Filters.of(request, "by");
+        By by = switch (given.text("by").orElse("none")) {
+            case "none" -> By.NONE;
+            case "year" -> By.YEAR;
+            case "month" -> By.MONTH;
+            default -> throw Problem.field("by", "is none of year, month and none");
+        };
+        PeriodTotals totals = ledger.totals(new TotalsQuery(Filters.query(given), by, Filters.zone(given)));
         ObjectNode body = Reply.object();
-        ArrayNode totals = body.putArray("totals");
-        for (GroupTotal total : ledger.totals()) {
-            totals.addObject()
-                    .put("currency", total.currency())
-                    .put("region", total.region())
-                    .put("source", total.source())
-                    .put("donations", total.donations())
-                    .put("amount", text(total.amount()))
-                    .put("zakat", text(total.zakat()))
-                    .put("refunded", text(total.refunded()));
-        }
+        body.putArray("totals")
+                .addAll(totals.totals().stream().map(LedgerApi::json).toList());
+        body.putArray("undated")
+                .addAll(totals.undated().stream().map(LedgerApi::json).toList());
         return Reply.ok(body);
+    }
+
+    private static ObjectNode json(PeriodTotal total) {
+        ObjectNode json = Reply.object();
+        total.period().ifPresent(period -> json.put("period", period));
+        GroupTotal sums = total.sums();
+        return json.put("currency", sums.currency())
+                .put("region", sums.region())
+                .put("source", sums.source())
+                .put("donations", sums.donations())
+                .put("amount", text(sums.amount()))
+                .put("zakat", text(sums.zakat()))
+                .put("refunds", total.refunds())
+                .put("refunded", text(sums.refunded()))
+                .put("refundedZakat", text(total.refundedZakat()))
+                .put("net", text(total.net()))
+                .put("netZakat", text(total.netZakat()));
+    }
+
+    /// The export goes through a private temporary file. So an outage gives an error and not half a file, and a slow
+    /// client keeps no other request waiting.
+    private Reply export(ServerRequest request) throws IOException {
+        DonationQuery query = Filters.query(Filters.of(request));
+        FileChannel file = FileChannel.open(Files.createTempFile("pando-export", ".csv"), READ, WRITE, DELETE_ON_CLOSE);
+        try {
+            LedgerExport.write(ledger, query, Channels.newWriter(file, StandardCharsets.UTF_8));
+            return Reply.download("donations.csv", "text/csv; charset=utf-8", file);
+        } catch (IOException | RuntimeException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    static ObjectNode json(Tally tally) {
+        ObjectNode json = Reply.object().put("rows", tally.count());
+        ObjectNode sums = json.putObject("sums");
+        tally.sums().forEach((currency, sum) -> sums.put(currency, text(sum)));
+        return json;
     }
 
     /// A donation as all answers show it.

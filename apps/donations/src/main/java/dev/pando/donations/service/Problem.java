@@ -13,6 +13,7 @@ final class Problem extends RuntimeException {
     static final int FORBIDDEN = 403;
     static final int NOT_FOUND = 404;
     static final int METHOD_NOT_ALLOWED = 405;
+    static final int STATE_CONFLICT = 409;
     static final int TOO_LARGE = 413;
     static final int MEDIA_TYPE = 415;
     static final int CONFLICT = 422;
@@ -38,6 +39,11 @@ final class Problem extends RuntimeException {
     /// A field of the body, a parameter or a header cannot be used.
     static Problem field(String name, String detail) {
         return new Problem(BAD_REQUEST, name + ": " + detail, Optional.of(name), Optional.empty());
+    }
+
+    /// The state of the ledger forbids the request, unless the client confirms it with a parameter.
+    static Problem unconfirmed(String parameter, String detail) {
+        return new Problem(STATE_CONFLICT, detail, Optional.of(parameter), Optional.empty());
     }
 
     /// The same request may succeed later.

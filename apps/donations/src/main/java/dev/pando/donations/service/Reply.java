@@ -7,19 +7,31 @@ import io.helidon.http.Status;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// An HTTP response.
 ///
 /// @param headers besides the content type
-record Reply(int status, String type, String body, SortedMap<String, String> headers) {
+/// @param file sent instead of `body`, and then closed
+record Reply(int status, String type, String body, SortedMap<String, String> headers, Optional<FileChannel> file) {
 
     static final String JSON = "application/json";
 
     private static final int OK = 200;
     private static final ObjectMapper MAPPER = new ObjectMapper();
+
+    Reply(int status, String type, String body, SortedMap<String, String> headers) {
+        this(status, type, body, headers, Optional.empty());
+    }
+
+    static Reply download(String name, String type, FileChannel file) {
+        return new Reply(OK, type, "", new TreeMap<>(), Optional.of(file))
+                .header("Content-Disposition", "attachment; filename=\"" + name + "\"");
+    }
 
     static Reply ok(ObjectNode body) {
         return json(OK, body);
@@ -72,7 +84,7 @@ record Reply(int status, String type, String body, SortedMap<String, String> hea
     Reply header(String name, String value) {
         SortedMap<String, String> more = new TreeMap<>(headers);
         more.put(name, value);
-        return new Reply(status, type, body, more);
+        return new Reply(status, type, body, more, file);
     }
 
     static String text(ObjectNode body) {

@@ -4,9 +4,15 @@ import io.helidon.http.DirectHandler;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.Method;
 import io.helidon.http.Status;
+import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.http.DirectHandlers;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 
 /// Sends responses, also to malformed requests that never reach an operation.
@@ -18,12 +24,31 @@ final class Responses {
         response.status(Status.create(reply.status()));
         response.header(HeaderNames.CONTENT_TYPE, reply.type());
         reply.headers().forEach((name, value) -> response.header(HeaderNames.create(name), value));
+        if (reply.file().isPresent()) {
+            sendFile(request, response, reply.file().get());
+            return;
+        }
         byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
         if (request.prologue().method().equals(Method.HEAD)) {
             response.contentLength(body.length);
             response.send();
         } else {
             response.send(body);
+        }
+    }
+
+    private static void sendFile(ServerRequest request, ServerResponse response, FileChannel file) {
+        try (file) {
+            response.contentLength(file.size());
+            if (request.prologue().method().equals(Method.HEAD)) {
+                response.send();
+                return;
+            }
+            try (OutputStream out = response.outputStream()) {
+                Channels.newInputStream(file.position(0)).transferTo(out);
+            }
+        } catch (IOException | UncheckedIOException e) {
+            throw new CloseConnectionException("the download has broken off", e);
         }
     }
 

@@ -104,7 +104,7 @@ class ImportsTest {
         JsonNode grown = result(zip(service, query, january, february + "Dee,,1\n"));
         assertThat(grown.get("state").textValue()).isEqualTo("failed");
         assertThat(grown.get("problem").textValue()).startsWith("3 of 4 donations are in the ledger already");
-        assertThat(grown.get("overlapping").get(0).textValue()).isEqualTo("../0.csv:2");
+        assertThat(grown.get("overlapping").get(0).textValue()).isEqualTo("../1.csv:2");
     }
 
     @Test

@@ -94,7 +94,8 @@ class ReadingTest {
         assertThat(totals).hasSize(2);
         assertThat(totals.get(0).toString())
                 .isEqualTo("{\"currency\":\"EUR\",\"region\":\"eu-west\",\"source\":\"gala\",\"donations\":5,"
-                        + "\"amount\":\"50.00\",\"zakat\":\"1.25\",\"refunded\":\"0.00\"}");
+                        + "\"amount\":\"50.00\",\"zakat\":\"1.25\",\"refunds\":0,\"refunded\":\"0.00\","
+                        + "\"refundedZakat\":\"0.00\",\"net\":\"50.00\",\"netZakat\":\"1.25\"}");
     }
 
     @Test

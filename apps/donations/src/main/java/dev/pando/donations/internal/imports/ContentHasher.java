@@ -1,4 +1,4 @@
-package dev.pando.donations;
+package dev.pando.donations.internal.imports;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

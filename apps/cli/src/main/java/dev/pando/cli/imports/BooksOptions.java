@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// Names the ledger that a command reads, or a service that has it.
-final class ReaderOptions {
+/// Names the ledger that a command uses, or a service that has it.
+final class BooksOptions {
 
     /// How long a request is repeated while the service is busy or unavailable.
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(30);
@@ -21,29 +21,30 @@ final class ReaderOptions {
     @Option(
             names = "--service",
             paramLabel = "URL",
-            description = "Reads through a running service (pando serve), such as http://localhost:8080.")
+            description = "Works through a running service (pando serve), such as http://localhost:8080.")
     @Nullable
     String service;
 
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "Has the service's token, with the role read or admin. Default: the variable PANDO_TOKEN.")
+            description =
+                    "Has the service's token; imports and undo need the role admin. Default: the variable PANDO_TOKEN.")
     @Nullable
     Path tokenFile;
 
     /// @param err gets a line when a request has to wait
-    LedgerReader open(PrintWriter err) {
+    Books open(PrintWriter err) {
         if (service == null) {
             if (tokenFile != null) {
                 throw new UsageException("--token-file: there is no service; pass --service URL, too");
             }
-            return new LedgerReader.Direct(ledger.open());
+            return new Books.Direct(ledger.open());
         }
         if (ledger.isGiven()) {
             throw new UsageException("pass either a ledger or --service, not both");
         }
-        return new ServiceReader(
+        return new ServiceBooks(
                 new ServiceClient(ServiceOptions.target("--service", service, tokenFile), RETRY_TIMEOUT, line -> {
                     err.println("pando: " + line);
                     err.flush();

@@ -1,5 +1,7 @@
-package dev.pando.donations;
+package dev.pando.donations.internal.imports;
 
+import dev.pando.donations.Donation;
+import dev.pando.donations.Donor;
 import dev.pando.donations.files.TableRow.Gift;
 import java.text.Normalizer;
 import java.time.temporal.ChronoUnit;
@@ -10,7 +12,7 @@ import java.util.regex.Pattern;
 ///
 /// They do not depend on how a file was saved: other columns, another order of rows, other number formats and other
 /// encodings give the same set of ids.
-final class GiftIds {
+public final class GiftIds {
 
     private static final int REGION_BEGIN = 69;
     private static final int REGION_END = 30;
@@ -35,7 +37,7 @@ final class GiftIds {
                         .orElse("")));
     }
 
-    private static String normalised(String text) {
+    static String normalised(String text) {
         return SPACES.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC))
                 .replaceAll(" ")
                 .strip();
@@ -53,7 +55,7 @@ final class GiftIds {
     /// The donation of a gift.
     ///
     /// @throws IllegalArgumentException if a part is more than the ledger can hold
-    static Donation donation(Gift gift, String id) {
+    public static Donation donation(Gift gift, String id) {
         return new Donation(
                 id,
                 new Donor(gift.donor()),
@@ -63,8 +65,8 @@ final class GiftIds {
     }
 
     /// Long names often differ at their end only.
-    private static String shortened(String region) {
-        if (region.length() <= Donation.REGION_LENGTH_MAX) {
+    static String shortened(String region) {
+        if (region.length() <= REGION_BEGIN + 1 + REGION_END) {
             return region;
         }
         int begin = Character.isHighSurrogate(region.charAt(REGION_BEGIN - 1)) ? REGION_BEGIN - 1 : REGION_BEGIN;

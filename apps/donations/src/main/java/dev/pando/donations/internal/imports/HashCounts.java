@@ -1,4 +1,4 @@
-package dev.pando.donations;
+package dev.pando.donations.internal.imports;
 
 /// How often each number was seen: an open-addressing table of about 20 bytes per distinct number, since a file may
 /// have many millions of rows. The numbers are expected to be hashes, that is, well spread.
@@ -8,12 +8,12 @@ final class HashCounts {
     private int[] counts = new int[1 << 10];
     private int distinct;
 
-    /// Counts a number and tells how often it has been seen, this time included.
+    /// Counts a number and returns how often it has been seen, this time included.
     int add(long number) {
         return raise(number, count(number) + 1);
     }
 
-    /// Sets the count of a number unless it is higher already, and tells what it is then.
+    /// Sets the count of a number unless it is higher already, and returns the count.
     int raise(long number, int count) {
         if (distinct > numbers.length / 3 * 2) {
             grow();
@@ -32,17 +32,12 @@ final class HashCounts {
         return counts[slot(number)];
     }
 
-    /// What is done with each number.
-    interface Action {
-        void accept(long number, int count);
-    }
-
-    void forEach(Action action) {
-        for (int i = 0; i < numbers.length; i++) {
-            if (counts[i] != 0) {
-                action.accept(numbers[i], counts[i]);
-            }
-        }
+    HashCounts copy() {
+        var copy = new HashCounts();
+        copy.numbers = numbers.clone();
+        copy.counts = counts.clone();
+        copy.distinct = distinct;
+        return copy;
     }
 
     boolean isEmpty() {

@@ -1,4 +1,4 @@
-package dev.pando.donations;
+package dev.pando.donations.internal.imports;
 
 import java.util.HexFormat;
 

@@ -1,4 +1,4 @@
-package dev.pando.donations;
+package dev.pando.donations.internal.imports;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -19,7 +19,7 @@ import javax.crypto.spec.SecretKeySpec;
 /// The id of an imported donation is a plain hash of the donor's name and of fields that an erasure keeps ([GiftIds],
 /// [RowIds]), so anybody could confirm a guessed name. The replacement, `source:erased-HMAC.k`, needs the ledger's
 /// secret. It is a function of the former id, so a repeated import still recognizes the row.
-final class ErasedIds {
+public final class ErasedIds {
 
     private static final String MARK = "erased-";
     private static final String ALGORITHM = "HmacSHA256";
@@ -44,7 +44,7 @@ final class ErasedIds {
     }
 
     /// Empty if the ledger has replaced no id yet.
-    static Optional<ErasedIds> read(Connection connection) throws SQLException {
+    public static Optional<ErasedIds> read(Connection connection) throws SQLException {
         try (PreparedStatement select = connection.prepareStatement("select secret from erasure_key where id = 1");
                 ResultSet row = select.executeQuery()) {
             return row.next() ? Optional.of(new ErasedIds(row.getString(1))) : Optional.empty();
@@ -52,7 +52,7 @@ final class ErasedIds {
     }
 
     /// If two transactions create the secret at the same time, one fails with a violated key.
-    static ErasedIds readOrCreate(Connection connection) throws SQLException {
+    public static ErasedIds readOrCreate(Connection connection) throws SQLException {
         Optional<ErasedIds> existing = read(connection);
         if (existing.isPresent()) {
             return existing.get();
@@ -67,7 +67,7 @@ final class ErasedIds {
     }
 
     /// Gives ids that nobody can compute again.
-    static ErasedIds random() {
+    public static ErasedIds random() {
         return new ErasedIds(newSecret());
     }
 
@@ -77,12 +77,12 @@ final class ErasedIds {
         return HexFormat.of().formatHex(secret);
     }
 
-    static boolean revealsDonor(String id) {
+    public static boolean revealsDonor(String id) {
         return PLAIN.matcher(id).matches();
     }
 
     /// The id after an erasure; empty if it stays.
-    Optional<String> replacement(String id) {
+    public Optional<String> replacement(String id) {
         Matcher plain = PLAIN.matcher(id);
         return plain.matches()
                 ? Optional.of(plain.group("source") + hash(plain.group("stem")) + plain.group("number"))
@@ -104,7 +104,7 @@ final class ErasedIds {
         return sibling.substring(0, length) + replacement.substring(length);
     }
 
-    String hash(String text) {
+    public String hash(String text) {
         String digits = HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
         return MARK + digits.substring(0, DIGITS);
     }

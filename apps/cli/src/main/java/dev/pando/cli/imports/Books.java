@@ -1,0 +1,82 @@
+package dev.pando.cli.imports;
+
+import dev.pando.cli.UsageException;
+import dev.pando.cli.ledger.OpenLedger;
+import dev.pando.donations.DonationQuery;
+import dev.pando.donations.ImportRecord;
+import dev.pando.donations.LedgerException;
+import dev.pando.donations.LedgerExport;
+import dev.pando.donations.PeriodTotals;
+import dev.pando.donations.TotalsQuery;
+import dev.pando.donations.Undoing;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/// The books of a ledger, reached directly or through a running service.
+interface Books extends AutoCloseable {
+
+    PeriodTotals totals(TotalsQuery query) throws InterruptedException;
+
+    /// Writes a [LedgerExport] into an existing, empty file.
+    void export(DonationQuery query, Path file) throws IOException, InterruptedException;
+
+    /// The newest first.
+    List<ImportRecord> imports() throws InterruptedException;
+
+    /// @throws UsageException if there is no such import, or if it has refunds and `withRefunds` is false
+    ImportRecord undo(long number, boolean withRefunds) throws InterruptedException;
+
+    @Override
+    void close();
+
+    static UsageException noImport(long number) {
+        return new UsageException("the ledger has no import " + number + ". pando imports lists them");
+    }
+
+    static UsageException refunded(long number) {
+        return new UsageException("donations of import " + number + " were refunded since, by hand or by another"
+                + " import. Undo that import first, or pass --with-refunds to remove these refunds too");
+    }
+
+    /// Uses the database.
+    record Direct(OpenLedger open) implements Books {
+
+        @Override
+        public PeriodTotals totals(TotalsQuery query) {
+            return open.ledger().totals(query);
+        }
+
+        @Override
+        public void export(DonationQuery query, Path file) throws IOException {
+            try (Writer out = Files.newBufferedWriter(file)) {
+                LedgerExport.write(open.ledger(), query, out);
+            }
+        }
+
+        @Override
+        public List<ImportRecord> imports() {
+            return open.ledger().imports();
+        }
+
+        @Override
+        public ImportRecord undo(long number, boolean withRefunds) throws InterruptedException {
+            try {
+                return switch (open.ledger().undoImport(number, System.getProperty("user.name"), withRefunds)) {
+                    case Undoing.Undone(ImportRecord trace) -> trace;
+                    case Undoing.NoImport() -> throw noImport(number);
+                    case Undoing.Refunded _ -> throw refunded(number);
+                };
+            } catch (LedgerException e) {
+                throw new UsageException(e.getMessage() + ". Run the same command again to resume", e);
+            }
+        }
+
+        @Override
+        public void close() {
+            open.close();
+        }
+    }
+}

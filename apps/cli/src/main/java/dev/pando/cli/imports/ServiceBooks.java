@@ -1,0 +1,132 @@
+package dev.pando.cli.imports;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.pando.cli.UsageException;
+import dev.pando.donations.DonationQuery;
+import dev.pando.donations.GroupTotal;
+import dev.pando.donations.ImportRecord;
+import dev.pando.donations.PeriodTotal;
+import dev.pando.donations.PeriodTotals;
+import dev.pando.donations.TotalsQuery;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.StringJoiner;
+
+/// The books of a ledger, through the HTTP API of a running service.
+record ServiceBooks(ServiceClient client) implements Books {
+
+    private static final int NOT_FOUND = 404;
+
+    @Override
+    public PeriodTotals totals(TotalsQuery query) throws InterruptedException {
+        StringJoiner parameters = parameters(query.filter());
+        add(parameters, "by", Optional.of(query.by().name().toLowerCase(Locale.ROOT)));
+        add(parameters, "zone", Optional.of(query.zone()));
+        JsonNode body = get("/totals?" + parameters, "totals");
+        return new PeriodTotals(
+                body.path("totals").valueStream().map(ServiceBooks::total).toList(),
+                body.path("undated").valueStream().map(ServiceBooks::total).toList());
+    }
+
+    @Override
+    public void export(DonationQuery query, Path file) throws InterruptedException {
+        if (!client.download("/export?" + parameters(query), "text/csv", file)) {
+            throw noService();
+        }
+    }
+
+    @Override
+    public List<ImportRecord> imports() throws InterruptedException {
+        List<ImportRecord> imports = new ArrayList<>();
+        for (String after = ""; ; ) {
+            JsonNode page = get("/imports?limit=" + DonationQuery.LIMIT_MAX + after, "imports");
+            page.path("imports").forEach(one -> imports.add(record(one)));
+            if (!page.hasNonNull("next")) {
+                return imports;
+            }
+            after = "&after=" + page.path("next").asLong();
+        }
+    }
+
+    @Override
+    public ImportRecord undo(long number, boolean withRefunds) throws InterruptedException {
+        JsonNode answer = client.post("/imports/" + number + "/undo?with-refunds=" + withRefunds);
+        if (answer.has("state")) {
+            return record(answer);
+        }
+        throw answer.path("status").asInt() == NOT_FOUND
+                ? Books.noImport(number)
+                : answer.path("field").asText().equals("with-refunds") ? Books.refunded(number) : noService();
+    }
+
+    /// @param list the array that the answer of a donation service has
+    private JsonNode get(String path, String list) throws InterruptedException {
+        return client.get(path).filter(body -> body.path(list).isArray()).orElseThrow(ServiceBooks::noService);
+    }
+
+    private static UsageException noService() {
+        return new UsageException("--service: this is no donation service of this release. Pass another URL");
+    }
+
+    private static StringJoiner parameters(DonationQuery query) {
+        var all = new StringJoiner("&");
+        add(all, "source", query.source());
+        add(all, "region", query.region());
+        add(all, "currency", query.currency());
+        add(all, "from", query.from());
+        add(all, "until", query.until());
+        return all;
+    }
+
+    private static void add(StringJoiner all, String name, Optional<?> value) {
+        value.map(given -> URLEncoder.encode(given.toString(), StandardCharsets.UTF_8))
+                .ifPresent(text -> all.add(name + "=" + text.replace("+", "%20")));
+    }
+
+    private static PeriodTotal total(JsonNode json) {
+        String currency = json.path("currency").asText();
+        return new PeriodTotal(
+                Optional.ofNullable(json.path("period").textValue()),
+                new GroupTotal(
+                        currency,
+                        json.path("region").asText(),
+                        json.path("source").asText(),
+                        json.path("donations").asLong(),
+                        Figures.money(currency, json.path("amount")),
+                        Figures.money(currency, json.path("zakat")),
+                        Figures.money(currency, json.path("refunded"))),
+                json.path("refunds").asLong(),
+                Figures.money(currency, json.path("refundedZakat")));
+    }
+
+    private static ImportRecord record(JsonNode json) {
+        return new ImportRecord(
+                json.path("number").asLong(),
+                json.path("files").valueStream().map(JsonNode::asText).toList(),
+                json.path("source").asText(),
+                json.path("author").asText(),
+                Instant.parse(json.path("time").asText()),
+                ImportRecord.State.valueOf(json.path("state").asText().toUpperCase(Locale.ROOT)),
+                Figures.tally(json.path("donations")),
+                Figures.tally(json.path("refunds")),
+                json.path("rejected").asLong(),
+                Optional.ofNullable(json.get("undo"))
+                        .map(undo -> new ImportRecord.Undo(
+                                undo.path("author").asText(),
+                                Instant.parse(undo.path("time").asText()),
+                                Figures.tally(undo.path("donations")),
+                                Figures.tally(undo.path("refunds")),
+                                undo.path("kept").asLong())));
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

@@ -1,0 +1,79 @@
+package dev.pando.cli.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.observer.http.Tokens;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A treasurer imports, sums, exports and undoes, with the same results on a ledger and through a service.
+class BooksCommandsTest {
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void onALedger() throws IOException {
+        List<Object> ledger = List.of("--ledger", folder.resolve("ledger"));
+        keepBooks(ledger, ledger);
+    }
+
+    @Test
+    void throughAService() throws IOException {
+        try (RunningService service = new RunningService(Tokens.none())) {
+            keepBooks(List.of("--to", service.url()), List.of("--service", service.url()));
+        }
+    }
+
+    private static Outcome run(List<Object> place, Object... arguments) {
+        return Outcome.of(Stream.concat(Stream.of(arguments), place.stream()).toArray());
+    }
+
+    private void keepBooks(List<Object> to, List<Object> books) throws IOException {
+        String header = "donor,amount,currency,region,time\n";
+        Path gifts = Files.writeString(
+                folder.resolve("gifts.csv"),
+                header
+                        + "Ada,20.00,EUR,x,2025-01-31T18:20:00Z\n"
+                        + "Ben,50.00,EUR,x,2025-01-31T18:10:00Z\n"
+                        + "Cy,4.00,EUR,x,\n");
+        Path refunds = Files.writeString(
+                folder.resolve("refunds.csv"), header + "Ada,-20.00,EUR,x,2025-03-01\nRent,-9.00,EUR,x,2025-03-01\n");
+        assertThat(run(to, "import", gifts, "--time-column", "time").out()).contains("This is import 1");
+        Outcome refunded = run(to, "import", refunds, "--time-column", "time");
+        assertThat(refunded.out())
+                .contains("1 refund new in the ledger", "1 refund not recorded (no donation fits): EUR 9.00");
+        assertThat(refunded.err()).contains(refunds + ":3: a refund of EUR 9.00 is not recorded");
+
+        Outcome asked = run(to, "import", gifts, "--time-column", "time", "--region", "y");
+        assertThat(asked.exit()).isEqualTo(2);
+        assertThat(asked.err()).contains(gifts + ":2", "undo import 1", "pando import --overlap same ");
+
+        assertThat(run(books, "totals", "--by", "month", "--zone", "Asia/Kathmandu")
+                        .out()
+                        .lines()
+                        .skip(2)
+                        .map(line -> line.replaceAll(" +", " ")))
+                .containsExactly(
+                        "2025-01 EUR 1 50.00 0.00 50.00 1.25 0.00 1.25",
+                        "2025-02 EUR 1 20.00 0.00 20.00 0.50 0.00 0.50",
+                        "2025-03 EUR 0 0.00 20.00 -20.00 0.00 0.50 -0.50",
+                        "total EUR 2 70.00 20.00 50.00 1.75 0.50 1.25",
+                        "no time EUR 1 4.00 0.00 4.00 0.10 0.00 0.10");
+        assertThat(run(books, "totals", "--json").json().get("net")).isEqualTo(Map.of("EUR", "54.00"));
+        assertThat(run(books, "export", folder.resolve("all.csv")).out()).startsWith("3 donations and 1 refund in ");
+
+        assertThat(run(books, "undo", 1).err()).contains("--with-refunds");
+        assertThat(run(books, "undo", 9).err()).contains("the ledger has no import 9");
+        assertThat(run(books, "undo", 1, "--with-refunds").out())
+                .contains("removed 3 donations: EUR 74.00; 1 refund: EUR 20.00");
+        assertThat(run(books, "imports").out()).startsWith("2 imports").contains("gifts.csv", "undone by");
+        assertThat(run(books, "totals").out()).startsWith("0 donations");
+    }
+}

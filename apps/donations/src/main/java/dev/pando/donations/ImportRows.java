@@ -1,0 +1,92 @@
+package dev.pando.donations;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.PreparedBatch;
+
+/// The table `import_row`, for the rows of one other table. It says which imports have a row in their files. A
+/// transaction that changes it holds the [LedgerLock].
+enum ImportRows {
+    DONATION,
+    REFUND;
+
+    /// Rows of one transaction. On SQLite every other writer waits for it.
+    static final int BATCH_ROWS = 1_000;
+
+    /// @param line 0 if the import has found the row in the ledger
+    record Claim(String id, long importNumber, int file, long line) {}
+
+    void insert(Handle handle, List<Claim> claims) {
+        try (PreparedBatch insert = handle.prepareBatch(
+                "insert into import_row (id, kind, import_nr, file_nr, line) values (?, ?, ?, ?, ?)")) {
+            claims.forEach(claim -> insert.add(claim.id(), name(), claim.importNumber(), claim.file(), claim.line()));
+            insert.execute();
+        }
+    }
+
+    /// The claims of all imports on some rows.
+    List<Claim> of(Handle handle, Collection<String> ids) {
+        return ids.isEmpty()
+                ? List.of()
+                : handle.createQuery("select * from import_row where id in (<ids>) and kind = :kind")
+                        .bindList("ids", List.copyOf(ids))
+                        .bind("kind", name())
+                        .map((row, _) -> claim(row))
+                        .list();
+    }
+
+    private static Claim claim(ResultSet row) throws SQLException {
+        return new Claim(row.getString("id"), row.getLong("import_nr"), row.getInt("file_nr"), row.getLong("line"));
+    }
+
+    /// The next ids that an import claims, in the database's order.
+    List<String> next(Handle handle, long importNumber, String after) {
+        return handle.select(
+                        "select id from import_row where id > ? and kind = ? and import_nr = ? order by id limit ?",
+                        after,
+                        name(),
+                        importNumber,
+                        BATCH_ROWS)
+                .mapTo(String.class)
+                .list();
+    }
+
+    /// The lines of a file from which an import has recorded rows.
+    BitSet lines(Handle handle, long importNumber, int file) {
+        var lines = new BitSet();
+        handle.select(
+                        "select line from import_row where kind = ? and import_nr = ? and file_nr = ?",
+                        name(),
+                        importNumber,
+                        file)
+                .setFetchSize(Ledger.FETCH_ROWS)
+                .mapTo(Integer.class)
+                .forEach(lines::set);
+        return lines;
+    }
+
+    static Set<String> importedRefunds(Handle handle) {
+        return new HashSet<>(handle.createQuery("""
+            select id from adjustment a
+            where exists (select 1 from import_row r where r.id = a.id and r.kind = 'REFUND')
+            """).mapTo(String.class).list());
+    }
+
+    void release(Handle handle, long importNumber, Collection<String> ids) {
+        delete(handle, "import_nr = " + importNumber, ids);
+    }
+
+    void releaseAll(Handle handle, Collection<String> ids) {
+        delete(handle, "true", ids);
+    }
+
+    private void delete(Handle handle, String condition, Collection<String> ids) {
+        LedgerRows.delete(handle, "import_row", "kind = '" + name() + "' and " + condition + " and id", ids);
+    }
+}

@@ -1,0 +1,73 @@
+package dev.pando.donations.internal.imports;
+
+import dev.pando.donations.Donation;
+import dev.pando.donations.Donor;
+import dev.pando.donations.files.DonationFile;
+import dev.pando.donations.files.FileRow;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.joda.money.Money;
+
+/// The cells of an export. The reader of files tidies text and knows no zakat, so an import takes from the cells
+/// what it needs to restore the same books.
+public final class ExportCells {
+
+    /// Release 0.2 wrote the first eight.
+    public static final List<String> COLUMNS =
+            List.of("id", "donor", "amount", "currency", "region", "time", "zakat", "source", "refund_of", "reason");
+
+    private static final String HEADER_START = String.join(",", COLUMNS.subList(0, COLUMNS.indexOf("source") + 1));
+
+    /// A spreadsheet would run such a text as a formula. Leading apostrophes match too, so that escaping is
+    /// reversible.
+    private static final Pattern FORMULA = Pattern.compile("(?s)'*[=+@\t\r-].*");
+
+    private static final Pattern AMOUNT = Pattern.compile("[0-9]{1,15}(\\.[0-9]{1,4})?");
+
+    private ExportCells() {}
+
+    public static String escaped(String text) {
+        return FORMULA.matcher(text).matches() ? "'" + text : text;
+    }
+
+    /// The text that was exported; empty if the file is no export, or the cell is blank.
+    static Optional<String> text(DonationFile file, FileRow row, String column) {
+        int index = COLUMNS.indexOf(column);
+        if (index >= row.cells().size() || !file.header().orElse("").startsWith(HEADER_START)) {
+            return Optional.empty();
+        }
+        String cell = row.cells().get(index);
+        boolean isEscaped = cell.startsWith("'") && FORMULA.matcher(cell).matches();
+        return Optional.of(isEscaped ? cell.substring(1) : cell).filter(text -> !text.isBlank());
+    }
+
+    /// The exported text if the reader has only tidied it; otherwise an option has replaced it, and that holds.
+    static String exact(DonationFile file, FileRow row, String column, String read) {
+        return text(file, row, column)
+                .filter(cell -> tidied(cell).equals(tidied(read)))
+                .orElse(read);
+    }
+
+    private static String tidied(String text) {
+        return GiftIds.normalised(text).replaceAll("['\"= ]", "");
+    }
+
+    static Donation exact(DonationFile file, FileRow row, Donation read) {
+        return new Donation(
+                read.id(),
+                new Donor(exact(file, row, "donor", read.donor().name())),
+                read.amount(),
+                exact(file, row, "region", read.region()),
+                read.time());
+    }
+
+    static Optional<Money> zakat(DonationFile file, FileRow row, Money amount) {
+        return text(file, row, "zakat")
+                .filter(cell -> AMOUNT.matcher(cell).matches())
+                .map(BigDecimal::new)
+                .filter(zakat -> zakat.scale() <= amount.getScale())
+                .map(amount::withAmount);
+    }
+}

@@ -1,0 +1,137 @@
+package dev.pando.donations.internal.imports;
+
+import dev.pando.donations.Donation;
+import dev.pando.donations.Entry;
+import dev.pando.donations.FileImport.Overlap;
+import dev.pando.donations.ImportResult;
+import dev.pando.donations.ImportResult.Question;
+import dev.pando.donations.files.FileItem.Donated;
+import dev.pando.donations.internal.imports.Match.Verdict;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/// Decides for each donation and refund of some files what an import does with it.
+///
+/// **Problem.** Files overlap, are saved again, and are imported again with corrected options. Most rows have no
+/// id, and equal rows can be different donations.
+///
+/// **Approach.** A row with an id is looked up ([IdMatcher]). Rows without one are counted by the hash of their
+/// content ([ContentMatcher]). A row that seems new then gets two more checks: whether an earlier import has
+/// recorded the same line of the same file ([History]), and whether the ledger has a donation that other options
+/// would explain ([LookAlikes]). An ambiguity becomes a question ([Doubts]). The plan stores no verdicts:
+/// [#matches] reads the files again and comes to the same ones, so memory holds only hashes and refunds.
+///
+/// **Invariant.** Each donation of the files has exactly one verdict, and each refund is new, known or unmatched.
+public final class ImportPlan {
+
+    /// Rows whose ids one statement looks up.
+    static final int LOOKUP_ROWS = 250;
+
+    private final ImportFiles files;
+    private final LedgerView ledger;
+    private final History history;
+    private final ContentMatcher content;
+    private final Doubts doubts;
+    private final Outcome expected = new Outcome();
+    private final RefundPlan refunds;
+
+    /// Reads the ledger and the files.
+    public ImportPlan(ImportFiles files, LedgerView ledger) {
+        this.files = files;
+        this.ledger = ledger;
+        this.history = new History(files, ledger);
+        this.content = new ContentMatcher(files);
+        this.doubts = new Doubts(files, history);
+        try (Stream<Entry> recorded = ledger.entries(files.source())) {
+            content.read(recorded, history::erasedIds);
+        }
+        var matcher = new RefundMatcher(files, ledger, history);
+        try (Stream<Match> matches = matches()) {
+            matches.forEach(match -> {
+                expected.add(match.verdict(), match.amount());
+                doubts.add(match);
+                matcher.see(match);
+            });
+        }
+        this.refunds = matcher.plan(new IdMatcher(files, history.erasedIds()), this::refundable);
+    }
+
+    /// A new donation has the donor of its file here, like its refund, even if it is recorded as erased.
+    private Stream<Donation> refundable() {
+        Stream<Donation> missing = matches()
+                .filter(match -> match.verdict().isNew())
+                .map(match -> GiftIds.donation(
+                        match.donated().gift(),
+                        match.entry().orElseThrow().donation().id()));
+        return Stream.concat(missing, ledger.entries(files.source()).map(Entry::donation));
+    }
+
+    /// All donations of the files, in their order. Close the stream.
+    public Stream<Match> matches() {
+        ContentMatcher.Pass pass = content.pass();
+        var ids = new IdMatcher(files, history.erasedIds());
+        return files.files().stream()
+                .flatMap(file -> file.donations()
+                        .gather(Gatherers.windowFixed(LOOKUP_ROWS))
+                        .flatMap(rows -> matches(file, rows, pass, ids).stream()));
+    }
+
+    private List<Match> matches(ImportFile file, List<Donated> rows, ContentMatcher.Pass pass, IdMatcher ids) {
+        Map<String, Entry> recorded = ledger.find(rows.stream()
+                .filter(row -> row.gift().id().isPresent())
+                .map(row -> ids.entry(file, row))
+                .flatMap(
+                        entry -> ids.candidates(entry.source(), entry.donation().id()).stream())
+                .toList());
+        return rows.stream()
+                .map(row -> row.gift().id().isPresent() ? ids.next(file, row, recorded) : pass.next(file, row))
+                .map(match -> match.verdict().isNew() ? checked(match, pass) : match)
+                .toList();
+    }
+
+    private Match checked(Match match, ContentMatcher.Pass pass) {
+        boolean isAlike = pass.isAlike(match) || (files.overlap() != Overlap.OTHER && history.wasRecorded(match));
+        return isAlike ? match.as(Verdict.ALIKE) : history.keepErased(match);
+    }
+
+    /// The ids of the recorded donations that rows without an id were paired with. Close the stream.
+    public Stream<String> pairedIds() {
+        return expected.known.count() == 0 ? Stream.empty() : content.pairedIds(ledger.entries(files.source()));
+    }
+
+    public ContentMatcher content() {
+        return content;
+    }
+
+    public RefundPlan refunds() {
+        return refunds;
+    }
+
+    /// The result if the ledger does not change meanwhile.
+    public ImportResult expected() {
+        return result(OptionalLong.empty(), expected);
+    }
+
+    public ImportResult result(OptionalLong number, Outcome donations) {
+        var recorded = new Counter();
+        refunds.missing.forEach(refund -> recorded.add(refund.adjustment().amount()));
+        Optional<Question> question = doubts.question(refunds);
+        return new ImportResult(
+                number,
+                donations.recorded.tally(),
+                donations.known.tally(),
+                donations.different.tally(),
+                recorded.tally(),
+                refunds.known.tally(),
+                refunds.unmatched.tally(),
+                question.isPresent()
+                        ? List.of()
+                        : Stream.concat(doubts.notes().stream(), refunds.notes.first().stream())
+                                .toList(),
+                question);
+    }
+}

@@ -1,0 +1,97 @@
+package dev.pando.donations.service;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.pando.donations.ImportRecord;
+import dev.pando.donations.Ledger;
+import dev.pando.donations.Undoing;
+import io.helidon.webserver.http.ServerRequest;
+import java.util.List;
+import java.util.Locale;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Lists the imports of the ledger, and undoes one.
+final class HistoryApi {
+
+    private static final Logger audit = LoggerFactory.getLogger("dev.pando.donations.audit");
+
+    private static final String WITH_REFUNDS = "with-refunds";
+    private static final String NUMBER = "[0-9]{1,18}";
+
+    private final Ledger ledger;
+
+    HistoryApi(Ledger ledger) {
+        this.ledger = ledger;
+    }
+
+    List<Operation> operations() {
+        return List.of(
+                Operation.get("/imports", Role.ADMIN, this::list),
+                Operation.post("/imports/{number}/undo", Role.ADMIN, 0, this::undo));
+    }
+
+    private Reply list(ServerRequest request) {
+        Parameters given = Parameters.of(request, "limit", "after");
+        int limit = Filters.limit(given);
+        if (!given.text("after").orElse("0").matches(NUMBER)) {
+            throw Problem.field("after", "is not the value of next in an earlier answer");
+        }
+        long after = given.text("after").map(Long::parseLong).orElse(Long.MAX_VALUE);
+        List<ImportRecord> rest =
+                ledger.imports().stream().filter(one -> one.number() < after).toList();
+        ObjectNode body = Reply.object();
+        ArrayNode imports = body.putArray("imports");
+        rest.stream().limit(limit).forEach(one -> imports.add(json(one)));
+        if (rest.size() > limit) {
+            body.put("next", String.valueOf(rest.get(limit - 1).number()));
+        }
+        return Reply.ok(body);
+    }
+
+    private Reply undo(ServerRequest request) throws InterruptedException {
+        String withRefunds =
+                Parameters.of(request, WITH_REFUNDS).text(WITH_REFUNDS).orElse("false");
+        if (!withRefunds.matches("true|false")) {
+            throw Problem.field(WITH_REFUNDS, "is neither true nor false");
+        }
+        String number = Parameters.path(request, "number");
+        String author = Gate.author();
+        Undoing result = number.matches(NUMBER)
+                ? ledger.undoImport(Long.parseLong(number), author, withRefunds.equals("true"))
+                : new Undoing.NoImport();
+        return switch (result) {
+            case Undoing.Undone(ImportRecord trace) -> {
+                audit.info("{} undid import {}", author, trace.number());
+                yield Reply.ok(json(trace));
+            }
+            case Undoing.NoImport() -> throw Problem.of(Problem.NOT_FOUND, "the ledger has no import with this number");
+            case Undoing.Refunded(long refunds) ->
+                throw Problem.unconfirmed(
+                        WITH_REFUNDS,
+                        "donations of this import have " + refunds + (refunds == 1 ? " refund" : " refunds")
+                                + " from elsewhere, which the undo would remove too");
+        };
+    }
+
+    private static ObjectNode json(ImportRecord one) {
+        ObjectNode json = Reply.object().put("number", one.number());
+        one.files().forEach(json.putArray("files")::add);
+        json.put("source", one.source())
+                .put("author", one.author())
+                .put("time", one.time().toString())
+                .put("state", one.state().name().toLowerCase(Locale.ROOT))
+                .put("rejected", one.rejected());
+        json.set("donations", LedgerApi.json(one.donations()));
+        json.set("refunds", LedgerApi.json(one.refunds()));
+        one.undo().ifPresent(undo -> {
+            ObjectNode trace = json.putObject("undo")
+                    .put("author", undo.author())
+                    .put("time", undo.time().toString())
+                    .put("kept", undo.kept());
+            trace.set("donations", LedgerApi.json(undo.donations()));
+            trace.set("refunds", LedgerApi.json(undo.refunds()));
+        });
+        return json;
+    }
+}

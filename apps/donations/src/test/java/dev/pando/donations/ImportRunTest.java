@@ -1,0 +1,241 @@
+package dev.pando.donations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.donations.FileImport.Overlap;
+import dev.pando.donations.ImportResult.Question;
+import dev.pando.donations.files.Accounts.Tally;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import org.joda.money.Money;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// No row is recorded twice, and none is dropped silently.
+class ImportRunTest {
+
+    private static final String UNDATED = "currency=EUR region=x";
+    private static final String DATED = UNDATED + " time-column=date";
+    private static final String HEADER = "donor,amount,date\n";
+    private static final String JANUARY = "Ada,10.00,2025-01-15\nBen,25.00,2025-01-20\n";
+    private static final String FEBRUARY = "Ada,10.00,2025-02-15\nCy,40.00,2025-02-21\n";
+    private static final String MARCH = "Ada,10.00,2025-03-15\n";
+    private static final String IDS_2024 = "no,donor,amount\n1,Ada,10.00\n2,Ben,20.00\n";
+    private static final String IDS_2025 = "no,donor,amount\n1,Cy,30.00\n2,Di,40.00\n3,Ed,5.00\n";
+
+    private Books books;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        books = new Books(LedgerPlace.sqlite(), folder);
+    }
+
+    @AfterEach
+    void end() throws SQLException {
+        books.close();
+    }
+
+    /// Checks that the import asks and records nothing, and then gives the most likely answer.
+    private Question answering(String options, String... files) throws Exception {
+        String before = books.totals();
+        Question question = books.importing(options, files).question().orElseThrow();
+        assertThat(books.totals()).isEqualTo(before);
+        Overlap answer = question.answers().getFirst().overlap();
+        assertThat(books.importing(options + " overlap=" + answer, files).question())
+                .isEmpty();
+        return question;
+    }
+
+    @Test
+    void theSameFileWithAnyOtherOptionIsNotRecordedTwice() throws Exception {
+        String file = "donor,amount,date,no,name\nAda,10.00,2025-01-15,1,A\nAda,10.00,2025-02-15,2,A\n";
+        books.importing(UNDATED, file);
+
+        for (String options : List.of(
+                DATED,
+                "currency=EUR region=y",
+                "currency=USD region=x",
+                UNDATED + " id=no",
+                UNDATED + " donor=name",
+                UNDATED + " source=bank")) {
+            assertThat(answering(options, file).text()).as(options).contains("undo import 1", "1.csv:2");
+        }
+
+        assertThat(books.totals()).isEqualTo("2: EUR 20.00");
+        assertThat(books.ledger.imports()).hasSize(1);
+    }
+
+    @Test
+    void aFileThatReleaseTwoImportedIsRecognizedWithAForgottenTimeColumn() throws Exception {
+        books.importing(UNDATED, HEADER + JANUARY);
+        for (String table : List.of("ledger_import", "import_file", "import_sum", "import_row")) {
+            books.execute("delete from " + table);
+        }
+
+        answering(DATED, HEADER + JANUARY + FEBRUARY);
+
+        assertThat(books.totals()).isEqualTo("4: EUR 85.00");
+        books.undo(1);
+        assertThat(books.totals()).isEqualTo("2: EUR 35.00");
+    }
+
+    @Test
+    void overlappingFilesInOneImportCountTheirCommonRowsOnce() throws Exception {
+        String refund = "Cy,-4.00,2025-02-22\n";
+
+        Question question = answering(DATED, HEADER + JANUARY + FEBRUARY + refund, HEADER + FEBRUARY + refund + MARCH);
+
+        assertThat(question.places()).containsExactly("2.csv:2", "2.csv:3", "2.csv:4");
+        assertThat(books.totals()).isEqualTo("5: EUR 95.00 - 4.00");
+    }
+
+    @Test
+    void equalRowsWithoutTimesInTwoFilesAreMonthlyGifts() throws Exception {
+        books.importing(UNDATED, HEADER + JANUARY, HEADER + FEBRUARY);
+
+        assertThat(books.totals()).isEqualTo("4: EUR 85.00");
+    }
+
+    @Test
+    void aCorrectedRejectThatEqualsARecordedRowIsAFurtherDonation() throws Exception {
+        books.importing(DATED, HEADER + "Ada,10.00,2025-01-15\nAda,1O.00,2025-01-15\n");
+        String corrected = "donor,amount,date,rejected\nAda,10.00,2025-01-15,amount is not a number\n";
+
+        answering(DATED, corrected);
+        assertThat(books.importing(DATED, corrected).question()).isEmpty();
+
+        assertThat(books.totals()).isEqualTo("2: EUR 20.00");
+    }
+
+    @Test
+    void aCorrectedRejectWithoutItsReasonIsAQuestion() throws Exception {
+        books.importing(DATED, HEADER + JANUARY + "Ada,1O.00,2025-01-15\n");
+
+        answering(DATED, HEADER + "Ada,10.00,2025-01-15\n");
+
+        assertThat(books.totals()).isEqualTo("3: EUR 45.00");
+    }
+
+    @Test
+    void idsMayRestartUnderAnotherSource() throws Exception {
+        books.importing(UNDATED + " id=no source=y24", IDS_2024);
+        books.importing(UNDATED + " id=no source=y25", IDS_2025);
+        assertThat(books.totals()).isEqualTo("5: EUR 105.00");
+
+        books.undo(1);
+
+        assertThat(books.importing(UNDATED + " id=no source=y25", IDS_2025)
+                        .known()
+                        .count())
+                .isEqualTo(3);
+        assertThat(books.entries())
+                .map(entry -> entry.donation().id())
+                .containsExactlyInAnyOrder("y25:1", "y25:2", "3");
+    }
+
+    @Test
+    void idsThatRestartUnderTheSameSourceAreAQuestionThatNamesTheLines() throws Exception {
+        books.importing(UNDATED + " id=no", IDS_2024);
+
+        assertThat(answering(UNDATED + " id=no", IDS_2025).places()).containsExactly("1.csv:2", "1.csv:3");
+
+        assertThat(books.totals()).isEqualTo("5: EUR 105.00");
+    }
+
+    @Test
+    void aRefundGoesToAnEarlierDonationOfItsDonorAndOtherwiseIsReported() throws Exception {
+        String file = HEADER + "Ada,-20.00,2025-03-01\nAda,50.00,2025-01-01\nAda,20.00,2025-04-01\n"
+                + "Ada,20.00,2025-02-01\nRent,-900.00,2025-02-02\n";
+
+        ImportResult result = books.importing(DATED, file);
+
+        assertThat(books.refunds())
+                .map(refund -> refund.entry().donation().time() + " " + refund.time())
+                .containsExactly("2025-02-01T00:00:00Z 2025-03-01T00:00:00Z");
+        assertThat(result.notes()).singleElement().asString().startsWith("1.csv:6: a refund of EUR 900.00 is not");
+    }
+
+    @Test
+    void aRefundThatWasEnteredByHandIsNotRecordedAgainFromAFile() throws Exception {
+        books.importing(UNDATED, HEADER + JANUARY);
+        String ben = books.ledger
+                .search(DonationQuery.all(), "Ben")
+                .entries()
+                .getFirst()
+                .donation()
+                .id();
+        books.ledger.adjust(new Adjustment("by-hand", ben, Money.parse("EUR 5.00"), "asked for it"));
+
+        books.importing(UNDATED, HEADER + "Ben,-5.00,2025-02-01\n");
+
+        assertThat(books.totals()).isEqualTo("2: EUR 35.00 - 5.00");
+    }
+
+    @Test
+    void aLaterDownloadWithAHigherRefundedAmountRecordsTheDifference() throws Exception {
+        String options = UNDATED + " id=no refunded-column=back";
+        for (String back : List.of("10.00", "25.00", "25.00", "10.00")) {
+            books.importing(options, "no,donor,amount,back\nch_1,Ada,30.00," + back + "\n");
+        }
+
+        assertThat(books.refunds())
+                .map(refund -> refund.adjustment().amount().toString())
+                .containsExactly("EUR 10.00", "EUR 15.00");
+    }
+
+    /// [Books#importing] checks that each result adds up to its files.
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void afterAnyOverlappingImportsAndUndosTheLedgerHasWhatTheRemainingFilesHave(long seed) throws Exception {
+        var random = new Random(seed);
+        List<List<String>> days = new ArrayList<>();
+        for (int day = 10; day < 20; day++) {
+            List<String> rows = new ArrayList<>();
+            for (int i = random.nextInt(5); i >= 0; i--) {
+                String donor = "D" + random.nextInt(3);
+                rows.add(donor + "," + (1 + random.nextInt(2)) + "0.00,2025-01-" + day + "\n");
+            }
+            days.add(rows);
+        }
+        List<List<Integer>> live = new ArrayList<>();
+        for (int step = 0; step < 12; step++) {
+            if (!live.isEmpty() && random.nextInt(3) == 0) {
+                int number = live.get(random.nextInt(live.size())).getFirst();
+                books.undo(number);
+                live.removeIf(one -> one.getFirst() == number);
+            } else {
+                int from = random.nextInt(days.size());
+                int until = from + 1 + random.nextInt(days.size() - from);
+                List<String> rows = new ArrayList<>();
+                days.subList(from, until).forEach(rows::addAll);
+                Collections.shuffle(rows, random);
+                ImportResult result = books.importing(DATED + " overlap=SAME", HEADER + String.join("", rows));
+                live.add(List.of((int) result.number().orElseThrow(), from, until));
+            }
+            long expected = 0;
+            for (int day = 0; day < days.size(); day++) {
+                int one = day;
+                expected += live.stream().anyMatch(file -> file.get(1) <= one && one < file.get(2))
+                        ? days.get(day).size()
+                        : 0;
+            }
+            assertThat(books.entries()).hasSize((int) expected);
+            assertThat(books.ledger.imports().stream()
+                            .mapToLong(listed -> listed.donations().count()
+                                    - listed.undo()
+                                            .map(ImportRecord.Undo::donations)
+                                            .map(Tally::count)
+                                            .orElse(0L))
+                            .sum())
+                    .isEqualTo(expected);
+        }
+    }
+}
