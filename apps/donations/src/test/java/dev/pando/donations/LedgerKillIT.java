@@ -8,11 +8,12 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// A ledger whose process is killed while it records donations and compacts its file.
+/// A ledger whose process is killed while it records donations, and while H2 compacts its file.
 final class LedgerKillIT {
 
     private static final int KILLS = 2;
@@ -38,9 +39,13 @@ final class LedgerKillIT {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void noConfirmedDonationIsLost() throws Exception {
+    void noConfirmedDonationIsLost(boolean onH2) throws Exception {
+        if (onH2) {
+            H2LedgerServer.at(folder).close();
+        }
         Set<String> confirmed = new LinkedHashSet<>();
         for (int kill = 0; kill < KILLS; kill++) {
             recordAndKill("run" + kill, confirmed);
@@ -58,6 +63,8 @@ final class LedgerKillIT {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx128m",
                         "-XX:TieredStopAtLevel=1",
+                        "--enable-native-access=ALL-UNNAMED",
+                        "-Dorg.sqlite.tmpdir=" + folder,
                         "-cp",
                         System.getProperty("java.class.path"),
                         Recorder.class.getName(),

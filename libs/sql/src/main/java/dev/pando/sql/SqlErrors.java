@@ -27,27 +27,31 @@ public final class SqlErrors {
     /// The error's SQLState, or empty text if it has none. SQLite's driver sets none, so its result codes are
     /// translated: a duplicate key is `23505`, as in the other databases.
     public static String state(SQLException error) {
-        return error instanceof SQLiteException sqlite
-                ? state(sqlite)
+        return error.getClass().getName().equals("org.sqlite.SQLiteException")
+                ? SqliteStates.of(error)
                 : Objects.requireNonNullElse(error.getSQLState(), "");
     }
 
-    private static String state(SQLiteException error) {
-        return switch (error.getResultCode()) {
-            case SQLITE_CONSTRAINT_PRIMARYKEY, SQLITE_CONSTRAINT_UNIQUE, SQLITE_CONSTRAINT_ROWID -> "23505";
-            // The error code is the primary result code, without the detail.
-            default ->
-                switch (SQLiteErrorCode.getErrorCode(error.getErrorCode())) {
-                    case SQLITE_CONSTRAINT -> "23000";
-                    case SQLITE_MISMATCH -> "22000";
-                    case SQLITE_TOOBIG -> "54000";
-                    case SQLITE_BUSY, SQLITE_LOCKED -> "40001";
-                    case SQLITE_ERROR -> "42000";
-                    case SQLITE_READONLY -> "25006";
-                    case SQLITE_NOTADB -> "3D000";
-                    case SQLITE_FULL -> "53100";
-                    default -> "58000";
-                };
-        };
+    /// A class of its own, so that an application on PostgreSQL can exclude SQLite's driver.
+    private static final class SqliteStates {
+
+        static String of(SQLException error) {
+            return switch (((SQLiteException) error).getResultCode()) {
+                case SQLITE_CONSTRAINT_PRIMARYKEY, SQLITE_CONSTRAINT_UNIQUE, SQLITE_CONSTRAINT_ROWID -> "23505";
+                // The error code is the primary result code, without the detail.
+                default ->
+                    switch (SQLiteErrorCode.getErrorCode(error.getErrorCode())) {
+                        case SQLITE_CONSTRAINT -> "23000";
+                        case SQLITE_MISMATCH -> "22000";
+                        case SQLITE_TOOBIG -> "54000";
+                        case SQLITE_BUSY, SQLITE_LOCKED -> "40001";
+                        case SQLITE_ERROR -> "42000";
+                        case SQLITE_READONLY -> "25006";
+                        case SQLITE_NOTADB -> "3D000";
+                        case SQLITE_FULL -> "53100";
+                        default -> "58000";
+                    };
+            };
+        }
     }
 }

@@ -2,19 +2,43 @@ package dev.pando.donations.service;
 
 import dev.pando.donations.Ledger;
 import dev.pando.observer.http.ReadinessCheck;
+import java.util.Locale;
 import java.util.Optional;
 
 /// Holds while the node can write to the ledger.
 public record LedgerCheck(Ledger ledger) implements ReadinessCheck {
+
+    private static final String CHECK_SERVER = "Check its server and the network to it";
 
     @Override
     public Optional<String> problem() {
         if (!ledger.isCutOff()) {
             return Optional.empty();
         }
-        String cause = ledger.outageCause()
-                .map(message -> "the database is unavailable for writes (" + message + ")")
-                .orElse("the database does not answer");
-        return Optional.of(cause + ". Check its server and the network to it; nodes recover without a restart");
+        String problem = ledger.outageCause()
+                .map(message -> "the database is unavailable for writes (" + message + "). " + remedy(message))
+                .orElse("the database does not answer. " + CHECK_SERVER);
+        return Optional.of(problem + "; nodes recover without a restart");
+    }
+
+    /// The advice for a message of PostgreSQL, SQLite or H2.
+    static String remedy(String cause) {
+        String text = cause.toLowerCase(Locale.ROOT);
+        if (text.contains("disk is full") || text.contains("no space left")) {
+            return "Free disk space on the database's machine";
+        }
+        if (text.contains("sqlite_readonly") || text.contains("cannot be locked for writing")) {
+            return "Check the permissions of the ledger's folder and files, and that their disk is writable";
+        }
+        if (text.contains("read-only")) {
+            return "Promote the standby, point the URL at the primary, or turn default_transaction_read_only off";
+        }
+        if (text.contains("another connection has kept")) {
+            return "Resume or end the process that holds the lock";
+        }
+        if (text.contains("was deleted or moved")) {
+            return "Move the file back, or stop the node and restore a backup";
+        }
+        return text.contains("[sqlite_") ? "Check the disk and the files of the ledger's folder" : CHECK_SERVER;
     }
 }

@@ -17,7 +17,7 @@ final class LedgerPlace {
             names = "--ledger",
             paramLabel = "URL",
             description = "The JDBC URL of an empty database of PostgreSQL. Its user's password is taken from "
-                    + PASSWORD + ". Default: an H2 server of the benchmark's own.")
+                    + PASSWORD + ". Default: a SQLite file of the benchmark's own.")
     @Nullable
     String url;
 

@@ -3,12 +3,16 @@ package dev.pando.bench.donations;
 import dev.pando.donations.Donation;
 import dev.pando.donations.LedgerConfig;
 import dev.pando.donations.Zakat;
+import dev.pando.sql.SqliteDatabase;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -66,6 +70,9 @@ final class PlainRecording {
                 PreparedStatement insert = connection.prepareStatement(INSERT)) {
             connection.setAutoCommit(false);
             for (List<Donation> batch = next(); !batch.isEmpty(); batch = next()) {
+                if (ledger.sqliteFile().isPresent()) {
+                    SqliteDatabase.beginWrite(connection, Duration.ofMinutes(1));
+                }
                 for (Donation row : batch) {
                     bind(insert, row);
                     insert.addBatch();
@@ -77,14 +84,18 @@ final class PlainRecording {
         }
     }
 
-    private static void bind(PreparedStatement insert, Donation row) throws SQLException {
+    private void bind(PreparedStatement insert, Donation row) throws SQLException {
         insert.setString(1, row.id());
         insert.setString(2, row.donor().name());
         insert.setBigDecimal(3, row.amount().getAmount());
         insert.setString(4, row.amount().getCurrencyUnit().getCode());
         insert.setBigDecimal(5, Zakat.of(row.amount()).getAmount());
         insert.setString(6, row.region());
-        insert.setObject(7, OffsetDateTime.ofInstant(row.time(), ZoneOffset.UTC));
+        insert.setObject(
+                7,
+                ledger.sqliteFile().isPresent()
+                        ? ChronoUnit.MICROS.between(Instant.EPOCH, row.time())
+                        : OffsetDateTime.ofInstant(row.time(), ZoneOffset.UTC));
         insert.setString(8, DonationsBench.SOURCE);
         // As long as those of the cluster's rows.
         insert.setString(9, "node0");

@@ -146,7 +146,7 @@ public final class ServiceBench {
         Wrk.Answers answers = wrk.run(id + "-measured", load.connections(), load.time());
         double micros = processorTime().minus(processor).toNanos() / 1e3 / Math.max(1, answers.accepted());
         return new ServiceReport(
-                ledger.url().startsWith("jdbc:h2:") ? "H2" : "PostgreSQL",
+                ledger.sqliteFile().isPresent() ? "SQLite" : ledger.url().startsWith("jdbc:h2:") ? "H2" : "PostgreSQL",
                 NODES,
                 answers,
                 answers.accepted() / answers.seconds(),

@@ -1,0 +1,111 @@
+package dev.pando.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.core.NodeName;
+import dev.pando.core.StateStore;
+import dev.pando.core.Token;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Several JVMs on the embedded store of one folder.
+final class SharedSqliteFileIT {
+
+    private static final List<String> WRITERS = List.of("alpha", "beta", "gamma");
+    private static final int WRITES = 200;
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+
+    @TempDir
+    private Path folder;
+
+    /// Writes without a pause until it is killed, and prints each key that was confirmed.
+    static final class Writer {
+
+        private Writer() {}
+
+        public static void main(String[] arguments) {
+            var token = new Token(1, NodeName.of(arguments[1]), 1);
+            var change = new StateStore.Change(new byte[100], List.of(), List.of());
+            long end = System.nanoTime() + LIMIT.toNanos();
+            try (SqlStateStore store = SqlStateStore.at(Path.of(arguments[0]))) {
+                for (int i = 0; System.nanoTime() - end < 0; i++) {
+                    String key = arguments[1] + "/" + i;
+                    if (store.write(key, token, change, LIMIT)) {
+                        System.out.println(key);
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
+    void jvmsThatStartAtOnceMigrateTakeTurnsAndLoseNothingInAKill() throws Exception {
+        List<Process> jvms = new ArrayList<>();
+        try {
+            for (String writer : WRITERS) {
+                jvms.add(start(writer));
+            }
+            // In the second round each JVM has competitors that are already writing.
+            for (int round = 0; round < 2; round++) {
+                for (String writer : WRITERS) {
+                    awaitMoreWrites(writer, jvms);
+                }
+            }
+        } finally {
+            jvms.forEach(Process::destroyForcibly);
+        }
+
+        for (Process jvm : jvms) {
+            assertThat(jvm.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        }
+        try (SqlStateStore store = SqlStateStore.at(folder.resolve("data"))) {
+            for (String writer : WRITERS) {
+                List<String> missing = new ArrayList<>(confirmed(writer));
+                missing.removeAll(new HashSet<>(store.keys(writer, "", Integer.MAX_VALUE, LIMIT)));
+                assertThat(missing).isEmpty();
+            }
+        }
+    }
+
+    private void awaitMoreWrites(String writer, List<Process> jvms) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + LIMIT.toNanos();
+        int before = confirmed(writer).size();
+        while (confirmed(writer).size() < before + WRITES) {
+            assertThat(jvms).allMatch(Process::isAlive);
+            assertThat(System.nanoTime() - deadline).as("%s starves", writer).isNegative();
+            Thread.sleep(20);
+        }
+    }
+
+    private List<String> confirmed(String writer) throws IOException {
+        return Files.readAllLines(folder.resolve(writer + ".out")).stream()
+                .filter(line -> line.startsWith(writer + "/"))
+                .toList();
+    }
+
+    private Process start(String writer) throws IOException {
+        return new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx128m",
+                        "-XX:TieredStopAtLevel=1",
+                        "--enable-native-access=ALL-UNNAMED",
+                        // A killed JVM leaves its copy of the native library behind.
+                        "-Dorg.sqlite.tmpdir=" + folder,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Writer.class.getName(),
+                        folder.resolve("data").toString(),
+                        writer)
+                .redirectOutput(folder.resolve(writer + ".out").toFile())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+    }
+}

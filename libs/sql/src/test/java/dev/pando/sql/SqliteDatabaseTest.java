@@ -1,0 +1,212 @@
+package dev.pando.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.pando.core.NodeName;
+import dev.pando.core.StateStore;
+import dev.pando.core.StateStoreException;
+import dev.pando.core.Token;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.sqlite.SQLiteDataSource;
+
+/// Settings, locks and outages that only SQLite has. The contract tests have what all databases promise.
+final class SqliteDatabaseTest {
+
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Token TOKEN = new Token(1, NodeName.of("alpha"), 1);
+
+    @TempDir
+    private Path folder;
+
+    private SqliteDatabase database() {
+        return SqliteDatabase.at(folder.resolve("pando.db"));
+    }
+
+    private static boolean write(SqlStateStore store, String key, int bytes) {
+        return store.write(key, TOKEN, new StateStore.Change(new byte[bytes], List.of(), List.of()), LIMIT);
+    }
+
+    /// Hands out the same connection again and again, as a pool does.
+    private static Unsteady poolOf(Connection connection) {
+        var pool = new Unsteady(new Database() {
+            @Override
+            public Connection connect() {
+                return connection;
+            }
+
+            @Override
+            public String held() {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public void close() {}
+        });
+        pool.keepOpen();
+        return pool;
+    }
+
+    private static void await(BooleanSupplier condition) {
+        long deadline = System.nanoTime() + LIMIT.toNanos();
+        while (!condition.getAsBoolean()) {
+            assertThat(System.nanoTime() - deadline).isNegative();
+            Thread.yield();
+        }
+    }
+
+    @Test
+    void aUrlOfTheApplicationGetsWalAndSynchronousFull() throws SQLException {
+        var source = new SQLiteDataSource();
+        source.setUrl("jdbc:sqlite:" + folder.resolve("own.db") + "?synchronous=OFF&transaction_mode=IMMEDIATE");
+        SqlStateStore.migrate(source);
+
+        try (Connection connection = source.getConnection()) {
+            assertThat(Dialect.text(connection, "pragma synchronous")).isEqualTo("0");
+            try (SqlStateStore store = SqlStateStore.open(poolOf(connection))) {
+                assertThat(write(store, "a", 1)).isTrue();
+            }
+
+            assertThat(Dialect.text(connection, "pragma journal_mode")).isEqualTo("wal");
+            assertThat(Dialect.text(connection, "pragma synchronous")).isEqualTo("2");
+        }
+    }
+
+    @Test
+    void aDatabaseInMemoryIsRefused() {
+        var source = new SQLiteDataSource();
+        source.setUrl("jdbc:sqlite::memory:");
+
+        assertThatExceptionOfType(RuntimeException.class)
+                .isThrownBy(() -> SqlStateStore.migrate(source))
+                .withMessageContaining("name a file in its URL");
+    }
+
+    @Test
+    void aFolderThatIsAFileIsRefused() throws IOException {
+        Path file = Files.createFile(folder.resolve("data"));
+
+        assertThatExceptionOfType(StateStoreException.class)
+                .isThrownBy(() -> SqlStateStore.at(file))
+                .withMessageContainingAll(file.toString(), "cannot be opened");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "max_page_count = 1, max_page_count = 1000000, disk is full",
+        "query_only = on, query_only = off, readonly"
+    })
+    void aFullOrReadOnlyDatabaseIsAnOutageThatAWriteOutlasts(String fault, String fix, String cause) throws Exception {
+        SqlStateStore.migrate(database());
+        try (Connection connection = database().getConnection();
+                SqlStateStore store = SqlStateStore.open(poolOf(connection))) {
+            Dialect.execute(connection, "pragma " + fault);
+            var write = new FutureTask<>(() -> write(store, "a", 100_000));
+            Thread.ofVirtual().start(write);
+
+            await(() -> store.writer()
+                    .outageCause()
+                    .filter(text -> text.contains(cause))
+                    .isPresent());
+            assertThat(store.isAvailable(LIMIT)).isFalse();
+            try (Connection other = database().getConnection()) {
+                assertThat(Dialect.text(other, "select count(*) from durable_fence"))
+                        .as("no part of a batch is committed alone")
+                        .isEqualTo("0");
+            }
+            Dialect.execute(connection, "pragma " + fix);
+
+            assertThat(write.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        }
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void noWriteIsConfirmedIntoADeletedFile() throws Exception {
+        try (Connection connection = database().getConnection()) {
+            connection.setAutoCommit(false);
+            Files.delete(folder.resolve("pando.db"));
+
+            assertThatExceptionOfType(SQLException.class)
+                    .isThrownBy(() -> SqliteDatabase.beginWrite(connection, LIMIT))
+                    .withMessageContaining("was deleted or moved");
+        }
+    }
+
+    /// A thread in SQLite's busy handler would stay `RUNNABLE`.
+    @Test
+    void aVirtualThreadParksWhileItWaitsForTheWriteLock() throws Exception {
+        try (Connection holder = writing();
+                Connection waiter = database().getConnection()) {
+            waiter.setAutoCommit(false);
+            assertThatExceptionOfType(SQLException.class)
+                    .isThrownBy(() -> SqliteDatabase.beginWrite(waiter, Duration.ofMillis(1)))
+                    .withMessageContaining("another connection has kept");
+            var begun = new FutureTask<>(() -> {
+                SqliteDatabase.beginWrite(waiter, LIMIT);
+                return true;
+            });
+            Thread thread = Thread.ofVirtual().start(begun);
+
+            await(() -> thread.getState() == Thread.State.TIMED_WAITING);
+            holder.commit();
+
+            assertThat(begun.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        }
+    }
+
+    private Connection writing() throws SQLException {
+        Connection connection = database().getConnection();
+        connection.setAutoCommit(false);
+        SqliteDatabase.beginWrite(connection, LIMIT);
+        return connection;
+    }
+
+    @Test
+    void timersAreReadWhileAnotherConnectionWrites() throws SQLException {
+        try (SqlStateStore store = SqlStateStore.at(folder);
+                Connection _ = writing()) {
+            assertThat(store.timers().orElseThrow().dueAt("", "none")).isEmpty();
+        }
+    }
+
+    @Test
+    void aLongReaderBlocksNoWriteAndTheLogShrinksAfterIt() throws Exception {
+        Path log = folder.resolve("pando.db-wal");
+        try (SqlStateStore store = SqlStateStore.at(folder);
+                Connection reader = database().getConnection()) {
+            reader.setAutoCommit(false);
+            assertThat(Dialect.text(reader, "select count(*) from durable_state"))
+                    .isEqualTo("0");
+            List<Boolean> written = new ArrayList<>();
+            for (int i = 0; i < 19; i++) {
+                written.add(write(store, "key " + i, 4 << 20));
+            }
+            assertThat(written).containsOnly(true);
+            assertThat(Files.size(log)).isGreaterThan(64 << 20);
+
+            reader.rollback();
+            // The first commit checkpoints the log, and the second one restarts it.
+            assertThat(write(store, "a", 1)).isTrue();
+            assertThat(write(store, "b", 1)).isTrue();
+
+            assertThat(Files.size(log)).isLessThanOrEqualTo(SqliteLocks.WAL_BYTES_KEPT);
+        }
+    }
+}
