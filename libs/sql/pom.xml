@@ -23,7 +23,7 @@
       <groupId>dev.pando</groupId>
       <artifactId>pando-core</artifactId>
     </dependency>
-    <!-- For SqlMeters only; whoever has meters has it. -->
+    <!-- For SqlMeters only; an application that uses meters already has it. -->
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
@@ -54,7 +54,7 @@
       <artifactId>pando-testkit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- What is logged is a promise too. -->
+    <!-- Tests check log lines. -->
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>

@@ -2,7 +2,7 @@ package dev.pando.sql;
 
 import dev.pando.core.Token;
 
-/// What became of a writer's token.
+/// Whether a [TokenFence] has admitted or refused a writer's token.
 public sealed interface Admission {
 
     /// No higher token was admitted for the key before, and until the transaction ends no other is.

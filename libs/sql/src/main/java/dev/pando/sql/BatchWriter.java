@@ -61,7 +61,7 @@ import org.slf4j.LoggerFactory;
 /// Thread-safe. Use one writer for a table on each node. Writers of several nodes can write the same keys.
 ///
 /// @param <W> what is written
-/// @param <R> what the caller is told
+/// @param <R> the result of a write
 public final class BatchWriter<W, R> implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(BatchWriter.class);
@@ -142,9 +142,7 @@ public final class BatchWriter<W, R> implements AutoCloseable {
     /// The database's or driver's message that explains the current outage. Empty while the database is available,
     /// and while it only does not answer.
     public Optional<String> outageCause() {
-        return queue.trouble()
-                .filter(failure -> !SqlFailures.isSilence(failure))
-                .map(SqlFailures::line);
+        return queue.outage().filter(failure -> !SqlFailures.isSilence(failure)).map(SqlFailures::line);
     }
 
     CommitCounter counter() {
@@ -196,9 +194,9 @@ public final class BatchWriter<W, R> implements AutoCloseable {
                     probe(session);
                 }
                 // New writes, halves of failed batches and retries take turns, so that none starves the others.
-                busy = carryOut(session, Optional.of(Batch.of(queue.take(backlog.keys()))));
-                busy |= carryOut(session, backlog.pollReady());
-                busy |= carryOut(session, backlog.pollDelayed(now()));
+                busy = tryToCommit(session, Optional.of(Batch.of(queue.take(backlog.keys()))));
+                busy |= tryToCommit(session, backlog.pollReady());
+                busy |= tryToCommit(session, backlog.pollDelayed(now()));
                 if (!busy && linger >= LINGER_MIN.toNanos() && now() - asked < LINGER_PERIOD.toNanos()) {
                     busy = queue.awaitWrite(backlog.keys(), linger);
                 }
@@ -245,7 +243,7 @@ public final class BatchWriter<W, R> implements AutoCloseable {
     }
 
     /// @return whether there was anything to try
-    private boolean carryOut(Session session, Optional<Batch<W, R>> next) throws SQLException {
+    private boolean tryToCommit(Session session, Optional<Batch<W, R>> next) throws SQLException {
         if (next.isEmpty() || next.get().writes().isEmpty()) {
             return false;
         }

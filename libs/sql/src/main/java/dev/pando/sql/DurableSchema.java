@@ -79,7 +79,7 @@ final class DurableSchema {
                 warnOfReusedSpace(statement);
             }
         } catch (SQLException e) {
-            throw new IllegalStateException("the database cannot be told to write each commit at once", e);
+            throw new IllegalStateException("the database cannot be configured to write each commit at once", e);
         }
     }
 

@@ -2,7 +2,7 @@ package dev.pando.sql;
 
 import java.sql.SQLException;
 
-/// What an error says about the transaction that it has ended.
+/// The kind of error that has ended a transaction.
 enum Fault {
     /// The database refuses a value. The same transaction would fail again.
     ROW,

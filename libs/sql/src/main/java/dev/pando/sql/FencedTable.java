@@ -12,7 +12,7 @@ import java.util.Map;
 /// run with `enable_seqscan=off` and without named prepared statements, and must not pause for 2 seconds or more.
 ///
 /// @param <W> what is written
-/// @param <R> what the caller is told
+/// @param <R> the result of a write
 public interface FencedTable<W, R> {
 
     /// Checks the tokens. Its table is in the same database.

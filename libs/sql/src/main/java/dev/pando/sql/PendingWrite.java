@@ -2,7 +2,7 @@ package dev.pando.sql;
 
 /// A write that a [BatchWriter] has taken.
 ///
-/// @param <R> what the caller is told
+/// @param <R> the result of a write
 public interface PendingWrite<R> {
 
     /// Waits until the write is committed or refused, at most for the time that [BatchWriter#submit] was given. Can be

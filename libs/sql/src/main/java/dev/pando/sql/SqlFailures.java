@@ -16,7 +16,7 @@ final class SqlFailures {
 
     private SqlFailures() {}
 
-    /// What has failed, as an exception. Of a batch it is the first failure: the exception of the batch itself can
+    /// The failure as an exception. For a batch it is the first failure: the exception of the batch itself can
     /// quote all values of a row.
     static Exception first(Throwable thrown) {
         return switch (thrown) {

@@ -75,7 +75,7 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
     /// `durable_history`. Several nodes may call this at the same time.
     ///
     /// @param source of connections whose user may create tables. In H2 it has to be the administrator, because
-    ///     the database is also told to write each commit at once
+    ///     the database is also configured to write each commit at once
     public static void migrate(DataSource source) {
         DurableSchema.migrate(source);
     }

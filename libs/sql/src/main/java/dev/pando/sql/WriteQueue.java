@@ -16,7 +16,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// What callers and the thread of a [BatchWriter] share: the waiting writes, and whether the database can be reached.
+/// The state that callers share with the thread of a [BatchWriter]: queued writes, and the database's availability.
 final class WriteQueue<W, R> {
 
     /// How long the writer goes on after it is closed.
@@ -38,17 +38,17 @@ final class WriteQueue<W, R> {
     private boolean closed;
     private long closedNanos;
 
-    /// Somebody wants to know whether the database can be reached.
-    private boolean asked;
+    /// A caller has requested a probe.
+    private boolean probeRequested;
 
     /// How often the database was reached or not.
     private long contacts;
 
     /// Why the database cannot be reached.
-    private @Nullable Exception trouble;
+    private @Nullable Exception outage;
 
-    /// Whether the database has something to answer.
-    private boolean owes;
+    /// Whether a request to the database is outstanding.
+    private boolean awaitsResponse;
 
     /// When the database has last answered, or was first asked since.
     private long contactNanos;
@@ -86,7 +86,7 @@ final class WriteQueue<W, R> {
                 throw failure(Reason.UNAVAILABLE, "the writer is closed");
             }
             writes.add(write);
-            owe();
+            expectResponse();
             work.signal();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -96,9 +96,9 @@ final class WriteQueue<W, R> {
         }
     }
 
-    private void owe() {
-        if (!owes) {
-            owes = true;
+    private void expectResponse() {
+        if (!awaitsResponse) {
+            awaitsResponse = true;
             contactNanos = clock.nanos();
         }
     }
@@ -160,15 +160,15 @@ final class WriteQueue<W, R> {
     boolean awaitWork(Set<String> retried, OptionalLong dueNanos) {
         lock.lock();
         try {
-            if (trouble != null) {
+            if (outage != null) {
                 long pause = RECONNECT_DELAY_NANOS;
                 while (!closed && pause > 0) {
                     pause = work.awaitNanos(pause);
                 }
                 return !closed;
             }
-            while (!asked && !canTake(retried)) {
-                owes = false;
+            while (!probeRequested && !canTake(retried)) {
+                awaitsResponse = false;
                 if (dueNanos.isPresent()) {
                     if (work.awaitNanos(nanosUntil(dueNanos.getAsLong())) <= 0) {
                         break;
@@ -179,7 +179,7 @@ final class WriteQueue<W, R> {
                     work.await();
                 }
             }
-            owe();
+            expectResponse();
             return !isOverdue();
         } catch (InterruptedException e) {
             throw new IllegalStateException("nobody interrupts the writer's thread", e);
@@ -193,7 +193,7 @@ final class WriteQueue<W, R> {
         lock.lock();
         try {
             long left = nanos;
-            while (!closed && !asked && !canTake(retried) && left > 0) {
+            while (!closed && !probeRequested && !canTake(retried) && left > 0) {
                 left = work.awaitNanos(left);
             }
             return canTake(retried);
@@ -221,7 +221,7 @@ final class WriteQueue<W, R> {
     boolean needsProbe() {
         lock.lock();
         try {
-            return asked || trouble != null;
+            return probeRequested || outage != null;
         } finally {
             lock.unlock();
         }
@@ -236,10 +236,10 @@ final class WriteQueue<W, R> {
         }
     }
 
-    Optional<Exception> trouble() {
+    Optional<Exception> outage() {
         lock.lock();
         try {
-            return Optional.ofNullable(trouble);
+            return Optional.ofNullable(outage);
         } finally {
             lock.unlock();
         }
@@ -248,7 +248,7 @@ final class WriteQueue<W, R> {
     boolean isUnavailable() {
         lock.lock();
         try {
-            return trouble != null;
+            return outage != null;
         } finally {
             lock.unlock();
         }
@@ -258,13 +258,13 @@ final class WriteQueue<W, R> {
     boolean report(@Nullable Exception problem) {
         lock.lock();
         try {
-            boolean changed = (problem == null) != (trouble == null);
-            trouble = problem;
+            boolean changed = (problem == null) != (outage == null);
+            outage = problem;
             if (problem == null) {
-                owes = !writes.isEmpty();
+                awaitsResponse = !writes.isEmpty();
                 contactNanos = clock.nanos();
             }
-            asked = false;
+            probeRequested = false;
             reportNanos = clock.nanos();
             contacts++;
             contact.signalAll();
@@ -280,11 +280,11 @@ final class WriteQueue<W, R> {
         try {
             long before = contacts;
             long left = within.toNanos();
-            ask();
-            while (!closed && trouble == null && contacts == before && left > 0) {
+            requestProbe();
+            while (!closed && outage == null && contacts == before && left > 0) {
                 left = contact.awaitNanos(left);
             }
-            return !closed && trouble == null && contacts != before;
+            return !closed && outage == null && contacts != before;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -293,9 +293,9 @@ final class WriteQueue<W, R> {
         }
     }
 
-    private void ask() {
-        asked = true;
-        owe();
+    private void requestProbe() {
+        probeRequested = true;
+        expectResponse();
         work.signal();
     }
 
@@ -304,9 +304,9 @@ final class WriteQueue<W, R> {
         lock.lock();
         try {
             if (clock.nanos() - reportNanos >= PROBE_INTERVAL_NANOS) {
-                ask();
+                requestProbe();
             }
-            return owes ? Duration.ofNanos(clock.nanos() - contactNanos) : Duration.ZERO;
+            return awaitsResponse ? Duration.ofNanos(clock.nanos() - contactNanos) : Duration.ZERO;
         } finally {
             lock.unlock();
         }
@@ -315,7 +315,7 @@ final class WriteQueue<W, R> {
     WriteException failure(Reason reason, String why) {
         lock.lock();
         try {
-            return new WriteException(reason, why, trouble);
+            return new WriteException(reason, why, outage);
         } finally {
             lock.unlock();
         }

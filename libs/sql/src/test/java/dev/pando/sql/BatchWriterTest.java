@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 class BatchWriterTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Duration MOMENT = Duration.ofMillis(100);
+    private static final Duration SHORT_TIMEOUT = Duration.ofMillis(100);
 
     @Nested
     class OnH2 extends Promises {
@@ -125,13 +125,13 @@ class BatchWriterTest {
 
         @Test
         void aBadWriteFailsAloneAndTheOthersOfItsBatchAreCommitted() throws SQLException {
-            source.away(true);
+            source.unavailable(true);
             List<PendingWrite<String>> writes = new ArrayList<>();
             for (int i = 0; i < 100; i++) {
                 writes.add(writer.submit(payout("p-" + i, i % 50 == 17 ? -1 : 1), LIMIT));
             }
             writes.add(writer.submit(payout("longer than the column is", 1), LIMIT));
-            source.away(false);
+            source.unavailable(false);
 
             for (int i = 0; i < writes.size(); i++) {
                 if (i % 50 == 17 || i == 100) {
@@ -146,10 +146,10 @@ class BatchWriterTest {
 
         @Test
         void anErrorOfTheJvmFailsItsWriteAloneAndTheWriterGoesOn() throws SQLException {
-            source.away(true);
+            source.unavailable(true);
             PendingWrite<String> broken = writer.submit(payout("p-1", 1, 1, PayoutTable.BROKEN), LIMIT);
             PendingWrite<String> beside = writer.submit(payout("p-2", 1), LIMIT);
-            source.away(false);
+            source.unavailable(false);
 
             assertFails(broken, Reason.FAILED);
             assertThat(beside.await()).isEqualTo("paid");
@@ -184,12 +184,12 @@ class BatchWriterTest {
         @ParameterizedTest
         @EnumSource
         void eachWriteHasOneOutcomeWhenTheConnectionIsLostAroundTheCommit(Unsteady.Loss loss) throws SQLException {
-            source.away(true);
+            source.unavailable(true);
             PendingWrite<String> first = writer.submit(payout("p-1", 1), LIMIT);
             PendingWrite<String> second = writer.submit(payout("p-2", 1), LIMIT);
             PendingWrite<String> same = writer.submit(payout("p-2", 1), LIMIT);
             source.lose(loss);
-            source.away(false);
+            source.unavailable(false);
 
             assertThat(first.await()).isEqualTo("paid");
             assertThat(second.await()).isEqualTo("paid");
@@ -198,7 +198,7 @@ class BatchWriterTest {
         }
 
         @Test
-        void whileTheDatabaseIsAwayCallersAreToldInTimeAndAfterwardsTheWriterGoesOn() throws SQLException {
+        void whileTheDatabaseIsUnavailableCallersTimeOutAndAfterwardsTheWriterGoesOn() throws SQLException {
             var logger = (Logger) LoggerFactory.getLogger(BatchWriter.class);
             var logged = new ListAppender<ILoggingEvent>();
             logged.start();
@@ -207,18 +207,18 @@ class BatchWriterTest {
             String name = "payouts of " + getClass().getSimpleName();
             try (var named = BatchWriter.start(host, name, source, new PayoutTable(FENCE), BatchConfig.standard())) {
                 assertThat(named.isAvailable(LIMIT)).isTrue();
-                source.away(true);
-                List<PendingWrite<String>> impatient = IntStream.range(0, 20)
-                        .mapToObj(i -> named.submit(payout("lost-" + i, 1), MOMENT))
+                source.unavailable(true);
+                List<PendingWrite<String>> expiring = IntStream.range(0, 20)
+                        .mapToObj(i -> named.submit(payout("lost-" + i, 1), SHORT_TIMEOUT))
                         .toList();
-                PendingWrite<String> patient = named.submit(payout("p-1", 1), LIMIT);
+                PendingWrite<String> waiting = named.submit(payout("p-1", 1), LIMIT);
 
-                assertThat(impatient).allSatisfy(write -> assertFails(write, Reason.UNAVAILABLE));
+                assertThat(expiring).allSatisfy(write -> assertFails(write, Reason.UNAVAILABLE));
                 assertThat(named.isAvailable(LIMIT)).isFalse();
-                assertThat(patient.isDone()).isFalse();
-                source.away(false);
+                assertThat(waiting.isDone()).isFalse();
+                source.unavailable(false);
 
-                assertThat(patient.await()).isEqualTo("paid");
+                assertThat(waiting.await()).isEqualTo("paid");
                 assertThat(named.isAvailable(LIMIT)).isTrue();
                 assertThat(payers()).hasSize(1);
             } finally {
@@ -235,15 +235,15 @@ class BatchWriterTest {
 
         @Test
         void aWriteForWhichThereIsNoRoomIsRefusedSoon() {
-            source.away(true);
-            try (var small = start(BatchConfig.standard().waitingMax(2).roomTimeout(MOMENT))) {
+            source.unavailable(true);
+            try (var small = start(BatchConfig.standard().waitingMax(2).roomTimeout(SHORT_TIMEOUT))) {
                 PendingWrite<String> first = small.submit(payout("p-1", 1), LIMIT);
-                small.submit(payout("p-2", 1), MOMENT.multipliedBy(5));
+                small.submit(payout("p-2", 1), SHORT_TIMEOUT.multipliedBy(5));
 
                 assertThatExceptionOfType(WriteException.class)
                         .isThrownBy(() -> small.submit(payout("p-3", 1), LIMIT))
                         .satisfies(e -> assertThat(e.reason()).isEqualTo(Reason.OVERLOADED));
-                source.away(false);
+                source.unavailable(false);
 
                 assertThat(first.await()).isEqualTo("paid");
                 assertThat(small.write(payout("p-3", 1), LIMIT)).isEqualTo("paid");
@@ -252,10 +252,10 @@ class BatchWriterTest {
 
         @Test
         void aSilentDatabaseIsNoticedWithoutWritesAndSoIsItsReturn() {
-            source.away(true);
-            awaitSilence(silence -> silence.compareTo(MOMENT) > 0);
+            source.unavailable(true);
+            awaitSilence(silence -> silence.compareTo(SHORT_TIMEOUT) > 0);
 
-            source.away(false);
+            source.unavailable(false);
 
             awaitSilence(Duration::isZero);
         }

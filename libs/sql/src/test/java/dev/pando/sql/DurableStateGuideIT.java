@@ -62,6 +62,8 @@ final class DurableStateGuideIT {
                         java,
                         "-Xmx128m",
                         "-XX:TieredStopAtLevel=1",
+                        "--enable-native-access=ALL-UNNAMED",
+                        "-Dorg.sqlite.tmpdir=" + folder,
                         "-cp",
                         folder + System.getProperty("path.separator") + classPath(),
                         main,

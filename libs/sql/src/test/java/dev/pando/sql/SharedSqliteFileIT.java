@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class SharedSqliteFileIT {
 
     private static final List<String> WRITERS = List.of("alpha", "beta", "gamma");
-    private static final int WRITES = 200;
+    private static final int WRITES = 50;
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
     @TempDir

@@ -46,12 +46,12 @@ class SqlMetersTest {
                         .isOne();
                 assertThat(meters.get("pando.store.queued").gauge().value()).isZero();
 
-                source.away(true);
+                source.unavailable(true);
                 await(() -> meters.get("pando.store.silence").gauge().value() > 0
                         && meters.get("pando.store.outages").functionCounter().count() == 1);
                 assertThat(store.writer().outageCause()).isPresent();
 
-                source.away(false);
+                source.unavailable(false);
                 await(() -> store.writer().outageCause().isEmpty());
                 assertThat(meters.get("pando.store.outages").functionCounter().count())
                         .isOne();

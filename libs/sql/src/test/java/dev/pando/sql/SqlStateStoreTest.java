@@ -61,7 +61,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SqlStateStoreTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Duration MOMENT = Duration.ofMillis(100);
+    private static final Duration SHORT_TIMEOUT = Duration.ofMillis(100);
     private static final Durability MINE = Durability.of("vault/1");
 
     @Nested
@@ -115,7 +115,7 @@ class SqlStateStoreTest {
 
         @AfterEach
         void end() throws Exception {
-            source.away(false);
+            source.unavailable(false);
             source.beforeCommit(() -> {});
             for (AutoCloseable each : opened) {
                 each.close();
@@ -199,7 +199,7 @@ class SqlStateStoreTest {
 
             Pid next = node.start(new Vault(MINE));
             assertThatExceptionOfType(ExitException.class)
-                    .isThrownBy(() -> node.callOnce(id, next, new Await(), MOMENT));
+                    .isThrownBy(() -> node.callOnce(id, next, new Await(), SHORT_TIMEOUT));
             node.cast(next, new Drop(4));
 
             assertThat(node.callOnce(id, next, new Await(), LIMIT)).isEqualTo(5);
@@ -265,7 +265,7 @@ class SqlStateStoreTest {
             await(committing);
 
             assertThatExceptionOfType(TimeoutException.class)
-                    .isThrownBy(() -> answer.get(MOMENT.toMillis(), TimeUnit.MILLISECONDS));
+                    .isThrownBy(() -> answer.get(SHORT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
             goOn.countDown();
             assertThat(answer.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).isPositive();
         }
@@ -398,7 +398,7 @@ class SqlStateStoreTest {
         }
 
         @Test
-        void whoHasLostItsNameCannotChangeTheStateNorReadItAgain() {
+        void aServerThatHasLostItsNameCannotChangeTheStateNorReadItAgain() {
             LocalRegistry names = LocalRegistry.of(node, "vaults");
             Durability named = MINE.name(names.via("1"));
             Pid former = node.start(new Vault(named));
@@ -415,21 +415,21 @@ class SqlStateStoreTest {
             assertThat(node.call(next, new Add(1))).isEqualTo(2);
         }
 
-        // ---- the database is away
+        // ---- the database is unavailable
 
         @Test
-        void whileTheDatabaseIsAwayCallersLearnWhyAndNothingIsLost() {
-            Pid vault = node.start(new Vault(MINE.timeout(MOMENT)));
+        void whileTheDatabaseIsUnavailableCallersLearnWhyAndNothingIsLost() {
+            Pid vault = node.start(new Vault(MINE.timeout(SHORT_TIMEOUT)));
             Ref id = node.newRef();
-            source.away(true);
+            source.unavailable(true);
 
             assertNotStored(Outcome.NOT_CONFIRMED, () -> node.callOnce(id, vault, new Add(1), LIMIT));
             assertNotStored(Outcome.NOT_HANDLED, () -> node.call(vault, new Add(100), LIMIT));
             node.cast(vault, new Drop(10));
             assertNotStored(
                     Outcome.NOT_HANDLED,
-                    () -> node.start(new Vault(Durability.of("other").timeout(MOMENT))));
-            source.away(false);
+                    () -> node.start(new Vault(Durability.of("other").timeout(SHORT_TIMEOUT))));
+            source.unavailable(false);
 
             assertThat(again(id, vault, new Add(1))).isEqualTo(1);
             assertThat(node.call(vault, new Count())).isEqualTo(11);
@@ -449,9 +449,9 @@ class SqlStateStoreTest {
         }
 
         @Test
-        void aServerThatIsToldToStopMeanwhileStops() {
-            Pid vault = node.start(new Vault(MINE.timeout(MOMENT)));
-            source.away(true);
+        void aServerThatIsAskedToStopMeanwhileStops() {
+            Pid vault = node.start(new Vault(MINE.timeout(SHORT_TIMEOUT)));
+            source.unavailable(true);
             assertNotStored(Outcome.NOT_CONFIRMED, () -> node.call(vault, new Add(1), LIMIT));
 
             assertThat(node.stop(vault, LIMIT)).isTrue();

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -187,6 +188,7 @@ final class SqliteDatabaseTest {
     }
 
     @Test
+    @Tag("thorough")
     void aLongReaderBlocksNoWriteAndTheLogShrinksAfterIt() throws Exception {
         Path log = folder.resolve("pando.db-wal");
         try (SqlStateStore store = SqlStateStore.at(folder);

@@ -25,15 +25,15 @@ final class Unsteady implements DataSource {
     private final AtomicReference<Loss> next = new AtomicReference<>(Loss.NONE);
     private final AtomicInteger commits = new AtomicInteger();
     private final AtomicReference<Runnable> beforeCommit = new AtomicReference<>(() -> {});
-    private volatile boolean away;
+    private volatile boolean unavailable;
     private volatile boolean keepsOpen;
 
     Unsteady(Database database) {
         this.database = database;
     }
 
-    void away(boolean away) {
-        this.away = away;
+    void unavailable(boolean unavailable) {
+        this.unavailable = unavailable;
     }
 
     /// Makes `close` leave the connection open, as a pool does.
@@ -56,7 +56,7 @@ final class Unsteady implements DataSource {
 
     @Override
     public Connection getConnection() throws SQLException {
-        if (away) {
+        if (unavailable) {
             throw lost();
         }
         Connection real = database.connect();
@@ -70,7 +70,7 @@ final class Unsteady implements DataSource {
                         beforeCommit.get().run();
                     }
                     Loss loss = commits ? next.getAndSet(Loss.NONE) : Loss.NONE;
-                    if (away || loss == Loss.BEFORE_COMMIT) {
+                    if (unavailable || loss == Loss.BEFORE_COMMIT) {
                         real.close();
                     }
                     try {
