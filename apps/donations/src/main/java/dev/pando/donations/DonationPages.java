@@ -5,7 +5,9 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -107,8 +109,9 @@ record DonationPages(Handle handle) {
                 room,
                 "and donated_at = :time and id > :id",
                 Map.of("time", end.time(), "id", end.id())));
-        rest.addAll(donations(
-                query, end.group(), room - rest.size(), "and donated_at > :time", Map.of("time", end.time())));
+        // Replaces the query's lower bound: of two lower bounds, SQLite would seek the first and scan up to the other.
+        OffsetDateTime next = Collections.max(List.of(from(query), end.time().plus(1, ChronoUnit.MICROS)));
+        rest.addAll(donations(query, end.group(), room - rest.size(), "", Map.of("from", next)));
         return rest;
     }
 

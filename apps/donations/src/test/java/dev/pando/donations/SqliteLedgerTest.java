@@ -13,7 +13,11 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -24,6 +28,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.sqlite.ProgressHandler;
 
 /// The folders and URLs of ledgers on SQLite. `LedgerContractTest` has what all databases promise.
 final class SqliteLedgerTest {
@@ -159,6 +164,45 @@ final class SqliteLedgerTest {
                             .one())
                     .withMessageContaining("floating point");
         }
+    }
+
+    @Test
+    void aLatePageTakesAsFewStepsAsAnEarlyOne() throws SQLException {
+        try (var server = LedgerServer.at(folder);
+                Connection connection =
+                        new SqliteLedger(server.config().sqliteFile().orElseThrow()).getConnection()) {
+            List<Entry> entries = IntStream.range(0, 2_000)
+                    .mapToObj(i -> new Donation(
+                            "d-" + i,
+                            FIVE.donation().donor(),
+                            FIVE.donation().amount(),
+                            "eu",
+                            Samples.TIME.plusSeconds(i)))
+                    .map(Samples::entry)
+                    .toList();
+            connection.setAutoCommit(false);
+            new DonationTable(Ledger.FENCE).write(connection, entries);
+            connection.setAutoCommit(true);
+
+            assertThat(stepsOfPageAfter("d-1900", connection)).isLessThan(2 * stepsOfPageAfter("d-1", connection));
+        }
+    }
+
+    /// Counts the instructions of SQLite's virtual machine.
+    private static int stepsOfPageAfter(String cursor, Connection connection) throws SQLException {
+        var steps = new AtomicInteger();
+        ProgressHandler.setHandler(connection, 1, new ProgressHandler() {
+            @Override
+            protected int progress() {
+                steps.incrementAndGet();
+                return 0;
+            }
+        });
+        DonationPage page = SqliteLedger.bindingTimes(Jdbi.create(connection))
+                .withHandle(handle -> new DonationPages(handle)
+                        .read(DonationQuery.all().limit(10).after(cursor)));
+        assertThat(page.entries()).hasSize(10);
+        return steps.get();
     }
 
     @Test
