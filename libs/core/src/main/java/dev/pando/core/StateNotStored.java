@@ -7,9 +7,11 @@ import java.util.Optional;
 
 /// Why a [DurableServer] did not answer a call, or has ended. It is the value of an [ExitReason.Other].
 ///
-/// ```text
+/// ```java
+/// Pid account = node.start(new Account("17"));
+/// Ref id = node.newRef();
 /// try {
-///     node.callOnce(id, account, new Deposit(500), Duration.ofSeconds(5));
+///     node.callOnce(id, account, new Account.Close(), Duration.ofSeconds(5));
 /// } catch (ExitException e) {
 ///     boolean again = StateNotStored.in(e.reason()).isPresent();
 /// }

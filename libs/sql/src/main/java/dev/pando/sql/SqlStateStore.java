@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Keeps the states of durable servers in a SQL database: PostgreSQL, SQLite or H2.
 ///
-/// ```text
+/// ```java
 /// SqlStateStore states = SqlStateStore.at(Path.of("data"));
 /// Node node = Node.start("bank", Protocols.of(Account.class), Resources.of(states));
 /// Pid account = node.start(new Account("17"));

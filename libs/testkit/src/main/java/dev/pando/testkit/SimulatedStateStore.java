@@ -24,10 +24,11 @@ import java.util.random.RandomGenerator;
 ///
 /// A [TestCluster] gives one to all its nodes; see [TestCluster#store]. In a bare [Simulation]:
 ///
-/// ```text
+/// ```java
+/// Simulation simulation = Simulation.of(17);
 /// SimulatedStateStore states = SimulatedStateStore.of(simulation);
 /// Node node = simulation.start("n1", Protocols.of(Account.class), Resources.of(states));
-/// node.start(Supervisor.of(Strategy.ONE_FOR_ONE, DurableTimers.of(states, "bank", receivers)));
+/// simulation.call(node, () -> node.start(new Account("ada")));
 /// simulation.after(Duration.ofSeconds(3), () -> states.crash(Duration.ofSeconds(1)));
 /// ```
 ///

@@ -23,7 +23,7 @@ public final class MemberOptions {
             paramLabel = "FILE",
             description =
                     "A file in HOCON with these options and topologies, which find other nodes. What is given here"
-                            + " counts more. See docs/guide/cluster.md.")
+                            + " counts more. See docs/reference/configuration.md.")
     @Nullable
     Path configFile;
 

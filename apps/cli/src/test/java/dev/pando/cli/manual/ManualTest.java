@@ -24,8 +24,9 @@ import org.junit.platform.testkit.engine.Events;
 final class ManualTest {
 
     private final List<Block> blocks = Samples.blocksOfManual();
+    private final List<Block> javadocBlocks = Samples.blocksOfJavadoc();
     private final List<Sample> manual = Samples.in(blocks);
-    private final List<Sample> javadoc = Samples.in(Samples.blocksOfJavadoc());
+    private final List<Sample> javadoc = Samples.in(javadocBlocks);
     private CompiledSamples compiled;
 
     ManualTest() throws IOException {}
@@ -63,7 +64,7 @@ final class ManualTest {
 
     @Test
     void noJavaIsFencedAsText() {
-        assertThat(blocks)
+        assertThat(Stream.concat(blocks.stream(), javadocBlocks.stream()))
                 .filteredOn(
                         block -> block.language().isEmpty() || block.language().equals("text"))
                 .noneMatch(block -> block.text().lines().anyMatch(line -> line.matches(".*(\\);|\\) \\{.*})")));

@@ -25,6 +25,7 @@ record Sample(String page, int line, String code, String setup, Optional<String>
         import dev.pando.cluster.*;
         import dev.pando.cluster.discovery.*;
         import dev.pando.core.*;
+        import dev.pando.core.Ref;
         import dev.pando.core.Registration.*;
         import dev.pando.core.wire.*;
         import dev.pando.donations.*;
