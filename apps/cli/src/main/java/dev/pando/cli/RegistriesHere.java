@@ -7,7 +7,7 @@ import java.util.List;
 /// Asks a node that `pando node` started for the names of the registries that it runs with `--global`.
 public record RegistriesHere() implements Job<List<String>> {
 
-    /// What the name of a registry's process begins with; that of its voter ends with the other.
+    /// The prefix of the name of a registry's process. The name of its voter also has the suffix below.
     private static final String SERVER = "pando.global.";
 
     private static final String VOTER = ".voter";

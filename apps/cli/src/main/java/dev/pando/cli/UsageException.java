@@ -1,6 +1,6 @@
 package dev.pando.cli;
 
-/// Something the user gave that cannot be used. The message says what, where and what to pass; it is shown alone.
+/// Invalid input from the user. The message says what, where and what to pass; it is shown alone.
 public final class UsageException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

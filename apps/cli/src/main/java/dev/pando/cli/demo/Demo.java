@@ -50,11 +50,11 @@ import org.jspecify.annotations.Nullable;
 /// Reads from top to bottom: start, import with a kill half-way, inspection, report.
 final class Demo implements AutoCloseable {
 
-    private static final Duration START = Duration.ofSeconds(60);
-    private static final Duration ASK = Duration.ofSeconds(5);
-    private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-    /// Whom to kill.
+    /// The node to kill.
     enum Victim {
         /// The node that the engine's view has had for longest, and that installs new views.
         COORDINATOR,
@@ -67,7 +67,7 @@ final class Demo implements AutoCloseable {
     private final boolean takeOver;
     private final boolean keep;
     private final Victim victim;
-    private final Duration patience;
+    private final Duration timeout;
     private final String logLevel;
     private final Consumer<String> progress;
     private final Deque<AutoCloseable> closeables = new ArrayDeque<>();
@@ -76,10 +76,10 @@ final class Demo implements AutoCloseable {
 
     private @Nullable World world;
 
-    /// What has been started.
+    /// The parts that run in this process.
     private record World(Ledger ledger, Node node, Cluster cluster) {}
 
-    /// What the kill found and did.
+    /// The state at the kill, and how long detection and recovery took.
     private record Killed(
             NodeName node,
             boolean coordinator,
@@ -90,14 +90,14 @@ final class Demo implements AutoCloseable {
             Optional<Long> recoveredMillis) {}
 
     /// @param keep whether each node shows the cluster on a web page
-    /// @param patience how long to wait for what is lost before it counts as lost
+    /// @param timeout how long to wait for a missing donation or worker before it counts as lost
     Demo(
             DemoProfile profile,
             int size,
             boolean takeOver,
             boolean keep,
             Victim victim,
-            Duration patience,
+            Duration timeout,
             String logLevel,
             Consumer<String> progress) {
         this.profile = profile;
@@ -105,7 +105,7 @@ final class Demo implements AutoCloseable {
         this.takeOver = takeOver;
         this.keep = keep;
         this.victim = victim;
-        this.patience = patience;
+        this.timeout = timeout;
         this.logLevel = logLevel;
         this.progress = progress;
     }
@@ -144,14 +144,14 @@ final class Demo implements AutoCloseable {
         }
         for (NodeProcess process : processes) {
             // A node that does not find the others in time says so itself.
-            process.awaitReady(START.multipliedBy(2));
+            process.awaitReady(START_TIMEOUT.multipliedBy(2));
         }
         Node node = keep(Node.start(own.name(), DonationProtocols.all()));
         world = new World(
                 ledger,
                 node,
                 own.join(node, cluster -> keep ? List.of(Console.of(cluster).childSpec()) : List.of()));
-        await("the nodes to find each other", START, this::allKnowEachOther);
+        await("the nodes to find each other", START_TIMEOUT, this::allKnowEachOther);
         progress.accept("%s up, and this process joins the cluster as one more node, %s; the ledger is at %s"
                 .formatted(
                         size == 1 ? "1 node is" : size + " nodes are",
@@ -177,10 +177,10 @@ final class Demo implements AutoCloseable {
                         && ask(name, new DonationRouter.Ready(size)).orElse(false));
     }
 
-    /// What the router of a node answers, if it does.
+    /// The reply of a node's router; empty if the call fails.
     private <R> Optional<R> ask(NodeName name, Call<R> question) {
         try {
-            return Optional.of(world().node().call(DonationRouter.NAME.on(name), question, ASK));
+            return Optional.of(world().node().call(DonationRouter.NAME.on(name), question, CALL_TIMEOUT));
         } catch (ExitException e) {
             return Optional.empty();
         }
@@ -196,7 +196,7 @@ final class Demo implements AutoCloseable {
         World running = world();
         donations.goTo(running.ledger());
         long rowsBefore = running.ledger().report().rows();
-        DonationImport imports = new DonationImport(running.node(), () -> alive(running), patience);
+        DonationImport imports = new DonationImport(running.node(), () -> alive(running), timeout);
         CompletableFuture<Killed> kill = new CompletableFuture<>();
         AtomicBoolean due = new AtomicBoolean(killAt.isPresent());
         Iterator<dev.pando.donations.Donation> counted = new Iterator<>() {
@@ -253,7 +253,7 @@ final class Demo implements AutoCloseable {
         CompletableFuture<Long> detected = new CompletableFuture<>();
         running.node().spawn(() -> {
             running.cluster().monitorNodes(Self.pid());
-            Self.receive(NodeDown.class, down -> down.node().equals(chosen.name()), patience)
+            Self.receive(NodeDown.class, down -> down.node().equals(chosen.name()), timeout)
                     .ifPresent(_ -> detected.complete(System.nanoTime()));
             running.cluster().demonitorNodes(Self.pid());
         });
@@ -270,11 +270,11 @@ final class Demo implements AutoCloseable {
                         size,
                         world().node().name()));
         boolean last = processes.size() == 1;
-        Optional<Long> recovered = !last && await(patience, () -> isRecovered(running, chosen.name()))
+        Optional<Long> recovered = !last && await(timeout, () -> isRecovered(running, chosen.name()))
                 ? Optional.of(System.nanoTime())
                 : Optional.empty();
         if (last) {
-            await(patience, detected::isDone);
+            await(timeout, detected::isDone);
             imports.stop();
         }
         return new Killed(
@@ -305,7 +305,7 @@ final class Demo implements AutoCloseable {
 
     private Optional<Killed> result(CompletableFuture<Killed> kill) throws InterruptedException {
         try {
-            return Optional.of(kill.get(patience.toSeconds() * 2, TimeUnit.SECONDS));
+            return Optional.of(kill.get(timeout.toSeconds() * 2, TimeUnit.SECONDS));
         } catch (TimeoutException e) {
             return Optional.empty();
         } catch (ExecutionException e) {
@@ -329,7 +329,7 @@ final class Demo implements AutoCloseable {
         Set<String> ids = donations.ids();
         boolean available = !survivors.isEmpty();
         if (available) {
-            await(patience, () -> census(ids, survivors).isSound());
+            await(timeout, () -> census(ids, survivors).isSound());
         }
         Census census = census(ids, survivors);
         LedgerReport ledger = running.ledger().report(source);
@@ -341,7 +341,7 @@ final class Demo implements AutoCloseable {
             check(
                     faults,
                     killAt.isEmpty() || killed.isPresent(),
-                    "the kill took longer than " + patience.toSeconds() * 2 + " s");
+                    "the kill took longer than " + timeout.toSeconds() * 2 + " s");
             check(faults, lost == 0, lost + " donations are not in the ledger");
             check(faults, done.failed() == 0, done.failed() + " donations were given up");
             check(faults, census.missing() == 0, census.missing() + " donations have no live worker");
@@ -349,7 +349,7 @@ final class Demo implements AutoCloseable {
             check(
                     faults,
                     killed.filter(kill -> kill.recoveredMillis().isEmpty()).isEmpty(),
-                    "the workers of the killed node did not come back within " + patience.toSeconds() + " s");
+                    "the workers of the killed node did not come back within " + timeout.toSeconds() + " s");
         }
         return new DemoReport(
                 new DemoReport.Profile(profile.toString(), profile.setup(), profile.promise()),
@@ -379,7 +379,7 @@ final class Demo implements AutoCloseable {
         }
     }
 
-    /// What the living nodes themselves say about the workers they run.
+    /// The workers that the live nodes report.
     private record Census(long missing, long doubled, Map<String, Long> byNode) {
         boolean isSound() {
             return missing == 0 && doubled == 0;
@@ -462,7 +462,7 @@ final class Demo implements AutoCloseable {
             if (System.nanoTime() - deadline >= 0) {
                 return false;
             }
-            Thread.sleep(POLL);
+            Thread.sleep(POLL_INTERVAL);
         }
         return true;
     }

@@ -90,8 +90,11 @@ public final class DemoCommand implements Subcommand, Callable<Integer> {
     @Option(names = "--no-take-over", hidden = true)
     boolean noTakeOver;
 
-    @Option(names = "--patience", hidden = true, description = "Seconds to wait for what is lost.")
-    int patience = 30;
+    @Option(
+            names = {"--timeout", "--patience"},
+            hidden = true,
+            description = "Seconds to wait for missing donations and workers.")
+    int timeout = 30;
 
     @Option(
             names = "--count",
@@ -118,7 +121,7 @@ public final class DemoCommand implements Subcommand, Callable<Integer> {
                         !noTakeOver,
                         keep,
                         victim,
-                        Duration.ofSeconds(patience),
+                        Duration.ofSeconds(timeout),
                         verbose ? "INFO" : "WARN",
                         err::println)) {
             try {

@@ -37,7 +37,7 @@ public final class DemoNode implements Subcommand, Callable<Integer> {
     static final String READY = "ready";
 
     private static final int CONNECTIONS = 4;
-    private static final Duration START = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     /// Short, so that the names of the killed node are free soon.
     private static final Duration LEASE = Duration.ofSeconds(3);
@@ -47,8 +47,9 @@ public final class DemoNode implements Subcommand, Callable<Integer> {
         BufferedReader parent = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         NodeSettings settings = new ObjectMapper().readValue(parent.readLine(), NodeSettings.class);
         Cluster cluster = start(settings);
-        if (!cluster.awaitMembers(settings.members(), START)) {
-            throw new IllegalStateException(settings.name() + " found only " + cluster.nodes() + " in " + START);
+        if (!cluster.awaitMembers(settings.members(), START_TIMEOUT)) {
+            throw new IllegalStateException(
+                    settings.name() + " found only " + cluster.nodes() + " in " + START_TIMEOUT);
         }
         System.out.println(READY);
         while (parent.readLine() != null) {

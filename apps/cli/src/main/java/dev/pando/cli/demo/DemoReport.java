@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 
-/// What a run of the demonstration found.
+/// The result of a run of the demo.
 ///
 /// @param available whether a node is left, so that donations can be processed
 /// @param in donations read from the input
@@ -34,7 +34,7 @@ record DemoReport(
     /// How the nodes were put together, and what that promises.
     record Profile(String name, String setup, String promise) {}
 
-    /// What the ledger holds of the input's source in one currency.
+    /// The ledger's sums for the input's source in one currency.
     record Total(String currency, long rows, BigDecimal amount, BigDecimal zakat) {}
 
     /// @param expected ids that should have a live worker

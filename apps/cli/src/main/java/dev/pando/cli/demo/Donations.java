@@ -35,7 +35,7 @@ final class Donations implements Iterator<Donation>, AutoCloseable {
     private @Nullable Stream<Donation> stream;
     private @Nullable Iterator<Donation> donations;
 
-    /// @param reader gives the donations, when it is told which ids are recorded
+    /// @param reader returns the donations, given a test for ids that are recorded
     private Donations(
             long expected, long rejected, Function<Predicate<String>, Stream<Donation>> reader, Runnable release) {
         this.release = release;
@@ -50,7 +50,7 @@ final class Donations implements Iterator<Donation>, AutoCloseable {
 
     /// Reads all files once, so that one that cannot be used is known before anything is started.
     ///
-    /// @param rejects told of each row that is no donation
+    /// @param rejects gets a line for each rejected row
     static Donations ofFiles(ImportOptions options, CommandSpec command, Consumer<String> rejects) {
         Reading reading = Questions.readOrAsk(
                 options.inputs.stream()

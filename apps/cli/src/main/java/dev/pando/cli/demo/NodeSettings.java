@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// What a node process of the demonstration needs to know; handed over on its standard input, where nobody else
+/// The settings of a node process of the demo. It reads them from its standard input, where nobody else
 /// can read the secrets.
 ///
 /// @param hosts where the nodes with a ledger listen, and last the one without
@@ -41,8 +41,8 @@ record NodeSettings(
         boolean takeOver) {
 
     private static final String CLUSTER = "pando-demo";
-    private static final Duration SECOND = Duration.ofSeconds(1);
-    private static final Duration CONNECT = Duration.ofSeconds(60);
+    private static final Duration DISCOVERY_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(60);
 
     NodeSettings {
         hosts = List.copyOf(hosts);
@@ -53,7 +53,7 @@ record NodeSettings(
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), http);
     }
 
-    /// What the nodes with a ledger are called, from 1.
+    /// The name of a node with a ledger; numbers start at 1.
     static String nodeName(int number) {
         return "node" + number;
     }
@@ -94,13 +94,13 @@ record NodeSettings(
                 });
         List<ChildSpec> tree = new ArrayList<>(List.of(cluster.childSpec()));
         if (profile == DemoProfile.GLOBAL) {
-            StaticHosts known = new StaticHosts(peers(), SECOND);
+            StaticHosts known = new StaticHosts(peers(), DISCOVERY_INTERVAL);
             tree.add(Topologies.of(cluster, Topology.of("demo", known)).childSpec());
         }
         tree.addAll(application.apply(cluster));
         node.start(Supervisor.of(Strategy.ONE_FOR_ONE, tree.toArray(ChildSpec[]::new)));
         if (profile == DemoProfile.MANUAL) {
-            peers().forEach(host -> cluster.connect(host, CONNECT));
+            peers().forEach(host -> cluster.connect(host, CONNECT_TIMEOUT));
         }
         return cluster;
     }

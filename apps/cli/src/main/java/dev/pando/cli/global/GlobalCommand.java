@@ -42,7 +42,7 @@ public final class GlobalCommand implements Subcommand, Runnable {
             long commitIndex,
             int names) {}
 
-    /// What a change has left, for programs.
+    /// The result of a change, for `--json`.
     record Voters(String registry, List<String> voters) {}
 
     @Override
@@ -120,7 +120,7 @@ public final class GlobalCommand implements Subcommand, Runnable {
             throws Exception {
         NodeName voter = GlobalDesk.node(node);
         return desk.ask((operator, status, _) -> {
-            List<NodeName> voters = operator.addVoter(voter, GlobalDesk.LIMIT);
+            List<NodeName> voters = operator.addVoter(voter, GlobalDesk.TIMEOUT);
             desk.print(new Voters(desk.registry, texts(voters)), voter + " votes; voters: " + joined(voters));
             return 0;
         });
@@ -140,7 +140,7 @@ public final class GlobalCommand implements Subcommand, Runnable {
                 throw new UsageException(
                         voter + " does not vote in " + desk.registry + "; voters: " + joined(status.voters()));
             }
-            List<NodeName> voters = operator.removeVoter(voter, GlobalDesk.LIMIT);
+            List<NodeName> voters = operator.removeVoter(voter, GlobalDesk.TIMEOUT);
             desk.print(new Voters(desk.registry, texts(voters)), voter + " votes no more; voters: " + joined(voters));
             return 0;
         });
@@ -152,7 +152,7 @@ public final class GlobalCommand implements Subcommand, Runnable {
             sortOptions = false,
             description = {
                 "Takes out voters that are lost for good when the others are no majority, so that names are granted"
-                        + " again. What only the lost ones knew is forgotten.",
+                        + " again. Names that only the lost voters had are lost.",
                 "First make sure that they are stopped. Empty their folders before they start again."
             })
     int forceRemove(
@@ -162,7 +162,7 @@ public final class GlobalCommand implements Subcommand, Runnable {
             throws Exception {
         List<NodeName> lost = nodes.stream().map(GlobalDesk::node).toList();
         return desk.ask((operator, status, _) -> {
-            List<NodeName> voters = operator.forceRemoveVoters(lost, GlobalDesk.LIMIT);
+            List<NodeName> voters = operator.forceRemoveVoters(lost, GlobalDesk.TIMEOUT);
             desk.print(new Voters(desk.registry, texts(voters)), joined(lost) + " removed; voters: " + joined(voters));
             return 0;
         });

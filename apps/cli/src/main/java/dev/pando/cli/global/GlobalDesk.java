@@ -36,15 +36,15 @@ import picocli.CommandLine.Spec;
 final class GlobalDesk {
 
     /// For the nodes to answer, and for the voters to agree.
-    static final Duration LIMIT = Duration.ofSeconds(10);
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /// Within it there are sessions with all nodes, after the first one.
-    private static final Duration SETTLED = Duration.ofSeconds(3);
+    /// For sessions with all other nodes, after the first one.
+    private static final Duration CONNECT_ALL_TIMEOUT = Duration.ofSeconds(3);
 
     /// For a node to say which registries it runs.
-    private static final Duration ANSWER = Duration.ofSeconds(1);
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(1);
 
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     @Option(
             names = "--connect",
@@ -67,7 +67,7 @@ final class GlobalDesk {
             names = "--registry",
             required = true,
             paramLabel = "NAME",
-            description = "As the nodes were told by --global.")
+            description = "The name in --global of the nodes.")
     @SuppressWarnings("NullAway.Init") // picocli sets it
     String registry;
 
@@ -78,7 +78,7 @@ final class GlobalDesk {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandSpec spec;
 
-    /// What a command does with a registry, which stands like this.
+    /// A command's action, given the registry's current status.
     interface Errand {
         int run(GlobalOperator operator, GlobalStatus status, Cluster cluster) throws Exception;
     }
@@ -101,7 +101,7 @@ final class GlobalDesk {
         String name = "operator-" + Long.toString(ThreadLocalRandom.current().nextLong(1L << 40), Character.MAX_RADIX);
         try (Node node = Node.start(name, Protocols.of(RegistriesHere.class))) {
             Cluster cluster = ClusterOptions.join(node, config);
-            if (!cluster.awaitMembers(2, LIMIT)) {
+            if (!cluster.awaitMembers(2, TIMEOUT)) {
                 throw new UsageException("--connect: no node of the cluster " + config.cluster() + " answers at "
                         + String.join(", ", connect)
                         + "; it needs the same --cluster, --cookie-file and TLS");
@@ -115,9 +115,9 @@ final class GlobalDesk {
 
     /// Asks until a node knows who leads. The first nodes that this one finds may be those that are cut off.
     private GlobalStatus find(Cluster cluster, GlobalOperator operator) throws InterruptedException {
-        long until = System.nanoTime() + SETTLED.toNanos();
+        long until = System.nanoTime() + CONNECT_ALL_TIMEOUT.toNanos();
         while (true) {
-            Optional<GlobalStatus> status = operator.status(LIMIT);
+            Optional<GlobalStatus> status = operator.status(TIMEOUT);
             boolean over = System.nanoTime() - until > 0;
             if (status.filter(found -> over || found.leader().isPresent()).isPresent()) {
                 return status.get();
@@ -125,18 +125,18 @@ final class GlobalDesk {
             if (over) {
                 throw new UsageException("--registry: no node runs " + registry + "; " + runs(cluster));
             }
-            Thread.sleep(PAUSE);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 
     /// Which registries there are. A node that was not started by `pando node` does not answer.
     private static String runs(Cluster cluster) {
         SortedSet<String> found = new TreeSet<>();
-        long until = System.nanoTime() + SETTLED.toNanos();
+        long until = System.nanoTime() + CONNECT_ALL_TIMEOUT.toNanos();
         for (NodeName node : cluster.nodes()) {
             if (System.nanoTime() - until < 0) {
                 try {
-                    found.addAll(cluster.call(node, new RegistriesHere(), ANSWER));
+                    found.addAll(cluster.call(node, new RegistriesHere(), QUERY_TIMEOUT));
                 } catch (ExitException e) {
                     // The others may know.
                 }
@@ -149,9 +149,9 @@ final class GlobalDesk {
 
     /// Those voters that are in reach, as soon as all are, or no more can be expected.
     static List<NodeName> present(Cluster cluster, List<NodeName> voters) throws InterruptedException {
-        long until = System.nanoTime() + SETTLED.toNanos();
+        long until = System.nanoTime() + CONNECT_ALL_TIMEOUT.toNanos();
         while (!cluster.nodes().containsAll(voters) && System.nanoTime() - until < 0) {
-            Thread.sleep(PAUSE);
+            Thread.sleep(POLL_INTERVAL);
         }
         List<NodeName> nodes = cluster.nodes();
         return voters.stream().filter(nodes::contains).toList();
@@ -160,7 +160,7 @@ final class GlobalDesk {
     private int refused(ExitException e) {
         String why = switch (e.reason()) {
             case ExitReason.NoQuorum _ ->
-                "no majority of the voters of " + registry + " has agreed within " + LIMIT.toSeconds() + " seconds";
+                "no majority of the voters of " + registry + " has agreed within " + TIMEOUT.toSeconds() + " seconds";
             case ExitReason.Other other ->
                 throw new UsageException(String.valueOf(other.reason().value()), e);
             default -> "the node that was asked is lost, or did not answer: " + e.reason();

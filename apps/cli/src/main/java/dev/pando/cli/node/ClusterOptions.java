@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
-/// What a command has to know to be a node of a cluster.
+/// The options for joining a cluster.
 public final class ClusterOptions {
 
     private static final String CLUSTER = "pando";
@@ -54,7 +54,7 @@ public final class ClusterOptions {
     @Option(names = "--insecure", description = "Allows an address that other machines reach, without TLS.")
     boolean insecure;
 
-    /// What was given, and what a file says besides.
+    /// Combines the command line with a file.
     ///
     /// @param hosts to form a cluster with, as `host:port`
     /// @param listen where the node listens, as `host:port`

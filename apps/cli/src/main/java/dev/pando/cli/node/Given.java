@@ -14,7 +14,7 @@ public record Given<T>(String name, T value) {
     /// A message of the library begins with the name that the value has in code.
     private static final Pattern NAME_IN_CODE = Pattern.compile("^[A-Za-z.]+: ");
 
-    /// What was typed, or else what is in the file.
+    /// The value of the command line, or else that of the file.
     public static <T> Optional<Given<T>> first(String option, @Nullable T typed, String key, Optional<T> written) {
         return typed != null
                 ? Optional.of(new Given<>(option, typed))

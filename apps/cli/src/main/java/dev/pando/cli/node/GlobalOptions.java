@@ -42,7 +42,7 @@ final class GlobalOptions {
         config(file);
     }
 
-    /// What the node is to run, if anything.
+    /// The registry that the node runs, if any.
     ///
     /// @throws UsageException when it cannot have that name, or its folder cannot be used
     Optional<GlobalRegistry> registry(Cluster cluster, NodeFile file) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// What a command that runs a node has to know: who the node is, and how it finds the others.
+/// The options of a command that runs a node: its name, and how it discovers the others.
 public final class MemberOptions {
 
     private static final String LISTEN = "127.0.0.1:7800";
@@ -21,9 +21,8 @@ public final class MemberOptions {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description =
-                    "A file in HOCON with these options and topologies, which find other nodes. What is given here"
-                            + " counts more. See docs/reference/configuration.md.")
+            description = "A file in HOCON with these options and topologies, which find other nodes. The command line"
+                    + " overrides it. See docs/reference/configuration.md.")
     @Nullable
     Path configFile;
 
@@ -48,10 +47,10 @@ public final class MemberOptions {
     @Option(
             names = "--label",
             paramLabel = "KEY=VALUE",
-            description = "What the others may want to know of it, such as region=us-east.")
+            description = "A label that other nodes see, such as region=us-east.")
     Map<String, String> labels = new TreeMap<>();
 
-    /// What `--config` names, or an empty file.
+    /// The file of `--config`, or an empty file.
     ///
     /// @throws dev.pando.cli.UsageException when it cannot be read
     public NodeFile file() {
@@ -63,7 +62,7 @@ public final class MemberOptions {
         return Given.first("--name", name, "name", file.name());
     }
 
-    /// Whether the node was told anything of a cluster.
+    /// Whether any option of a cluster is set.
     public boolean hasCluster(NodeFile file) {
         return listen(file).isPresent()
                 || !seeds(file).value().isEmpty()
@@ -81,7 +80,7 @@ public final class MemberOptions {
         return config;
     }
 
-    /// What the others are told of the node.
+    /// The labels that other nodes see.
     public Map<String, String> labels(NodeFile file) {
         Map<String, String> all = new TreeMap<>(file.labels());
         all.putAll(labels);
@@ -90,8 +89,8 @@ public final class MemberOptions {
 
     /// Those of the file.
     ///
-    /// @param withSeeds also has one of the nodes to connect to: a node is ready when its topologies have met
-    ///     whom they know
+    /// @param withSeeds adds one for the seed nodes: a node is ready when its topologies have connected to
+    ///     the nodes that they find
     public List<Topology> topologies(NodeFile file, boolean withSeeds) {
         List<Topology> all = new ArrayList<>(file.topologies());
         List<String> seeds = seeds(file).value();

@@ -35,7 +35,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Starts one node, in this terminal. It says which nodes come and go; SIGTERM and Ctrl-C stop it in order.",
+            "Starts one node, in this terminal. It prints nodes that join and leave. SIGTERM and Ctrl-C shut it down"
+                    + " gracefully.",
             "With --shell it is at hand in a JShell: node, cluster, the registry as global, and the packages of all"
                     + " three."
         })

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What `pando node --config` and `pando serve --config` read: HOCON, of which JSON and Java's properties are a part.
+/// The file of `pando node --config` and `pando serve --config`: HOCON, which includes JSON and Java properties.
 ///
 /// `${?NAME}` stands for an environment variable, and `CONFIG_FORCE_pando_listen` and the like override what the file
 /// says; see the library's own documentation for how such names are made.
@@ -41,7 +41,7 @@ public record NodeFile(
 
     private static final String ROOT = "pando";
 
-    /// What only `pando serve` asks for.
+    /// The keys that only `pando serve` uses.
     ///
     /// @param ledger a folder or a JDBC URL
     /// @param tokens the file of the clients' tokens

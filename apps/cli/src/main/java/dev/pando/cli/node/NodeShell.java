@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A JShell in this JVM, with a node at hand.
 ///
-/// What is entered runs here, so it can hold the node itself; JShell gives it nothing but the class path, hence the
+/// Snippets run in this JVM, so they can use the node itself. JShell gives them only the class path, hence the
 /// static field.
 public final class NodeShell {
 
@@ -36,14 +36,14 @@ public final class NodeShell {
         GlobalRegistry global = dev.pando.cli.node.NodeShell.global();
         """;
 
-    /// What the shell was opened for.
+    /// The objects that the shell exposes.
     ///
     /// @throws IllegalStateException outside of a shell
     public static Cluster cluster() {
         return hand().cluster();
     }
 
-    /// The registry that the node was told to run.
+    /// The registry of `--global`.
     ///
     /// @throws IllegalStateException when there is none
     public static GlobalRegistry global() {

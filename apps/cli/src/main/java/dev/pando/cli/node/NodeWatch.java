@@ -33,7 +33,7 @@ record NodeWatch(Cluster cluster, PrintWriter out) implements GenServer<Cast, Se
     @Override
     public Step<Set<NodeName>> handleInfo(Signal signal, Set<NodeName> up) {
         switch (signal) {
-            // One that came between the two steps of `init` is in the list, and told.
+            // A node that joined between the two steps of `init` is in the list and in an event.
             case NodeUp(NodeName node, long _) when up.add(node) -> say("up " + node);
             case NodeDown(NodeName node, long _, NodeDown.Reason reason)
             when up.remove(node) -> say("down " + node + " " + reason.name().toLowerCase(Locale.ROOT));

@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
-/// One block of a configuration file. What is wrong is said with its place in the file and its path. What nobody has
-/// asked for is refused in the end: it is a slip of the pen.
+/// One block of a configuration file. An error names its line and its path. A key that was never read is an error
+/// too, since it is probably misspelled.
 final class Options {
 
     private final String path;
@@ -117,7 +117,7 @@ final class Options {
         return found;
     }
 
-    /// What a record has refused, with the keys of the file in place of the record's own names for them.
+    /// A record's validation error, with the file's keys in place of the names of its components.
     UsageException refused(IllegalArgumentException failure) {
         String message = String.valueOf(failure.getMessage());
         int colon = message.indexOf(": ");

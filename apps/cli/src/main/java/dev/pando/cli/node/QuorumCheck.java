@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class QuorumCheck implements ReadinessCheck {
 
     /// The loss of one node, the leader, must not make all others unready. An election takes a few seconds.
-    static final Duration ELECTION = Duration.ofSeconds(10);
+    static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(10);
 
     private final Cluster cluster;
     private final GlobalRegistry registry;
@@ -47,6 +47,6 @@ final class QuorumCheck implements ReadinessCheck {
             return Optional.of("no majority: " + present + " of the voters " + status.voters() + " in reach, "
                     + majority + " needed");
         }
-        return unled.compareTo(ELECTION) < 0 ? Optional.empty() : Optional.of("the voters have no leader");
+        return unled.compareTo(ELECTION_TIMEOUT) < 0 ? Optional.empty() : Optional.of("the voters have no leader");
     }
 }

@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
-            "Takes donations over HTTP and records each one once. SIGTERM and Ctrl-C stop it in order.",
+            "Takes donations over HTTP and records each one once. SIGTERM and Ctrl-C shut it down gracefully.",
             "Without options it is one node on 127.0.0.1. With --listen, --connect or topologies it is a node of a"
                     + " cluster. See docs/donations/service.md."
         })

@@ -45,7 +45,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Puts together a node that takes donations, and runs it until it is told to stop.
+/// Assembles a node that takes donations, and runs it until it gets a signal.
 ///
 /// @param region that of the node, if it has one
 record ServiceNode(
@@ -130,7 +130,7 @@ record ServiceNode(
                 .run();
     }
 
-    /// The last child, which tells the user that all before it run.
+    /// The last child, which prints that all children before it run.
     private ChildSpec sign(URI address) {
         ProcessBody sign = () -> {
             out.println(node.name() + " takes donations on " + address + " and records them in " + open.place());
@@ -143,7 +143,7 @@ record ServiceNode(
         return config.tokens().map(ServiceNode::role);
     }
 
-    /// What the holder of a token of the service may do in the console.
+    /// The console's role for a role of the service.
     private static Optional<dev.pando.observer.console.Role> role(Role role) {
         return switch (role) {
             case READ -> Optional.of(dev.pando.observer.console.Role.READ);

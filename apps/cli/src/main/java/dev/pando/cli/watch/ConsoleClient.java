@@ -22,13 +22,13 @@ import java.util.function.Predicate;
 /// Asks the console of a node.
 final class ConsoleClient implements AutoCloseable {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
     private static final int OK = 200;
     private static final int UNAUTHORIZED = 401;
 
     private final HttpClient http = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(PATIENCE)
+            .connectTimeout(REQUEST_TIMEOUT)
             .build();
     private final URI url;
     private final Optional<String> token;
@@ -45,14 +45,14 @@ final class ConsoleClient implements AutoCloseable {
 
     /// @throws UsageException if there is no answer, with what to do
     JsonNode get(String path) throws InterruptedException {
-        HttpResponse<String> answer = send(request(path).timeout(PATIENCE), BodyHandlers.ofString());
+        HttpResponse<String> answer = send(request(path).timeout(REQUEST_TIMEOUT), BodyHandlers.ofString());
         if (answer.statusCode() != OK) {
             throw refused(answer.statusCode(), answer.body());
         }
         return parsed(answer.body());
     }
 
-    /// Reads live news.
+    /// Reads the stream of updates.
     ///
     /// @param after the id of the last event that is known; empty to get all that the node remembers
     /// @param reader returns whether it wants more

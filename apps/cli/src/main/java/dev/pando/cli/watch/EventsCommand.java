@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
                 + " crashes, actions. A node remembers the last 1,000 events.")
 public final class EventsCommand implements Subcommand, Callable<Integer> {
 
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     @Mixin
     ConsoleOptions console = new ConsoleOptions();
@@ -48,7 +48,7 @@ public final class EventsCommand implements Subcommand, Callable<Integer> {
             while (follow) {
                 spec.commandLine().getErr().println(console.place + " does not answer any more. Trying again");
                 while (!reaches(client)) {
-                    Thread.sleep(PAUSE);
+                    Thread.sleep(RETRY_INTERVAL);
                 }
             }
             return 0;
@@ -68,13 +68,13 @@ public final class EventsCommand implements Subcommand, Callable<Integer> {
     }
 
     /// The node sends what it remembers between its first overview and the next one.
-    private boolean print(ConsoleClient.News news) {
-        if (news.name().equals("cluster")) {
+    private boolean print(ConsoleClient.News update) {
+        if (update.name().equals("cluster")) {
             overviews++;
             flush();
-        } else if (news.name().equals("event")) {
-            last = news.data().path("id").asText();
-            unprinted.add(news.data());
+        } else if (update.name().equals("event")) {
+            last = update.data().path("id").asText();
+            unprinted.add(update.data());
         }
         return follow || overviews < 2;
     }

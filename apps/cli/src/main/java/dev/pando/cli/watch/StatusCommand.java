@@ -38,23 +38,23 @@ public final class StatusCommand implements Subcommand, Callable<Integer> {
     /// A console of today waits for fresh reports before its first overview. One of release 0.2, which lists no
     /// problems, begins with the reports of its previous reader, and has replaced them a second later.
     private static final class Overviews {
-        private static final Duration FRESH = Duration.ofSeconds(1);
-        private static final Duration SILENCE = Duration.ofSeconds(4);
+        private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
+        private static final Duration FRESH_REPORTS_TIMEOUT = Duration.ofSeconds(4);
 
         private final long startNanos = System.nanoTime();
         private JsonNode last = MissingNode.getInstance();
         private int count;
 
-        boolean wantsMore(ConsoleClient.News news) {
-            if (!news.name().equals("cluster")) {
+        boolean wantsMore(ConsoleClient.News update) {
+            if (!update.name().equals("cluster")) {
                 return true;
             }
-            last = news.data();
+            last = update.data();
             count++;
             long waited = System.nanoTime() - startNanos;
             boolean complete = nodes(last).allMatch(node -> node.has("processes") || node.has("silent") || !isUp(node));
-            boolean fresh = count > 1 && waited >= FRESH.toNanos() && complete;
-            return !last.has("problems") && !fresh && waited < SILENCE.toNanos();
+            boolean fresh = count > 1 && waited >= REPORT_INTERVAL.toNanos() && complete;
+            return !last.has("problems") && !fresh && waited < FRESH_REPORTS_TIMEOUT.toNanos();
         }
     }
 
@@ -66,7 +66,7 @@ public final class StatusCommand implements Subcommand, Callable<Integer> {
         }
         JsonNode cluster = overviews.last;
         if (cluster.isMissingNode()) {
-            throw new UsageException(console.place + " has told nothing; its console is being started. Try again");
+            throw new UsageException(console.place + " has sent no overview; its console is starting. Try again");
         }
         PrintWriter out = spec.commandLine().getOut();
         out.print(console.json ? cluster + "\n" : text(cluster));

@@ -22,7 +22,7 @@ final class Table {
         rows.add(List.of(cells));
     }
 
-    /// What a node has told, fit for a terminal: names may have characters that would control it.
+    /// A node's text, made safe for a terminal: names may have control characters.
     static String text(JsonNode value) {
         return value.asText("").replace("\n", "; ").replaceAll("\\p{Cntrl}", "?");
     }

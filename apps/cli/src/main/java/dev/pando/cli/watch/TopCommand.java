@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
         description = "Lists the processes of all nodes with the longest mailboxes or the most restarts.")
 public final class TopCommand implements Subcommand, Callable<Integer> {
 
-    /// What the processes are sorted by.
+    /// The sort key of the processes.
     enum Order {
         MAILBOX,
         RESTARTS
@@ -51,8 +51,8 @@ public final class TopCommand implements Subcommand, Callable<Integer> {
         String field = by.name().toLowerCase(Locale.ROOT);
         try (ConsoleClient client = console.client()) {
             Set<String> nodes = new LinkedHashSet<>();
-            client.follow("", news -> {
-                news.data().path("nodes").forEach(node -> {
+            client.follow("", update -> {
+                update.data().path("nodes").forEach(node -> {
                     if (node.path("state").asText().equals("up")) {
                         nodes.add(node.path("name").asText());
                     }

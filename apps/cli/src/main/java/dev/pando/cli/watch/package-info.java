@@ -1,4 +1,4 @@
-/// `pando status`, `pando top` and `pando events`: what a node's console tells, in a terminal.
+/// `pando status`, `pando top` and `pando events`: a node's console in a terminal.
 @NullMarked
 package dev.pando.cli.watch;
 

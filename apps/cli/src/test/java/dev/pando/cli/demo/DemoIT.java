@@ -127,7 +127,7 @@ class DemoIT {
     @Tag("thorough")
     @Test
     void theDemonstrationFailsWhenNobodyTakesOver() throws IOException {
-        Outcome outcome = pando("demo", "--json", "--count", "600", "--patience", "5", "--no-take-over");
+        Outcome outcome = pando("demo", "--json", "--count", "600", "--timeout", "5", "--no-take-over");
 
         assertThat(outcome.exit()).isEqualTo(1);
         assertThat(outcome.json().at("/workers/missing").asLong()).isPositive();

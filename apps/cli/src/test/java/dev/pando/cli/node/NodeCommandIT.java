@@ -116,7 +116,7 @@ class NodeCommandIT {
     }
 
     @Test
-    void nodesThatAreToldOfEachOtherAtTheStartFormACluster() throws Exception {
+    void nodesThatConnectToEachOtherAtTheStartFormACluster() throws Exception {
         Terminal one = node("node1", 0);
         one.shows("listens");
         Terminal two = node("node2", 1, "--connect", "127.0.0.1:" + ports.get(0));

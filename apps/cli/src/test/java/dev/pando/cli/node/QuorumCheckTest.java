@@ -15,7 +15,7 @@ final class QuorumCheckTest {
     private static final NodeName A = NodeName.of("a");
     private static final NodeName B = NodeName.of("b");
     private static final NodeName C = NodeName.of("c");
-    private static final Duration MOMENT = Duration.ofSeconds(2);
+    private static final Duration SHORT_OUTAGE = Duration.ofSeconds(2);
 
     private static GlobalStatus led(Optional<NodeName> leader) {
         return new GlobalStatus(List.of(A, B, C), leader, 1, 1, 0, 0, Duration.ZERO, 0);
@@ -33,14 +33,14 @@ final class QuorumCheckTest {
 
     @Test
     void theLossOfTheLeaderAloneTakesNobodyOutOfService() {
-        assertThat(problem(Optional.empty(), List.of(A, C), MOMENT)).isEmpty();
-        assertThat(problem(Optional.empty(), List.of(A, C), QuorumCheck.ELECTION))
+        assertThat(problem(Optional.empty(), List.of(A, C), SHORT_OUTAGE)).isEmpty();
+        assertThat(problem(Optional.empty(), List.of(A, C), QuorumCheck.ELECTION_TIMEOUT))
                 .isPresent();
     }
 
     @Test
     void withoutAMajorityANodeIsNotReadyAtOnce() {
-        assertThat(problem(Optional.empty(), List.of(A), MOMENT))
+        assertThat(problem(Optional.empty(), List.of(A), SHORT_OUTAGE))
                 .contains("no majority: 1 of the voters [a@localhost, b@localhost, c@localhost] in reach, 2 needed");
     }
 }

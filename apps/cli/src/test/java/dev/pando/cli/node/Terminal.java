@@ -25,7 +25,7 @@ public final class Terminal implements AutoCloseable {
 
     private static final long LIMIT_SECONDS = 60;
     /// A shell that waits for input has begun the line with its prompt.
-    private static final Pattern NEWS = Pattern.compile("(?:jshell> )?(up|down) (\\S+).*");
+    private static final Pattern MEMBERSHIP_EVENT = Pattern.compile("(?:jshell> )?(up|down) (\\S+).*");
 
     public final Process process;
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
@@ -83,12 +83,12 @@ public final class Terminal implements AutoCloseable {
             String line = lines.poll(LIMIT_SECONDS, TimeUnit.SECONDS);
             assertThat(line).as("without %s after %s", missing, seen).isNotNull();
             seen.add(line);
-            Matcher news = NEWS.matcher(line);
-            if (news.matches()) {
-                if (news.group(1).equals("up")) {
-                    missing.remove(news.group(2));
+            Matcher event = MEMBERSHIP_EVENT.matcher(line);
+            if (event.matches()) {
+                if (event.group(1).equals("up")) {
+                    missing.remove(event.group(2));
                 } else {
-                    missing.add(news.group(2));
+                    missing.add(event.group(2));
                 }
             }
         }
