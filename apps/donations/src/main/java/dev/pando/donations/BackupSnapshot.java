@@ -66,15 +66,21 @@ final class BackupSnapshot {
 
     private static void begin(LedgerConfig config, Connection connection) throws SQLException {
         if (LedgerDialect.of(config) == LedgerDialect.H2) {
+            // Otherwise H2 copies a whole table to a temporary file before it returns the first row.
+            execute(connection, "set lazy_query_execution true");
             // At repeatable read, H2 would take each table's snapshot when it is first read.
             connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
         }
         connection.setAutoCommit(false);
         if (config.isPostgres()) {
             // JDBC would set the isolation of the session, which PgBouncer shares with others.
-            try (Statement statement = connection.createStatement()) {
-                statement.execute("set transaction isolation level repeatable read, read only");
-            }
+            execute(connection, "set transaction isolation level repeatable read, read only");
+        }
+    }
+
+    private static void execute(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
         }
     }
 }
