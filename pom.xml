@@ -590,6 +590,8 @@
             <failOnWarnings>true</failOnWarnings>
             <notimestamp>true</notimestamp>
             <quiet>true</quiet>
+            <!-- Javadoc writes "Use" pages for @hidden types too, with broken links. -->
+            <use>false</use>
             <excludePackageNames>dev.pando.*.internal:dev.pando.*.internal.*</excludePackageNames>
             <!-- Class path, as for the compiler: module descriptors newer than Maven's Java break the module path. -->
             <legacyMode>true</legacyMode>

@@ -40,6 +40,7 @@ public final class Namesakes<I> {
     /// One peer.
     ///
     /// @param <I> the content of its introduction
+    /// @hidden
     public record Namesake<I>(Pid server, Ref monitor, I introduction) {}
 
     /// @param introduction makes the message with which this server introduces itself

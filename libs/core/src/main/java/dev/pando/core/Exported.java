@@ -14,5 +14,7 @@ public record Exported(Payload state, int version, List<Answered> answers) {
     }
 
     /// An answered request, kept so that a retry is not handled again.
+    ///
+    /// @hidden
     public record Answered(Ref request, Payload answer) {}
 }

@@ -30,20 +30,28 @@ public final class HandOver {
     /// Answers [#suspend].
     ///
     /// @param id the id that was passed to [#suspend]
+    /// @hidden
     public record Suspended(Pid server, Ref id, Outcome outcome) implements Notice {}
 
+    /// @hidden
     public sealed interface Outcome {
 
         /// The state is exported, and the server handles no more messages.
+        ///
+        /// @hidden
         record Taken(Exported exported) implements Outcome {}
 
         /// The server keeps running. The reason is `Overloaded` if it has deferred replies that would be lost,
         /// `NotAccepted` if it does not implement [Handoff], or else the failure of `export`.
+        ///
+        /// @hidden
         record Refused(ExitReason reason) implements Outcome {}
     }
 
     /// Implemented by the behaviour of a supervisor whose children may find their names held by an earlier process
     /// of the same child.
+    ///
+    /// @hidden
     public interface NameArbiter {
 
         /// Decides the outcome for a starting child whose name is taken. Runs in the process that claims the name:

@@ -6,10 +6,13 @@ package dev.pando.core;
 public sealed interface Inheritance {
 
     /// The exported state of the predecessor.
+    ///
+    /// @hidden
     record Of(Exported exported) implements Inheritance {}
 
     /// There is no state. The server starts with `init`, and then receives [StateLost].
     ///
     /// @param reason why there is no state
+    /// @hidden
     record Lost(ExitReason reason) implements Inheritance {}
 }

@@ -20,6 +20,7 @@ public final class Passivation {
     /// Answers [#ask], unless the server ends first for another reason.
     ///
     /// @param ends whether the server ends now. Otherwise it has pending work
+    /// @hidden
     public record Answer(Pid server, boolean ends) implements Notice {}
 
     /// How many messages a server has handled; wraps. Empty when it has ended, is busy, or is no [GenServer].

@@ -150,6 +150,8 @@ public final class SocketPoller {
     }
 
     /// The state of one channel. One thread may wait to read and one to write; each may be virtual or not.
+    ///
+    /// @hidden
     public final class Watch implements AutoCloseable {
 
         private final Side input;
