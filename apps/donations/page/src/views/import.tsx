@@ -1,4 +1,4 @@
-import { useEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import type { Flow } from "../import/flow";
 import { History } from "../import/history";
 import { CurrentImport } from "../import/current";
@@ -14,7 +14,7 @@ export function ImportView({ flow }: { flow: Flow }) {
         if (files.length === 1) flow.check(files[0]!, {});
     };
     // The whole window takes the file: the browser would otherwise leave the page to show it.
-    useEffect(() => {
+    useLayoutEffect(() => {
         const listener = (event: DragEvent) => {
             if (!event.dataTransfer?.types.includes("Files")) return;
             event.preventDefault();

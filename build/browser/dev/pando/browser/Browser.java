@@ -26,7 +26,7 @@ import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 import org.openqa.selenium.remote.RemoteWebDriver;
 
-/// Chromium without a window, which shows the console's page. It reaches this machine only.
+/// Chromium without a window, for the tests of the web pages. It reaches this machine only.
 public record Browser(ChromeDriverService service, RemoteWebDriver driver) implements AutoCloseable {
 
     public static final Dimension DESKTOP = new Dimension(1280, 900);

@@ -8,9 +8,6 @@ import dev.pando.tools.Tools;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -24,7 +21,6 @@ import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -41,7 +37,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(120)
 class NginxIT {
 
-    private static final Path NGINX = Path.of("/usr/sbin/nginx");
     private static final Path OPENSSL = Path.of("/usr/bin/openssl");
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String TOKEN = "a".repeat(32);
@@ -57,12 +52,11 @@ class NginxIT {
     static Path folder;
 
     private static Terminal service;
-    private static Process nginx;
+    private static Nginx nginx;
     private static HttpClient client;
 
     @BeforeAll
     static void start() throws Exception {
-        Tools.need(Files.isExecutable(NGINX), "this test needs nginx (Debian: apt-get install nginx-light)");
         Tools.need(Files.isExecutable(OPENSSL), "this test needs openssl (Debian: apt-get install openssl)");
         Path tokens = Files.writeString(folder.resolve("tokens"), "admin office " + TOKEN);
         service = Terminal.start(
@@ -79,25 +73,14 @@ class NginxIT {
                 .version(HttpClient.Version.HTTP_1_1)
                 .sslContext(newCertificate())
                 .build();
-        nginx = new ProcessBuilder(
-                        NGINX.toString(),
-                        "-p",
-                        folder.toString(),
-                        "-e",
-                        "stderr",
-                        "-c",
-                        configuration().toString())
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("nginx.log").toFile())
-                .start();
+        nginx = Nginx.start(folder, servers(), PLAIN_PORT);
         service.shows("takes donations on");
-        awaitNginx();
     }
 
     @AfterAll
-    static void stop() throws InterruptedException {
+    static void stop() {
         if (nginx != null) {
-            nginx.destroyForcibly().waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS);
+            nginx.close();
         }
         if (service != null) {
             service.close();
@@ -108,33 +91,17 @@ class NginxIT {
     }
 
     /// The shipped file, changed only where its first lines say.
-    private static Path configuration() throws IOException {
-        String shipped = Files.readString(Path.of("../../examples/nginx/pando.conf"));
-        assertThat(shipped).containsOnlyOnce("listen ").contains("listen 443 ssl;", "server 127.0.0.1:8080;");
-        return Files.writeString(folder.resolve("nginx.conf"), """
-            daemon off;
-            master_process off;
-            pid nginx.pid;
-            events {}
-            http {
-                access_log off;
-                client_body_temp_path body;
-                proxy_temp_path proxy;
-                fastcgi_temp_path fastcgi;
-                scgi_temp_path scgi;
-                uwsgi_temp_path uwsgi;
-                %s
-                server {
-                    listen 127.0.0.1:%d;
-                    location / { proxy_pass http://127.0.0.1:%d; }
-                }
+    private static String servers() throws IOException {
+        String shipped = Nginx.shipped()
+                .replace("listen 443", "listen 127.0.0.1:" + TLS_PORT)
+                .replace("127.0.0.1:8080", "127.0.0.1:" + SERVICE_PORT)
+                .replace("/etc/pando", folder.toString());
+        return shipped + """
+            server {
+                listen 127.0.0.1:%d;
+                location / { proxy_pass http://127.0.0.1:%d; }
             }
-            """.formatted(
-                        shipped.replace("listen 443", "listen 127.0.0.1:" + TLS_PORT)
-                                .replace("127.0.0.1:8080", "127.0.0.1:" + SERVICE_PORT)
-                                .replace("/etc/pando", folder.toString()),
-                        PLAIN_PORT,
-                        SERVICE_PORT));
+            """.formatted(PLAIN_PORT, SERVICE_PORT);
     }
 
     /// Writes a certificate for 127.0.0.1, and returns a context that trusts it.
@@ -158,19 +125,6 @@ class NginxIT {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, trust.getTrustManagers(), null);
         return context;
-    }
-
-    private static void awaitNginx() throws Exception {
-        while (true) {
-            assertThat(nginx.isAlive())
-                    .as(Files.readString(folder.resolve("nginx.log")))
-                    .isTrue();
-            try (var _ = new Socket(InetAddress.getLoopbackAddress(), PLAIN_PORT)) {
-                return;
-            } catch (ConnectException e) {
-                Thread.sleep(20);
-            }
-        }
     }
 
     static Stream<URI> proxies() {

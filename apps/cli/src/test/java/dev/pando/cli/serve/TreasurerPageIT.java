@@ -1,0 +1,283 @@
+package dev.pando.cli.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.browser.Browser;
+import dev.pando.cli.node.Terminal;
+import dev.pando.postgres.PostgresServer;
+import dev.pando.testkit.FreePorts;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Dimension;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+
+/// A treasurer at the page of `pando serve`, in Chromium. The ledger is in PostgreSQL, where SQL checks the totals.
+@Timeout(180)
+final class TreasurerPageIT {
+
+    private static final String READ_TOKEN = "r".repeat(32);
+    private static final String DONATE_TOKEN = "d".repeat(32);
+    private static final String MARKUP = "<img src=x onerror=document.title=1>";
+
+    /// PayPal's columns, with invented rows.
+    private static final String PAYPAL = """
+        "Date","Time","TimeZone","Name","Type","Status","Currency","Gross","Fee","Net","Transaction ID",\
+        "Reference Txn ID","Balance Impact"
+        "01/31/2025","20:00:00","PST","Ada Lovelace","Donation Payment","Completed","USD","1,200.10","-24.37",\
+        "1,175.73","A1","","Credit"
+        "02/14/2025","09:30:00","PST","%s","Donation Payment","Completed","USD","0.20","0.00","0.20","A2","","Credit"
+        "02/15/2025","10:00:00","PST","ليلى حسن","Donation Payment","Completed","EUR","50.00","-1.85","48.15","A3","",\
+        "Credit"
+        "02/16/2025","11:00:00","PST","Grace Hopper","Donation Payment","Completed","USD","30.00","-1.00","29.00","A4",\
+        "","Credit"
+        "02/17/2025","11:00:00","PST","Grace Hopper","Payment Refund","Completed","USD","-10.00","0.00","-10.00","A5",\
+        "A4","Debit"
+        "02/18/2025","12:00:00","PST","Alan Turing","Donation Payment","Pending","USD","75.00","0.00","75.00","A6","",\
+        "Memo"
+        "02/19/2025","13:00:00","PST","","General Withdrawal","Completed","USD","-500.00","0.00","-500.00","A7","","Debit"
+        """.formatted(MARKUP);
+
+    @TempDir
+    Path folder;
+
+    private Browser browser;
+    private Deployment deployment;
+
+    @BeforeEach
+    void start() throws IOException, InterruptedException {
+        browser = Browser.start();
+        deployment = new Deployment(folder);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        // Either is missing where the test is skipped.
+        if (browser != null) {
+            browser.close();
+        }
+        if (deployment != null) {
+            deployment.close();
+        }
+    }
+
+    @Test
+    void aPayPalFileIsPreviewedImportedRefundedAndUndoneAndTheTotalsAreThoseOfSql() throws Exception {
+        try (Terminal node = serveWithoutTokens()) {
+            node.shows("takes donations on");
+            browser.open(URI.create("http://" + deployment.address(1) + "/"), "");
+            browser.find(".empty", "There are no donations yet");
+
+            drop("paypal.csv", PAYPAL);
+            browser.find(".current h2", "Preview");
+            assertThat(browser.find(".preview", "Ada Lovelace").getText())
+                    .contains(MARKUP, "ليلى حسن", "paypal")
+                    .doesNotContain("Alan Turing");
+            assertThat(digits(browser.find(".report tfoot", "In the file").getText()))
+                    .isEqualTo("7");
+            assertThat(netInSql()).isEmpty();
+            click(".confirm button", "Import 4 donations and 1 refund");
+            browser.find(".current h2", "Imported");
+            assertTotals(Map.of("USD", "1220.30", "EUR", "50.00"));
+
+            // 20:00 on 31 January in California is February in UTC.
+            assertThat(browser.all("table[aria-label='USD by month'] tbody tr")).hasSize(1);
+            click("select[name=zone] option[value='America/Los_Angeles']", "");
+            browser.find("table[aria-label='USD by month'] tbody tr:nth-child(2)", "");
+
+            refundWithADoubleClickAndALostResponse();
+            assertTotals(Map.of("USD", "1020.25", "EUR", "50.00"));
+            assertThat(export()).contains("Ada Lovelace", "-200.05");
+            assertEachViewFitsAPhone();
+            assertThat(browser.complaints()).isEmpty();
+
+            click("nav a", "Import");
+            click(".history button", "Undo");
+            click("dialog .danger", "Undo the import");
+            click("dialog .choice", "Remove those refunds too");
+            assertThat(netInSql()).hasSize(2);
+            click("dialog .danger", "Undo the import");
+            browser.find(".history tbody tr", "Undone");
+            click("nav a", "Totals");
+            browser.find(".empty", "There are no donations yet");
+            assertThat(netInSql()).isEmpty();
+
+            drop("paypal.csv", PAYPAL);
+            click(".confirm button", "Import 4 donations and 1 refund");
+            browser.find(".current h2", "Imported");
+            assertTotals(Map.of("USD", "1220.30", "EUR", "50.00"));
+        }
+    }
+
+    private Terminal serveWithoutTokens() throws IOException {
+        String url = deployment.postgres.url(PostgresServer.USER);
+        return Terminal.start(
+                folder, "node", "serve", "--http", deployment.address(1), "--ledger", url, "--ledger-user", PostgresServer.USER);
+    }
+
+    private void refundWithADoubleClickAndALostResponse() {
+        click("nav a", "Donations");
+        browser.find("tbody th", MARKUP);
+        browser.find("input[type=search]", "").sendKeys("lovel");
+        browser.find("main [role=status]", "1 donation,");
+        browser.find("tbody button", "Refund").sendKeys(Keys.ENTER);
+        browser.find("dialog [name=amount]", "").sendKeys(Keys.chord(Keys.CONTROL, "a"), "200,05");
+        browser.find("dialog [name=reason]", "").sendKeys("given twice");
+        browser.driver().executeScript("""
+            const send = fetch;
+            window.fetch = async (...request) => {
+                window.fetch = send;
+                await send(...request);
+                throw new TypeError("the response is lost");
+            };
+            const button = document.querySelector("dialog .danger");
+            button.click();
+            button.click();
+            """);
+        browser.find("dialog [role=alert]", "It is not known whether this refund was recorded");
+        browser.driver().navigate().refresh();
+        click("tbody button[aria-label$=Lovelace]", "Refund");
+        click("dialog .danger", "Send again");
+        browser.find(".said", "Recorded a refund");
+        click("nav a", "Refunds");
+        browser.find("tbody tr", "given twice");
+    }
+
+    /// The file that the browser would save.
+    private String export() {
+        return String.valueOf(browser.driver().executeAsyncScript("""
+            const done = arguments[0];
+            HTMLAnchorElement.prototype.click = () => {};
+            URL.createObjectURL = (file) => void file.text().then(done);
+            document.querySelector(".export").click();
+            """));
+    }
+
+    private void assertEachViewFitsAPhone() {
+        browser.driver().manage().window().setSize(new Dimension(500, 850));
+        for (String view : List.of("Donations", "Refunds", "Import", "Totals")) {
+            click("nav a", view);
+            browser.find("nav [aria-current]", view);
+            browser.find("main tbody tr", "");
+            String beyond = "const page = document.documentElement; return page.scrollWidth - page.clientWidth";
+            assertThat(browser.driver().executeScript(beyond)).as(view).isEqualTo(0L);
+        }
+        browser.driver().manage().window().setSize(Browser.DESKTOP);
+    }
+
+    @Test
+    @Tag("thorough")
+    void behindNginxWithTwoNodesQuestionsAreAskedRolesHoldAndAnOutageIsAnError() throws Exception {
+        Files.writeString(
+                folder.resolve("tokens"),
+                "\nread auditor %s\ndonate website %s".formatted(READ_TOKEN, DONATE_TOKEN),
+                StandardOpenOption.APPEND);
+        List<Terminal> nodes = List.of(deployment.start(1), deployment.start(2));
+        for (Terminal node : nodes) {
+            node.shows("takes donations on");
+        }
+        int port = FreePorts.take(1).getFirst();
+        String servers = Nginx.shipped()
+                .replace("listen 443 ssl", "listen 127.0.0.1:" + port)
+                .replaceAll("ssl_.*", "")
+                .replace("127.0.0.1:8080", deployment.address(1) + "; server " + deployment.address(2));
+        try (Nginx _ = Nginx.start(folder, servers, port)) {
+            browser.open(URI.create("http://127.0.0.1:" + port + "/pando/"), "");
+            signIn(DONATE_TOKEN);
+            browser.find("[role=alert]", "You may not see the donations");
+            click("main button", "Sign in with another token");
+            signIn(Deployment.TOKEN);
+
+            // Their sum has more digits than a double can hold.
+            drop("list.csv", "donor,amount,region\nAda,90071992547409.93,north\nBen,90071992547409.94,south\n");
+            browser.find(".questions input[name]:not([type=radio])", "").sendKeys("EUR", Keys.ENTER);
+            click(".confirm button", "Import 2 donations");
+            browser.find(".history tbody tr", "by ada");
+            browser.find(".current h2", "Imported");
+            assertTotals(Map.of("EUR", "180143985094819.87"));
+
+            click(".who button", "Sign out");
+            signIn(READ_TOKEN);
+            click("nav a", "Donations");
+            browser.find("tbody tr", "Ada");
+            assertThat(browser.all("tbody button")).isEmpty();
+            assertThat(browser.find("nav", "Totals").getText()).doesNotContain("Import");
+
+            deployment.postgres.kill();
+            click("nav a", "Totals");
+            browser.find("[role=alert]", "Could not load the totals");
+            assertThat(browser.all("table, .empty")).isEmpty();
+        }
+    }
+
+    private void signIn(String token) {
+        browser.find(".login input", "").sendKeys(token, Keys.ENTER);
+    }
+
+    private void click(String selector, String text) {
+        browser.until("a click on " + selector, () -> {
+            WebElement element = browser.find(selector, text);
+            element.click();
+            return Optional.of(element);
+        });
+    }
+
+    private void drop(String name, String content) {
+        click("nav a", "Import");
+        browser.driver().executeScript("""
+            const dataTransfer = new DataTransfer();
+            dataTransfer.items.add(new File([arguments[2]], arguments[1]));
+            arguments[0].dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+            """, browser.find(".drop", "Drop a file here"), name, content);
+    }
+
+    /// The page and SQL have these net amounts, by currency.
+    private void assertTotals(Map<String, String> expected) throws SQLException {
+        assertThat(netInSql()).isEqualTo(expected);
+        click("nav a", "Totals");
+        expected.forEach((currency, net) -> assertThat(digits(
+                        browser.find("[data-currency=" + currency + "] strong", "").getText()))
+                .isEqualTo(digits(net)));
+        assertThat(browser.all("[data-currency]")).hasSameSizeAs(expected.keySet());
+    }
+
+    /// The same in each locale.
+    private static String digits(String text) {
+        return text.replaceAll("\\D", "");
+    }
+
+    private Map<String, String> netInSql() throws SQLException {
+        Map<String, String> net = new TreeMap<>();
+        try (Connection connection = DriverManager.getConnection(
+                        deployment.postgres.url(PostgresServer.USER), PostgresServer.USER, "");
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("""
+                    select currency, round(sum(amount), 2) from (
+                        select currency, amount from donation union all select currency, -amount from adjustment
+                    ) entries group by currency
+                    """)) {
+            while (rows.next()) {
+                net.put(rows.getString(1), rows.getBigDecimal(2).toPlainString());
+            }
+        }
+        return net;
+    }
+}
