@@ -1,12 +1,12 @@
 // The frame around the views: sign-in, navigation, and the role that decides what the page offers.
 
 import { useEffect } from "preact/hooks";
+import { Announcements } from "@shared/announce";
 import { Login } from "@shared/login";
 import { Refusal, signOut } from "@shared/request";
 import { link, useRoute } from "@shared/route";
 import { useImport } from "./import/flow";
 import { Loaded, useLoad } from "./load";
-import { Announcements } from "./parts/announce";
 import { periodParams } from "./parts/filters";
 import { useStoredZone, Zone } from "./time";
 import type { Session } from "./types";

@@ -1,9 +1,10 @@
 // Past imports, and how to undo one.
 
 import { useState } from "preact/hooks";
+import { announce } from "@shared/announce";
 import { Refusal, request } from "@shared/request";
 import { Loaded, useRows } from "../load";
-import { announce } from "../parts/announce";
+import { money } from "../money";
 import { Dialog } from "../parts/dialog";
 import { type Column, Name, Sums, Table } from "../parts/table";
 import { counted, sentence, withQuery } from "../text";
@@ -72,7 +73,7 @@ export function History({ version, onUndone }: { version: unknown; onUndone: () 
     );
 }
 
-function Counted({ tally, noun, isUndone }: { tally: Tally; noun: string; isUndone?: boolean }) {
+function Counted({ tally, noun, isUndone }: { tally: Tally; noun: string; isUndone: boolean }) {
     return (
         <div class={isUndone ? "undone" : undefined}>
             <Sums of={tally} />
@@ -81,10 +82,14 @@ function Counted({ tally, noun, isUndone }: { tally: Tally; noun: string; isUndo
     );
 }
 
+function inWords({ rows, sums }: Tally, noun: string): string {
+    const amounts = Object.entries(sums).map(([currency, amount]) => money(amount, currency));
+    return counted(rows, noun) + (amounts.length > 0 ? ` of ${amounts.join(" and ")}` : "");
+}
+
 function UndoDialog({ past, onUndone, onClose }: { past: PastImport; onUndone: () => void; onClose: () => void }) {
     const [problem, setProblem] = useState<string>();
-    // The service's warning that donations of the import were refunded later.
-    const [laterRefunds, setLaterRefunds] = useState<string>();
+    const [hasLaterRefunds, setHasLaterRefunds] = useState(false);
     const undo = async (form: FormData) => {
         setProblem(undefined);
         try {
@@ -95,7 +100,7 @@ function UndoDialog({ past, onUndone, onClose }: { past: PastImport; onUndone: (
             onUndone();
             return true;
         } catch (error) {
-            if (error instanceof Refusal && error.field === "with-refunds") setLaterRefunds(error.message);
+            if (error instanceof Refusal && error.field === "with-refunds") setHasLaterRefunds(true);
             else setProblem(`${sentence((error as Error).message)} The undo may be incomplete. It is safe to try again.`);
             return false;
         }
@@ -106,12 +111,12 @@ function UndoDialog({ past, onUndone, onClose }: { past: PastImport; onUndone: (
                 <Name>{past.files.join(", ")}</Name>
             </strong>
             <p>This removes from the books:</p>
-            <div class="facts">
-                <Counted tally={past.donations} noun="donation" />
-                {past.refunds.rows > 0 && <Counted tally={past.refunds} noun="refund" />}
-            </div>
-            <p class="quiet">Donations that another import has too stay. The list keeps a record of the undo, and you can import the file again.</p>
-            {laterRefunds && (
+            <ul class="removed">
+                <li>{inWords(past.donations, "donation")}</li>
+                {past.refunds.rows > 0 && <li>{inWords(past.refunds, "refund")}</li>}
+            </ul>
+            <p class="quiet">A donation stays if another imported file has it too. The list keeps a record of the undo, and you can import the file again.</p>
+            {hasLaterRefunds && (
                 <div class="notice warning" role="alert">
                     <p>Some of these donations were refunded after the import. Nothing was removed yet.</p>
                     <label class="choice">

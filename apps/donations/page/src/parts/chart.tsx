@@ -9,7 +9,7 @@ import { Name } from "./table";
 const HEIGHT = 240;
 const MARGIN = { top: 10, bottom: 26, left: 64 };
 const BAR_WIDTH_MAX = 64;
-const LABEL_WIDTH = 76;
+const LABEL_WIDTH = 68;
 const SERIES_MAX = 6;
 
 interface Props {
@@ -95,7 +95,7 @@ function stack(totals: Total[], seriesOf: (total: Total) => number) {
 /** About five round values that enclose the range. */
 function ticksBetween(low: number, high: number): number[] {
     if (low === high) return [0, 1];
-    const rough = (high - low) / 4;
+    const rough = (high - low) / 5;
     const power = 10 ** Math.floor(Math.log10(rough));
     const step = [1, 2, 5, 10].map((factor) => factor * power).find((each) => each >= rough)!;
     const first = Math.floor(low / step);

@@ -1,8 +1,8 @@
 import { useState } from "preact/hooks";
+import { announce } from "@shared/announce";
 import { request } from "@shared/request";
 import { sentence, withQuery } from "../text";
 import { dayOf, useZone } from "../time";
-import { announce } from "./announce";
 
 const TIMEOUT_MILLIS = 30 * 60_000;
 const DOWNLOAD_START_MILLIS = 60_000;
@@ -31,7 +31,7 @@ export function ExportButton({ period }: { period: { from?: string; until?: stri
     return (
         <>
             <button type="button" class="export" aria-disabled={busy} onClick={download}>
-                {busy ? "Exporting…" : "Export period as CSV"}
+                {busy ? "Exporting…" : "Export as CSV"}
             </button>
             {problem && (
                 <p class="problem" role="alert">

@@ -37,13 +37,14 @@ export function usePeriod(params: URLSearchParams): { from?: string; until?: str
     return { from: from && startOf(from, zone).toISOString(), until: to && startOf(nextDay(to), zone).toISOString() };
 }
 
-export function Filters({ params, children }: { params: URLSearchParams; children?: ComponentChildren }) {
+export function Filters({ params, search, children }: { params: URLSearchParams; search?: ComponentChildren; children?: ComponentChildren }) {
     const { zone, setZone } = useContext(Zone);
     const period = params.get("period") ?? "";
     const { from, to } = days(params, zone);
     const choose = (next: string) => setParams({ period: next, from: next === CUSTOM ? from : "", to: next === CUSTOM ? to : "" });
     return (
         <div class="filters">
+            {search}
             <label>
                 Period
                 <select name="period" value={period} onChange={(event) => choose(event.currentTarget.value)}>

@@ -4,12 +4,12 @@
 // yes or no. Until then the dialog offers nothing but to send that same request again, even after a reload.
 
 import { useState } from "preact/hooks";
+import { announce } from "@shared/announce";
 import { Refusal, request } from "@shared/request";
 import { decimalsOf, minus, money, parse, sign, typed } from "../money";
 import { sentence } from "../text";
 import { dayOf, startOf, useZone, when } from "../time";
 import type { Donation } from "../types";
-import { announce } from "./announce";
 import { Dialog } from "./dialog";
 import { Name } from "./table";
 

@@ -36,14 +36,15 @@ export function DonationsView({ params, isAdmin }: { params: URLSearchParams; is
         setRefunding(undefined);
         load.reload();
     };
+    const field = (
+        <label class="search">
+            Search by donor
+            <input type="search" dir="auto" placeholder="Part of a name" maxLength={200} value={search} onInput={(event) => setSearch(event.currentTarget.value)} />
+        </label>
+    );
     return (
         <>
-            <Filters params={params}>
-                <label class="search">
-                    Donor
-                    <input type="search" dir="auto" placeholder="Part of a name" maxLength={200} value={search} onInput={(event) => setSearch(event.currentTarget.value)} />
-                </label>
-            </Filters>
+            <Filters params={params} search={field} />
             <Loaded load={load} what="the donations">
                 {({ rows, more }) =>
                     rows.length === 0 && !more ? (

@@ -1,6 +1,7 @@
 // Actions: first what would happen, then a confirmation, then the result.
 
 import { useEffect, useRef, useState } from "preact/hooks";
+import { announce, Announcements } from "@shared/announce";
 import { act, type Outcome } from "../api";
 import { model } from "../model";
 
@@ -30,27 +31,20 @@ export function ActionButton({ action, label = `${action.verb}…` }: { action: 
 /** Belongs into the page once. */
 export function ActionDialog() {
     const [action, setAction] = useState<Action>();
-    const [said, setSaid] = useState("");
     useEffect(() => {
         open = (next) => {
-            setSaid("");
+            announce("");
             setAction(next);
         };
     }, []);
-    useEffect(() => {
-        const timer = setTimeout(() => setSaid(""), 10_000);
-        return () => clearTimeout(timer);
-    }, [said]);
     const closed = (text: string) => {
         setAction(undefined);
-        setSaid(text);
+        announce(text);
     };
     return (
         <>
             {action && <Confirmation action={action} closed={closed} />}
-            <div role="status" class="said">
-                {said && <p>{said}</p>}
-            </div>
+            <Announcements />
         </>
     );
 }

@@ -90,13 +90,18 @@ final class LedgerWait {
                 .health(health)
                 .serve("/console/", console)
                 .serve("/metrics", metrics)
-                .serve(
-                        "/",
-                        _ -> PathHandler.Answer.of(
-                                        UNAVAILABLE,
-                                        "application/problem+json",
-                                        REFUSAL.getBytes(StandardCharsets.UTF_8))
-                                .header("Retry-After", Long.toString(RETRY_INTERVAL.toSeconds())));
+                .serve("/", LedgerWait::refusal);
         ClusterOptions.start(node, Supervisor.of(Strategy.ONE_FOR_ONE, console, http));
+    }
+
+    /// A browser that asks for the treasurer's page gets a sentence, and reloads until the page is there.
+    private static PathHandler.Answer refusal(PathHandler.Request request) {
+        String seconds = Long.toString(RETRY_INTERVAL.toSeconds());
+        if (request.path().equals("/")) {
+            return PathHandler.Answer.text(UNAVAILABLE, "Pando waits for its database. This page reloads by itself.")
+                    .header("Refresh", seconds);
+        }
+        return PathHandler.Answer.of(UNAVAILABLE, "application/problem+json", REFUSAL.getBytes(StandardCharsets.UTF_8))
+                .header("Retry-After", seconds);
     }
 }
