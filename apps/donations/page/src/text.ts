@@ -2,9 +2,13 @@ export function counted(count: number, one: string): string {
     return `${count.toLocaleString()} ${one}${count === 1 ? "" : "s"}`;
 }
 
+export function capitalized(text: string): string {
+    return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
 /** The API's messages start in lower case and have no full stop. */
 export function sentence(text: string): string {
-    return text.charAt(0).toUpperCase() + text.slice(1) + (/[.?!]$/.test(text) ? "" : ".");
+    return capitalized(text) + (/[.?!]$/.test(text) ? "" : ".");
 }
 
 /** A path with those parameters that have a value. */

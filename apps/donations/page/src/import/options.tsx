@@ -1,5 +1,6 @@
 import { Loaded, useLoad } from "../load";
 import { Dialog } from "../parts/dialog";
+import { capitalized } from "../text";
 import type { KnownOption, Options } from "../types";
 
 interface Props {
@@ -24,7 +25,7 @@ export function OptionsDialog({ options, onApply, onClose }: Props) {
                     <div class="options">
                         {known.options.map((option) => (
                             <label>
-                                {option.name.charAt(0).toUpperCase() + option.name.slice(1).replaceAll("-", " ")}
+                                {capitalized(option.name.replaceAll("-", " "))}
                                 <Field option={option} values={options[option.name] ?? []} />
                                 <small>
                                     {option.description} {option.repeatable && "One on each line."}

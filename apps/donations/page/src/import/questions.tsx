@@ -1,8 +1,10 @@
+import { useState } from "preact/hooks";
+import { useLoad } from "../load";
 import { Name } from "../parts/table";
 import { sentence } from "../text";
-import type { Answer, Options, Question } from "../types";
+import type { Answer, KnownOption, Options, Question } from "../types";
 
-const RADIO_BUTTONS_MAX = 6;
+const OTHER = "other";
 /** An answer adds to these options, and replaces all others. */
 const RULES = ["where", "skip", "accept", "refund-where", "reversed-where", "debit-where", "ignore"];
 
@@ -15,27 +17,21 @@ interface Props {
 /** All questions as one form. An option holds for all files of an archive, so equal questions are asked once. */
 export function Questions({ questions, options, onAnswer }: Props) {
     const distinct = [...new Map(questions.map((question) => [`${question.option} ${question.text}`, question])).values()];
+    const files = new Set(questions.map((question) => question.file));
+    const known = useLoad<{ options: KnownOption[] }>("import-options").value?.options;
     const submit = (event: SubmitEvent) => {
         event.preventDefault();
         const form = new FormData(event.currentTarget as HTMLFormElement);
         const answers = distinct.map((question, index) => {
-            const value = form.get(String(index)) as string;
-            return question.choices.length > 0 ? choicesOf(question)[Number(value)]!.options : { [question.option]: [value.trim()] };
+            const text = form.get(`${index}-text`) as string | null;
+            return text === null ? choicesOf(question)[Number(form.get(String(index)))]!.options : { [question.option]: [text.trim()] };
         });
         onAnswer(answers.reduce(plus, options));
     };
     return (
         <form class="questions" onSubmit={submit}>
             {distinct.map((question, index) => (
-                <fieldset>
-                    <legend id={`question-${index}`}>{sentence(question.text)}</legend>
-                    {question.places && question.places.length > 0 && (
-                        <p class="quiet">
-                            <Name>{`For example: ${question.places.join(", ")}`}</Name>
-                        </p>
-                    )}
-                    <Choice question={question} name={String(index)} labelId={`question-${index}`} />
-                </fieldset>
+                <Field question={question} name={String(index)} known={known?.find(({ name }) => name === question.option)} showsFile={files.size > 1} />
             ))}
             <div class="buttons">
                 <button type="submit" class="primary">
@@ -56,32 +52,32 @@ function choicesOf({ choices, suggested }: Question): Answer[] {
     return suggested ? [suggested, ...choices.filter((choice) => choice.label !== suggested.label)] : choices;
 }
 
-function Choice({ question, name, labelId }: { question: Question; name: string; labelId: string }) {
-    const { option, suggested } = question;
-    if (question.choices.length === 0) {
-        return <input name={name} required pattern=".*\S.*" dir="auto" aria-labelledby={labelId} defaultValue={suggested?.options[option]?.[0]} />;
-    }
+/** The service's choices, and a text field unless these are all that the option accepts. */
+function Field({ question, name, known, showsFile }: { question: Question; name: string; known?: KnownOption; showsFile: boolean }) {
+    const { text, file, places = [], suggested } = question;
     const choices = choicesOf(question);
-    if (choices.length > RADIO_BUTTONS_MAX) {
-        return (
-            <select name={name} required aria-labelledby={labelId}>
-                {!suggested && <option value="">Choose…</option>}
-                {choices.map((choice, index) => (
-                    <option value={index}>{choice === suggested ? `${choice.label} (suggested)` : choice.label}</option>
-                ))}
-            </select>
-        );
-    }
+    const [chosen, setChosen] = useState(choices.length === 0 ? OTHER : suggested ? "0" : undefined);
+    const radio = (value: string) => <input type="radio" name={name} value={value} required checked={chosen === value} onChange={() => setChosen(value)} />;
     return (
-        <>
+        <fieldset>
+            <legend>{sentence(text)}</legend>
+            {showsFile && file && <Name>{`In ${file}`}</Name>}
+            {places.length > 0 && <Name>{`For example: ${places.join(", ")}`}</Name>}
             {choices.map((choice, index) => (
                 <label class="choice">
-                    <input type="radio" name={name} value={index} required defaultChecked={choice === suggested} />
+                    {radio(String(index))}
                     <span>
                         <bdi>{choice.label}</bdi> {choice === suggested && <span class="quiet">(suggested)</span>}
                     </span>
                 </label>
             ))}
-        </>
+            {choices.length > 0 && known?.choices.length === 0 && <label class="choice">{radio(OTHER)}Something else…</label>}
+            {chosen === OTHER && (
+                <label class="other">
+                    <span class="quiet">{known?.description ?? question.option}</span>
+                    <input name={`${name}-text`} required pattern=".*\S.*" dir="auto" autocomplete="off" />
+                </label>
+            )}
+        </fieldset>
     );
 }
