@@ -1,16 +1,14 @@
 package dev.pando.donations.service;
 
 import dev.pando.donations.FileImport;
-import dev.pando.donations.FileImport.Comparison;
+import dev.pando.donations.ImportResult;
 import dev.pando.donations.ImportRun;
 import dev.pando.donations.ImportRun.Counts;
 import dev.pando.donations.Ledger;
 import dev.pando.donations.LedgerException;
-import dev.pando.donations.files.Accounts;
-import dev.pando.donations.files.Preview;
+import dev.pando.donations.files.FileItem;
 import dev.pando.donations.files.Question;
 import dev.pando.donations.files.Reading;
-import dev.pando.donations.files.TableRow;
 import dev.pando.donations.service.ImportStatus.Reject;
 import dev.pando.donations.service.ImportStatus.State;
 import java.util.ArrayList;
@@ -82,52 +80,55 @@ final class ImportJob {
 
     /// Returns why nothing was recorded, if so.
     private Optional<String> record(Reading reading) throws InterruptedException {
-        List<Preview> previews = reading.previews();
-        var accounts = new Accounts();
-        previews.forEach(preview -> accounts.add(preview.accounts()));
-        draft.report = Optional.of(Reply.text(ImportJson.report(accounts)));
-        if (query.dryRun()) {
-            draft.previews = Optional.of(Reply.text(ImportJson.previews(previews, List.of())));
-        }
         FileImport files = read(reading);
-        var run = new ImportRun(ledger, files);
-        Comparison comparison = run.compare();
-        if (comparison.inDoubt()) {
-            draft.counts = new Counts(0, comparison.recorded(), 0);
-            draft.overlapping = files.overlapping(3);
-            return Optional.of(comparison.recorded() + " of " + draft.donations
-                    + " donations are in the ledger already, and nothing was recorded; send the file again with"
-                    + " overlap=same if these are the same, or with overlap=other if they are other donations");
+        var run = new ImportRun(ledger, files, author);
+        ImportResult plan = run.plan();
+        if (plan.question().isPresent()) {
+            draft.counts = new Counts(0, plan.known().count(), 0);
+            return Optional.of(ask(reading, plan.question().get()));
         }
-        draft.counts = query.dryRun()
-                ? new Counts(comparison.missing(), comparison.recorded(), 0)
-                : run.record(this::progress);
+        if (query.dryRun()) {
+            draft.previews = Optional.of(Reply.text(ImportJson.previews(reading.previews(), List.of())));
+        } else {
+            progress(draft.counts);
+            run.record(this::progress);
+        }
+        ImportResult result = query.dryRun() ? plan : run.result();
+        draft.counts = new Counts(
+                result.recorded().count(), result.known().count(), result.different().count());
+        draft.report = Optional.of(Reply.text(ImportJson.report(files.accounts(), result)));
         return Optional.empty();
+    }
+
+    private String ask(Reading reading, ImportResult.Question question) {
+        draft.overlapping = question.places();
+        draft.previews = Optional.of(Reply.text(ImportJson.previews(reading.previews(), question)));
+        return question.text() + "; nothing was recorded. Send the file again with "
+                + question.answers().stream()
+                        .map(answer -> "overlap=" + ImportQuery.word(answer.overlap()) + " (" + answer.meaning() + ")")
+                        .collect(Collectors.joining(" or "));
     }
 
     private FileImport read(Reading reading) {
         List<Reject> rejects = new ArrayList<>();
-        FileImport files = FileImport.read(reading.files(), query.source(), query.overlap(), (file, row) -> {
-            if (row instanceof TableRow.Rejected rejected && rejects.size() < REJECTS_SHOWN) {
+        FileImport files = FileImport.of(reading.files(), query.source(), query.overlap(), (file, item) -> {
+            if (item instanceof FileItem.Rejected rejected && rejects.size() < REJECTS_SHOWN) {
                 rejects.add(new Reject(file.name(), rejected.row().line(), rejected.reason()));
             }
         });
-        draft.donations = files.summary().gifts();
-        draft.rejected = files.summary().rejected();
+        draft.donations = files.accounts().donations().count();
+        draft.rejected = files.accounts().rejected().count();
         draft.rejects = List.copyOf(rejects);
         return files;
     }
 
-    /// Several threads record, and call this.
-    private synchronized void progress(Counts counts) {
-        if (!draft.status().hasEnded()) {
-            draft.state = State.RECORDING;
-            draft.counts = counts;
-            listener.accept(draft.status());
-        }
+    private void progress(Counts counts) {
+        draft.state = State.RECORDING;
+        draft.counts = counts;
+        listener.accept(draft.status());
     }
 
-    private synchronized void end(Optional<String> problem) {
+    private void end(Optional<String> problem) {
         draft.state = problem.isEmpty() ? State.DONE : State.FAILED;
         draft.problem = problem;
         listener.accept(draft.status());

@@ -3,6 +3,7 @@ package dev.pando.donations.service;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.pando.donations.Donation;
+import dev.pando.donations.ImportResult;
 import dev.pando.donations.files.Accounts;
 import dev.pando.donations.files.FileItem;
 import dev.pando.donations.files.Preview;
@@ -70,6 +71,21 @@ final class ImportJson {
         return json;
     }
 
+    /// The field `previews`, and the question about an overlap in the same form as the reader's `questions`.
+    static ObjectNode previews(List<Preview> previews, ImportResult.Question question) {
+        ObjectNode json = previews(previews, List.of());
+        ArrayNode choices = json.putArray("questions")
+                .addObject()
+                .put("option", "overlap")
+                .put("text", question.text())
+                .putPOJO("places", question.places())
+                .putArray("choices");
+        question.answers()
+                .forEach(answer -> choices.add(
+                        answer(answer.meaning(), Map.of("overlap", List.of(ImportQuery.word(answer.overlap()))))));
+        return json;
+    }
+
     private static ObjectNode of(Question question) {
         ObjectNode json = Reply.object()
                 .put("file", question.file())
@@ -122,9 +138,17 @@ final class ImportJson {
         return json;
     }
 
-    /// The field `accounts`.
-    static ObjectNode report(Accounts accounts) {
-        ObjectNode json = Reply.object();
+    /// The fields `number`, `notes`, `ledger` and `accounts`.
+    static ObjectNode report(Accounts accounts, ImportResult result) {
+        ObjectNode json = Reply.object().putPOJO("notes", result.notes());
+        result.number().ifPresent(number -> json.put("number", number));
+        ObjectNode ledger = json.putObject("ledger");
+        ledger.set("recorded", of(result.recorded()));
+        ledger.set("known", of(result.known()));
+        ledger.set("different", of(result.different()));
+        ledger.set("refundsRecorded", of(result.refundsRecorded()));
+        ledger.set("refundsKnown", of(result.refundsKnown()));
+        ledger.set("refundsUnmatched", of(result.refundsUnmatched()));
         ObjectNode all =
                 json.putObject("accounts").put("rows", accounts.rows()).put("extraItems", accounts.extraItems());
         all.set("donations", of(accounts.donations()));
