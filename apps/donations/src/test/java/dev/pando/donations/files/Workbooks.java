@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
@@ -13,7 +14,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /// Writes small and large workbooks from their XML. Style 1 is a date, 2 a time of day, 3 pounds, 4 a date and time.
-final class Workbooks {
+public final class Workbooks {
 
     private static final String RELATIONS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
 
@@ -44,6 +45,15 @@ final class Workbooks {
 
     private static Stream<String> within(String start, Stream<String> content, String end) {
         return Stream.concat(Stream.concat(Stream.of(start), content), Stream.of(end));
+    }
+
+    /// Writes the only file of a folder: a workbook whose cells are texts.
+    public static byte[] ofTexts(Path folder, List<List<String>> rows) throws IOException {
+        Stream<String> xml = rows.stream().map(cells -> row(cells.stream().map(Workbooks::text).toArray(String[]::new)));
+        new Workbooks().sheet("Gifts", "visible", xml).write(folder);
+        try (Stream<Path> files = Files.list(folder)) {
+            return Files.readAllBytes(files.findAny().orElseThrow());
+        }
     }
 
     Workbooks from1904() {

@@ -3,17 +3,22 @@ package dev.pando.donations.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.pando.donations.files.Workbooks;
 import dev.pando.donations.service.TestService.Answer;
 import dev.pando.observer.http.Tokens;
 import java.io.ByteArrayOutputStream;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class ImportsTest {
@@ -69,6 +74,78 @@ class ImportsTest {
         assertThat(again.get("known").intValue()).isEqualTo(3);
         assertThat(service.get("/donations?source=gifts").body().get("donations"))
                 .hasSize(3);
+    }
+
+    @Test
+    void aDryRunPreviewsTheRowsAndItsReportAccountsForEachOne() throws Exception {
+        String file = """
+            nr,of,donor,amount,state,memo
+            1,,Ada,10.00,paid,x
+            2,,Ben,5.50,failed,x
+            3,1,Ada,-4.00,paid,x
+            4,,Cy,much,paid,x
+            """;
+        String query = "?source=report&name=may.csv&id=nr&refund-of=of&currency=EUR&region=x&where=state%3Dpaid";
+
+        JsonNode dry = result(send(query + "&dry-run=true", file));
+
+        assertThat(dry.at("/previews/0/first").findValuesAsText("kind"))
+                .as(dry.toString())
+                .containsExactly("donation", "refund");
+        assertThat(dry.at("/previews/0/ignored").toString()).contains("memo");
+        assertThat(dry.at("/accounts/rows").intValue()).isEqualTo(4);
+        assertThat(dry.at("/ledger/recorded")).hasToString("{\"rows\":1,\"sums\":{\"EUR\":\"10.00\"}}");
+        assertThat(dry.at("/ledger/refundsRecorded/sums/EUR").textValue()).isEqualTo("4.00");
+        assertThat(dry.at("/accounts/leftOut/0/sums/EUR").textValue()).isEqualTo("5.50");
+        assertThat(dry.at("/accounts/rejected/rows").intValue()).isEqualTo(1);
+        assertThat(service.get("/donations?source=report").body().get("donations")).isEmpty();
+
+        JsonNode real = result(send(query, file));
+
+        assertThat(real.get("ledger")).isEqualTo(dry.get("ledger"));
+        assertThat(real.toString()).doesNotContain("Ada");
+        JsonNode listed = service.get("/imports").body().at("/imports/0");
+        assertThat(listed.get("number")).isEqualTo(real.get("number"));
+        assertThat(listed.at("/files/0").textValue()).isEqualTo("may.csv");
+        assertThat(listed.get("author").textValue()).isEqualTo("a local client");
+    }
+
+    @Test
+    void questionsRecordNothingAndTheirSuggestedAnswersAreParameters() throws Exception {
+        String file = "Name,Gift\nAda,10.50\n";
+        var query = new StringBuilder("?source=asked&currency=EUR");
+
+        JsonNode asked = result(send(query.toString(), file));
+
+        assertThat(asked.get("state").textValue()).isEqualTo("failed");
+        assertThat(asked.get("questions").findValuesAsText("option")).contains("donor", "amount");
+        assertThat(service.get("/donations?source=asked").body().get("donations")).isEmpty();
+        for (JsonNode question : asked.get("questions")) {
+            question.at("/suggested/options")
+                    .forEachEntry((name, values) -> values.forEach(value -> query.append("&" + name + "=" + value.textValue())));
+        }
+        assertThat(result(send(query.toString(), file)).at("/ledger/recorded/sums/EUR").textValue()).isEqualTo("10.50");
+    }
+
+    @Test
+    void aWorkbookIsRecognisedByItsContentUnderEachMediaType(@TempDir Path folder) throws Exception {
+        byte[] workbook = Workbooks.ofTexts(folder, List.of(List.of("donor", "amount"), List.of("Ada", "10.50")));
+        for (String type : List.of("application/octet-stream", "application/zip")) {
+            JsonNode dry = result(service.send(service.request("/imports?source=book&currency=EUR&region=x&dry-run=true")
+                    .header("Content-Type", type)
+                    .POST(BodyPublishers.ofByteArray(workbook))));
+
+            assertThat(dry.at("/previews/0/first/0/amount").textValue()).as(dry.toString()).isEqualTo("10.50");
+        }
+    }
+
+    @Test
+    void theTextOfAStatusHasNoPreview() {
+        var draft = new ImportStatus.Draft("1");
+        draft.previews = Optional.of("Ada");
+
+        assertThat(draft.status().toString()).doesNotContain("Ada");
+        assertThat(draft.status().withoutPreviews().previews()).isEmpty();
     }
 
     private static Answer zip(TestService to, String query, String... files) throws Exception {
