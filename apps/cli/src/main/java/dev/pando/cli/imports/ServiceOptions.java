@@ -16,7 +16,7 @@ final class ServiceOptions {
     private static final Pattern TOKEN = Pattern.compile("[!-~]+");
 
     @Option(
-            names = "--to",
+            names = {"--to", "--service"},
             paramLabel = "URL",
             description = "A running service (pando serve) that is to record, such as http://localhost:8080.")
     @Nullable
