@@ -72,6 +72,11 @@ class ImportServiceTest {
                 .toArray());
     }
 
+    /// Without the number of the import, since the tests share the service, and without a command's destination.
+    private static String comparable(Outcome outcome) {
+        return outcome.toString().replaceAll("This is import \\d+| --(to|ledger) .*", "");
+    }
+
     private static List<Donation> donations(Ledger ledger, String source) {
         try (var entries = ledger.entries(DonationQuery.all().source(source))) {
             return entries.map(entry -> entry.donation()).toList();
@@ -125,7 +130,7 @@ class ImportServiceTest {
         Outcome remote = through(service.url(), all);
 
         assertThat(remote.exit()).as(remote.err()).isZero();
-        assertThat(remote).isEqualTo(local);
+        assertThat(comparable(remote)).isEqualTo(comparable(local));
         assertThat(remote.out()).contains("3 donations new in the ledger, 0 there already");
         try (OpenLedger recorded = Outcome.ledger(ledger)) {
             assertThat(donations(service.ledger, "a & b")).isEqualTo(donations(recorded.ledger(), "a & b"));
@@ -146,7 +151,7 @@ class ImportServiceTest {
         Outcome asked = through(service.url(), arguments);
 
         assertThat(asked.exit()).isEqualTo(2);
-        assertThat(asked).isEqualTo(command(arguments, "--ledger", ledger));
+        assertThat(comparable(asked)).isEqualTo(comparable(command(arguments, "--ledger", ledger)));
         assertThat(asked.err()).contains("1 of 2 donations are in the ledger already, such as " + file + ":3.");
         Object[] same = Stream.of(arguments, new Object[] {"--overlap", "same", "--dry-run"})
                 .flatMap(Arrays::stream)
