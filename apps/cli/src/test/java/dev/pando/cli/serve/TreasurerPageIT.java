@@ -66,6 +66,7 @@ final class TreasurerPageIT {
     void start() throws IOException, InterruptedException {
         browser = Browser.start();
         deployment = new Deployment(folder);
+        deployment.postgres.start();
     }
 
     @AfterEach
