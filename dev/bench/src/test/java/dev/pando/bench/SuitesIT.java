@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.pando.bench.beam.Beam;
-import dev.pando.bench.local.LocalMeterTest;
-import dev.pando.bench.measure.Efforts;
 import dev.pando.bench.measure.Findings;
 import dev.pando.bench.measure.Job;
+import dev.pando.bench.measure.Meters;
 import dev.pando.bench.measure.Row;
 import dev.pando.bench.measure.Sample;
 import dev.pando.bench.measure.Suite;
@@ -30,18 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class SuitesIT {
 
     private static Findings measure(Contender contender, Work work, Optional<Beam> beam) throws IOException {
-        return Bench.measure(
-                contender, new Job(work, Efforts.TINY), work.suite().nodes(), OptionalInt.empty(), beam);
-    }
-
-    /// The suites with rows for several sizes report only those that the effort reaches.
-    private static void assertRows(Findings findings, Work work) {
-        List<Row> rows = LocalMeterTest.rows(work);
-        assertThat(findings.samples()).extracting(Sample::row).isSubsetOf(rows).contains(rows.getFirst());
-        if (work.suite() == Suite.CLUSTER
-                || (work.suite() == Suite.GLOBAL && findings.about().startsWith("Pando"))) {
-            assertThat(findings.samples()).extracting(Sample::row).isEqualTo(rows);
-        }
+        return Bench.measure(contender, new Job(work, Meters.TINY), work.suite().nodes(), OptionalInt.empty(), beam);
     }
 
     @Test
@@ -73,7 +61,7 @@ final class SuitesIT {
     void pandoReportsWhatItHasMeasuredOnSeveralNodes(Work work) throws Exception {
         Findings findings = measure(Contender.PANDO, work, Optional.empty());
 
-        assertRows(findings, work);
+        Meters.assertRows(findings.samples(), work);
         boolean mayBeZero = work == Work.KILLS || work == Work.CONTEND;
         assertThat(findings.samples())
                 .noneMatch(Sample::isWrong)
@@ -98,7 +86,11 @@ final class SuitesIT {
 
         for (Work work : Work.all(suite)) {
             if (work != Work.MILLION && Contender.at(work).contains(Contender.BEAM)) {
-                assertRows(measure(Contender.BEAM, work, beam), work);
+                List<Sample> samples = measure(Contender.BEAM, work, beam).samples();
+                assertThat(samples).isNotEmpty().allMatch(sample -> sample.row().work() == work);
+                if (suite == Suite.CLUSTER) {
+                    Meters.assertRows(samples, work);
+                }
             }
         }
     }

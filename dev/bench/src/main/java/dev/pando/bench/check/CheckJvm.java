@@ -12,8 +12,6 @@ import java.util.OptionalInt;
 /// The main class of a JVM that measures all comparisons.
 final class CheckJvm {
 
-    private static final String MARK = "ratio ";
-
     /// With one thread for all virtual threads it is not chance that decides which of them share a processor.
     private static final int PARALLELISM = 1;
 
@@ -24,29 +22,18 @@ final class CheckJvm {
     ///
     /// @throws IllegalStateException when it fails
     static Map<Comparison, Double> run() throws IOException {
-        return parse(MeasuredProcess.lines(
-                MeasuredJvm.command(CheckJvm.class, "-Xmx1g", List.of(), OptionalInt.of(PARALLELISM)),
-                MeasuredProcess.LIMIT));
-    }
-
-    /// Other lines, such as log messages, are passed over.
-    static Map<Comparison, Double> parse(List<String> lines) {
+        List<String> command = MeasuredJvm.command(CheckJvm.class, "-Xmx1g", List.of(), OptionalInt.of(PARALLELISM));
         Map<Comparison, Double> ratios = new EnumMap<>(Comparison.class);
-        lines.stream().filter(line -> line.startsWith(MARK)).forEach(line -> {
-            String[] parts = line.substring(MARK.length()).split(" ", -1);
-            ratios.put(Comparison.of(parts[0]), Double.valueOf(parts[1]));
-        });
+        MeasuredProcess.results(command, Ratio.class).forEach(one -> ratios.put(one.comparison(), one.value()));
         return ratios;
     }
 
-    static String line(Comparison comparison, double ratio) {
-        return MARK + comparison.id() + " " + ratio;
-    }
+    record Ratio(Comparison comparison, double value) {}
 
     public static void main(String[] args) {
         MeasuredJvm.run(() -> {
             for (Comparison comparison : Comparison.values()) {
-                System.out.println(line(comparison, comparison.measure(METER)));
+                MeasuredJvm.print(new Ratio(comparison, comparison.measure(METER)));
             }
         });
     }

@@ -1,5 +1,7 @@
 package dev.pando.bench.child;
 
+import dev.pando.cli.Json;
+
 import dev.pando.bench.measure.Findings;
 import dev.pando.bench.measure.Sample;
 import dev.pando.cli.NodeJvm;
@@ -15,7 +17,9 @@ import java.util.concurrent.CountDownLatch;
 public final class MeasuredJvm {
 
     /// The line that a node prints when the next one may start.
-    static final String READY = "ready";
+    public static final String READY = "ready";
+
+    static final String RESULT = "result ";
 
     private static final int FAILED = 1;
 
@@ -84,6 +88,11 @@ public final class MeasuredJvm {
     public static void print(String about, List<Sample> samples) {
         System.out.println(Findings.ABOUT + about);
         samples.forEach(sample -> System.out.println(sample.line()));
+    }
+
+    /// Prints a result for [MeasuredProcess#results].
+    public static void print(Object result) {
+        System.out.println(RESULT + Json.mapper().valueToTree(result));
     }
 
     /// As this JVM was told.

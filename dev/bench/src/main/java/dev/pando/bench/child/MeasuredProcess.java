@@ -1,5 +1,7 @@
 package dev.pando.bench.child;
 
+import dev.pando.cli.Json;
+
 import dev.pando.bench.measure.Findings;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -32,10 +34,20 @@ public final class MeasuredProcess implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(end);
     }
 
-    /// Runs one to its end, and returns what it has printed.
+    /// Runs a JVM to its end, and returns its results. Other lines, such as log messages, are skipped.
     ///
     /// @throws IllegalStateException when it fails, or does not end in time
-    public static List<String> lines(List<String> command, Duration limit) throws IOException {
+    public static <R> List<R> results(List<String> command, Class<R> type) throws IOException {
+        List<R> results = new ArrayList<>();
+        for (String line : lines(command, LIMIT)) {
+            if (line.startsWith(MeasuredJvm.RESULT)) {
+                results.add(Json.mapper().readValue(line.substring(MeasuredJvm.RESULT.length()), type));
+            }
+        }
+        return results;
+    }
+
+    private static List<String> lines(List<String> command, Duration limit) throws IOException {
         try (MeasuredProcess measured = new MeasuredProcess(command, Map.of())) {
             return measured.output(limit);
         }
@@ -68,15 +80,10 @@ public final class MeasuredProcess implements AutoCloseable {
     ///
     /// @throws IllegalStateException when it is not ready in time
     public static MeasuredProcess ready(List<String> command) throws IOException {
-        return ready(command, Map.of());
+        return ready(command, Map.of(), MeasuredJvm.READY::equals);
     }
 
-    /// As [#ready(List)], with variables that its environment has besides those of this process.
-    public static MeasuredProcess ready(List<String> command, Map<String, String> environment) throws IOException {
-        return ready(command, environment, MeasuredJvm.READY::equals);
-    }
-
-    /// As [#ready(List, Map)], for a program that says in its own words that it is ready.
+    /// As [#ready(List)], with more environment variables, and with a test for the line that means "ready".
     public static MeasuredProcess ready(
             List<String> command, Map<String, String> environment, Predicate<String> isReady) throws IOException {
         MeasuredProcess process = new MeasuredProcess(command, environment);

@@ -34,8 +34,7 @@ public final class ConsoleBench {
     public static List<WatchedWork> run(int turns, Duration turn) throws IOException {
         NodePorts ports = NodePorts.free(NODES - 1);
         try (MeasuredProcess _ = MeasuredProcess.ready(command(NodePorts.FAR, ports, turns, turn))) {
-            return WatchedWork.parse(
-                    MeasuredProcess.lines(command(NodePorts.NEAR, ports, turns, turn), MeasuredProcess.LIMIT));
+            return MeasuredProcess.results(command(NodePorts.NEAR, ports, turns, turn), WatchedWork.class);
         }
     }
 
@@ -71,8 +70,7 @@ public final class ConsoleBench {
                     case CAST -> here.cast();
                     default -> callFar(member.node());
                 };
-                System.out.println(meter.measure(work, load, () -> new Watcher(member.cluster()))
-                        .line());
+                MeasuredJvm.print(meter.measure(work, load, () -> new Watcher(member.cluster())));
             }
         }
     }

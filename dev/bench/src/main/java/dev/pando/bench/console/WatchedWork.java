@@ -7,37 +7,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/// How fast a node does something with and without a watcher. Travels as a line of text.
+/// How fast a node does something with and without a watcher.
 ///
 /// @param perSecond operations a second while nobody watches: the median of all turns
 /// @param shares for each turn, what is left of that speed while somebody does
 public record WatchedWork(Work work, double perSecond, List<Double> shares) {
 
-    private static final String MARK = "watched ";
-
-    public WatchedWork {
-        shares = List.copyOf(shares);
-    }
-
     public double share() {
         return Statistics.median(shares);
-    }
-
-    String line() {
-        return MARK + work.id() + " " + perSecond + " "
-                + shares.stream().map(String::valueOf).collect(Collectors.joining(" "));
-    }
-
-    /// Other lines, such as log messages, are passed over.
-    static List<WatchedWork> parse(List<String> lines) {
-        return lines.stream()
-                .filter(line -> line.startsWith(MARK))
-                .map(line -> List.of(line.substring(MARK.length()).split(" ", -1)))
-                .map(parts -> new WatchedWork(
-                        Work.of(parts.get(0)),
-                        Double.parseDouble(parts.get(1)),
-                        parts.stream().skip(2).map(Double::valueOf).toList()))
-                .toList();
     }
 
     public static String text(List<WatchedWork> rows) {

@@ -37,7 +37,9 @@ final class DonationsNode {
                 OptionalInt.empty());
         // Every user can read a command line.
         return MeasuredProcess.ready(
-                command, Map.of(URL, ledger.url(), USER, ledger.user(), PASSWORD, ledger.password()));
+                command,
+                Map.of(URL, ledger.url(), USER, ledger.user(), PASSWORD, ledger.password()),
+                MeasuredJvm.READY::equals);
     }
 
     public static void main(String[] args) {

@@ -47,10 +47,7 @@ public record FailoverMeter(FailoverSubject subject, Effort effort) implements M
 
     private List<Sample> start(int callers, List<SizedRow> rows) throws Exception {
         List<Integer> few = List.of(Math.min(WARM_UP, workersMax()));
-        long end = System.nanoTime() + effort.warmUp().toNanos();
-        do {
-            subject.start(callers, few);
-        } while (System.nanoTime() - end < 0);
+        effort.warmUp(() -> subject.start(callers, few));
         List<SizedRow> marks = SizedRow.within(rows, workersMax());
         return SizedRow.rates(marks, effort.repeat(() -> subject.start(callers, SizedRow.counts(marks))));
     }

@@ -44,6 +44,14 @@ public record Effort(Duration warmUp, int batches, Duration batch, int populatio
         }
     }
 
+    /// Repeats some work until the warm-up is over, at least once.
+    public void warmUp(Callable<?> work) throws Exception {
+        long end = System.nanoTime() + warmUp.toNanos();
+        do {
+            work.call();
+        } while (System.nanoTime() - end < 0);
+    }
+
     /// Runs a batch as often as batches are measured, if time permits.
     public <T> List<T> repeat(Callable<T> work) throws Exception {
         long end = System.nanoTime() + PATIENCE.toNanos();

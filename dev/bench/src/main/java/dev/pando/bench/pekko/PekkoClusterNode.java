@@ -49,37 +49,19 @@ public record PekkoClusterNode(PekkoActors actors) implements AutoCloseable {
     }
 
     private static String config(int index, NodePorts ports) {
-        return """
-            pekko {
-              actor {
-                provider = cluster
-                serializers.bench = "%s"
-                serialization-bindings { "%s" = bench }
-              }
-              remote.artery {
-                transport = tcp
-                canonical { hostname = "%s", port = %d }
-                advanced.maximum-frame-size = 4 MiB
-              }
-              cluster {
-                seed-nodes = [ "pekko://bench@%s:%d" ]
-                jmx.multi-mbeans-in-same-jvm = on
-                distributed-data = %s
-                typed.receptionist {
-                  distributed-key-count = 100
+        return PekkoPairNode.remote("cluster", ports.port(index))
+                + """
+                pekko.remote.artery.advanced.maximum-frame-size = 4 MiB
+                pekko.cluster {
+                  seed-nodes = [ "pekko://bench@%s:%d" ]
+                  jmx.multi-mbeans-in-same-jvm = on
                   distributed-data = %s
+                  typed.receptionist {
+                    distributed-key-count = 100
+                    distributed-data = %s
+                  }
                 }
-              }
-            }
-            """.formatted(
-                        PekkoSerializer.class.getName(),
-                        PekkoMessage.class.getName(),
-                        NodePorts.HOST,
-                        ports.port(index),
-                        NodePorts.HOST,
-                        ports.meeting(),
-                        DATA,
-                        DATA);
+                """.formatted(NodePorts.HOST, ports.meeting(), DATA, DATA);
     }
 
     /// The watcher of the node that listens there.

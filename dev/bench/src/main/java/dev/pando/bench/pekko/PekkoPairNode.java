@@ -17,14 +17,15 @@ public final class PekkoPairNode implements AutoCloseable {
 
     private PekkoPairNode(int index, NodePorts ports, String dispatcher) {
         this.ports = ports;
-        actors = new PekkoActors(dispatcher + "\n" + remote(ports.port(index)));
+        actors = new PekkoActors(dispatcher + "\n" + remote("remote", ports.port(index)));
     }
 
-    private static String remote(int port) {
+    /// The configuration of Artery and of the serializer, which all nodes of Pekko share.
+    static String remote(String provider, int port) {
         return """
             pekko {
               actor {
-                provider = remote
+                provider = %s
                 serializers.bench = "%s"
                 serialization-bindings { "%s" = bench }
               }
@@ -33,7 +34,7 @@ public final class PekkoPairNode implements AutoCloseable {
                 artery { transport = tcp, canonical { hostname = "127.0.0.1", port = %d } }
               }
             }
-            """.formatted(PekkoSerializer.class.getName(), PekkoMessage.class.getName(), port);
+            """.formatted(provider, PekkoSerializer.class.getName(), PekkoMessage.class.getName(), port);
     }
 
     public static PekkoPairNode far(NodePorts ports, String dispatcher) {

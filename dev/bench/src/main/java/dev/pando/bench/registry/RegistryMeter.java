@@ -122,10 +122,7 @@ public final class RegistryMeter implements Meter {
 
     private void warmUp() throws Exception {
         List<Integer> names = List.of(Math.min(WARM_UP, namesMax));
-        long end = System.nanoTime() + effort.warmUp().toNanos();
-        do {
-            fill(names);
-        } while (System.nanoTime() - end < 0);
+        effort.warmUp(() -> fill(names));
     }
 
     /// What is left of the last fill is cleared away first, so the last of all is not waited for.

@@ -93,8 +93,6 @@ final class SpeedCheckTest {
         double ratio = comparison.measure(once);
 
         assertThat(ratio).isPositive();
-        assertThat(CheckJvm.parse(List.of("a log line", CheckJvm.line(comparison, ratio))))
-                .containsExactly(Map.entry(comparison, ratio));
     }
 
     @ParameterizedTest

@@ -1,9 +1,9 @@
 package dev.pando.bench.failover;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import dev.pando.bench.measure.Meters;
 
-import dev.pando.bench.local.LocalMeterTest;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.pando.bench.measure.Effort;
 import dev.pando.bench.measure.FillTimes;
 import dev.pando.bench.measure.Load;
@@ -16,8 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /// What is made of the times and counts of a supervisor.
 final class FailoverMeterTest {
@@ -64,16 +62,9 @@ final class FailoverMeterTest {
     private final Steady subject = new Steady();
     private final FailoverMeter meter = new FailoverMeter(subject, THREE);
 
-    @ParameterizedTest
-    @MethodSource("works")
-    void eachWorkGivesItsRows(Work work) throws Exception {
-        List<Row> rows = LocalMeterTest.rows(work);
-
-        assertThat(meter.measure(work)).extracting(Sample::row).isSubsetOf(rows).contains(rows.getFirst());
-    }
-
-    static List<Work> works() {
-        return Work.all(Suite.FAILOVER);
+    @Test
+    void eachWorkOfItsSuiteGivesItsRows() throws Exception {
+        Meters.assertMeasuresOnly(Suite.FAILOVER, meter);
     }
 
     @Test
@@ -115,10 +106,5 @@ final class FailoverMeterTest {
         assertThat(new Sample(Row.KILL_LOST, 1).isWrong()).isTrue();
         assertThat(new Sample(Row.KILL_LOST, 0).isWrong()).isFalse();
         assertThat(new Sample(Row.KILL, 1).isWrong()).isFalse();
-    }
-
-    @Test
-    void workOfAnotherSuiteIsRefused() {
-        assertThatThrownBy(() -> meter.measure(Work.CALL1)).hasMessage("call1 belongs to the suite LOCAL");
     }
 }

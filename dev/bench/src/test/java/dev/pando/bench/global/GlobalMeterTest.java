@@ -1,9 +1,10 @@
 package dev.pando.bench.global;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import dev.pando.bench.measure.Meters;
+import dev.pando.bench.measure.Suite;
 
-import dev.pando.bench.local.LocalMeterTest;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.pando.bench.measure.Effort;
 import dev.pando.bench.measure.Load;
 import dev.pando.bench.measure.Row;
@@ -13,8 +14,6 @@ import dev.pando.bench.measure.Work;
 import java.time.Duration;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /// What is made of the times of names that a majority grants.
 final class GlobalMeterTest {
@@ -79,10 +78,9 @@ final class GlobalMeterTest {
 
     private final GlobalMeter meter = new GlobalMeter(new Steady(), FOUR);
 
-    @ParameterizedTest
-    @EnumSource(names = {"REGISTER1", "REGISTER64", "WHEREIS", "READ64", "LEADER"})
-    void eachWorkGivesItsRows(Work work) throws Exception {
-        assertThat(meter.measure(work)).extracting(Sample::row).containsExactlyElementsOf(LocalMeterTest.rows(work));
+    @Test
+    void eachWorkOfItsSuiteGivesItsRows() throws Exception {
+        Meters.assertMeasuresOnly(Suite.GLOBAL, meter);
     }
 
     @Test
@@ -102,11 +100,5 @@ final class GlobalMeterTest {
     void eachLossOfALeaderCounts() throws Exception {
         assertThat(meter.measure(Work.LEADER))
                 .containsExactly(new Sample(Row.LEADER, 2.5), new Sample(Row.LEADER_MAX, 4));
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"CALL1", "RPC1", "JOIN", "KILL"})
-    void workWithoutVotersIsRefused(Work work) {
-        assertThatThrownBy(() -> meter.measure(work)).hasMessageStartingWith(work + " belongs to ");
     }
 }

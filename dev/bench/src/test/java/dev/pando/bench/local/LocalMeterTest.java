@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pando.bench.measure.Effort;
-import dev.pando.bench.measure.Efforts;
 import dev.pando.bench.measure.Load;
+import dev.pando.bench.measure.Meters;
 import dev.pando.bench.measure.Row;
 import dev.pando.bench.measure.Sample;
 import dev.pando.bench.measure.Suite;
@@ -13,40 +13,30 @@ import dev.pando.bench.measure.Timing;
 import dev.pando.bench.measure.Waits;
 import dev.pando.bench.measure.Work;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-public final class LocalMeterTest {
+final class LocalMeterTest {
 
     @ParameterizedTest
     @MethodSource("works")
     void eachWorkGivesItsRows(Work work) throws Exception {
         List<Sample> samples;
         try (LocalSubject subject = new PandoLocalSubject()) {
-            samples = new LocalMeter(subject, Efforts.TINY).measure(work);
+            samples = new LocalMeter(subject, Meters.TINY).measure(work);
         }
 
-        assertThat(samples)
-                .extracting(Sample::row)
-                .isSubsetOf(rows(work))
-                .containsAll(rows(work).stream()
-                        .filter(row -> !row.name().endsWith("_RESIDENT"))
-                        .toList());
+        Meters.assertRows(samples, work);
         assertThat(samples).allSatisfy(sample -> assertThat(sample.value()).isFinite());
     }
 
-    public static List<Work> works() {
+    static List<Work> works() {
         return Work.all(Suite.LOCAL).stream()
                 .filter(work -> work != Work.MILLION)
                 .toList();
-    }
-
-    public static List<Row> rows(Work work) {
-        return Arrays.stream(Row.values()).filter(row -> row.work() == work).toList();
     }
 
     @Test
@@ -80,7 +70,7 @@ public final class LocalMeterTest {
             }
         };
 
-        Timing.of(load, 8, Efforts.TINY);
+        Timing.of(load, 8, Meters.TINY);
 
         assertThat(left).hasValue(0);
     }
@@ -89,7 +79,7 @@ public final class LocalMeterTest {
     void aWrongOutcomeEndsTheMeasurement() {
         Load wrong = operations -> Waits.check("messages", operations, operations - 1);
 
-        assertThatThrownBy(() -> Timing.of(wrong, 1, Efforts.TINY))
+        assertThatThrownBy(() -> Timing.of(wrong, 1, Meters.TINY))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("messages: expected 1, but it is 0");
     }
@@ -104,7 +94,7 @@ public final class LocalMeterTest {
                 })
                 .join();
 
-        Sample sample = Timing.of(allocating, 16, Efforts.TINY).allocated(Row.SEND_ALLOCATED);
+        Sample sample = Timing.of(allocating, 16, Meters.TINY).allocated(Row.SEND_ALLOCATED);
 
         assertThat(sample.value()).isGreaterThan(1_000_000);
     }

@@ -1,9 +1,10 @@
 package dev.pando.bench.registry;
 
+import dev.pando.bench.measure.Meters;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pando.bench.local.LocalMeterTest;
 import dev.pando.bench.measure.Effort;
 import dev.pando.bench.measure.FillTimes;
 import dev.pando.bench.measure.Load;
@@ -15,8 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /// What is made of the times and counts of a registry.
 final class RegistryMeterTest {
@@ -86,16 +85,9 @@ final class RegistryMeterTest {
     private final Steady subject = new Steady();
     private final RegistryMeter meter = new RegistryMeter(subject, THREE);
 
-    @ParameterizedTest
-    @MethodSource("works")
-    void eachWorkGivesItsRows(Work work) throws Exception {
-        List<Row> rows = LocalMeterTest.rows(work);
-
-        assertThat(meter.measure(work)).extracting(Sample::row).isSubsetOf(rows).contains(rows.getFirst());
-    }
-
-    static List<Work> works() {
-        return Work.all(Suite.REGISTRY);
+    @Test
+    void eachWorkOfItsSuiteGivesItsRows() throws Exception {
+        Meters.assertMeasuresOnly(Suite.REGISTRY, meter);
     }
 
     @Test
@@ -128,10 +120,5 @@ final class RegistryMeterTest {
 
         assertThat(right).extracting(Sample::value).containsExactly(1_000.0, 1_000.0, 50.0);
         assertThatThrownBy(() -> meter.measure(Work.CONTEND)).hasMessageContaining("expected 1000, but it is 998");
-    }
-
-    @Test
-    void workOfAnotherSuiteIsRefused() {
-        assertThatThrownBy(() -> meter.measure(Work.CALL1)).hasMessage("call1 belongs to the suite LOCAL");
     }
 }

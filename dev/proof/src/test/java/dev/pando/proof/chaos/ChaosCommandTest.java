@@ -53,7 +53,7 @@ final class ChaosCommandTest {
         horde --only cut-twice              | --only: cut-twice needs 5 nodes; there are 4 at most
         network --inject tell-twice         | --inject: 'tell-twice' is none of [drop-sessions, drop-signals]
         registry --inject drop-signals      | --inject: 'drop-signals' is none of [hold-ungranted, forget-grant,
-        horde --inject skip-update          | --inject: 'skip-update' is none of [keep-loser, forget-orphans,
+        horde --inject skip-update          | --inject: 'skip-update' is none of [tell-twice, keep-loser,
         global --inject tell-twice          | --inject: 'tell-twice' is none of [forget-log, ignore-lease,
         donations --plant forget-log        | --inject: 'forget-log' is none of [answer-early, commit-late,
         """)

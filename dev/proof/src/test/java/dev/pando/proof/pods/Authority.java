@@ -23,16 +23,10 @@ record Authority(Path folder, KeyEncoding encoding) {
         }
     }
 
-    private static final String DAYS = "2";
-
     static Authority make(Path folder, KeyEncoding encoding) throws IOException {
         Files.createDirectories(folder);
-        openssl(
-                "req -x509 -newkey rsa:2048 -nodes -subj /CN=ca -days " + DAYS,
-                "-keyout",
-                folder.resolve("ca.key"),
-                "-out",
-                folder.resolve("ca.crt"));
+        openssl("req -x509 -newkey rsa:2048 -nodes -subj /CN=ca -days 2 -keyout " + folder + "/ca.key -out " + folder
+                + "/ca.crt");
         return new Authority(folder, encoding);
     }
 
@@ -41,31 +35,17 @@ record Authority(Path folder, KeyEncoding encoding) {
         Files.createDirectories(secret);
         Path request = folder.resolve("request");
         Path extensions = Files.writeString(folder.resolve("extensions"), "subjectAltName=" + names + "\n");
-        openssl("genrsa " + encoding.option, "-out", secret.resolve("tls.key"));
-        openssl("req -new -subj /CN=issued", "-key", secret.resolve("tls.key"), "-out", request);
-        openssl(
-                "x509 -req -CAcreateserial -days " + DAYS,
-                "-in",
-                request,
-                "-extfile",
-                extensions,
-                "-CA",
-                folder.resolve("ca.crt"),
-                "-CAkey",
-                folder.resolve("ca.key"),
-                "-out",
-                secret.resolve("tls.crt"));
+        openssl("genrsa " + encoding.option + " -out " + secret + "/tls.key");
+        openssl("req -new -subj /CN=issued -key " + secret + "/tls.key -out " + request);
+        openssl("x509 -req -CAcreateserial -days 2 -in " + request + " -extfile " + extensions + " -CA " + folder
+                + "/ca.crt -CAkey " + folder + "/ca.key -out " + secret + "/tls.crt");
         Files.copy(folder.resolve("ca.crt"), secret.resolve("ca.crt"));
         // As Kubernetes mounts secrets.
         Files.setPosixFilePermissions(secret.resolve("tls.key"), PosixFilePermissions.fromString("rw-r--r--"));
         return secret;
     }
 
-    private static void openssl(String words, Object... files) {
-        StringBuilder command = new StringBuilder("openssl ").append(words);
-        for (Object file : files) {
-            command.append(' ').append(file);
-        }
-        SystemCommand.run(command.toString().split(" +", -1));
+    static void openssl(String arguments) {
+        SystemCommand.run(("openssl " + arguments).split(" +", -1));
     }
 }

@@ -39,11 +39,8 @@ final class ComposeIT {
         Tools.need(Network.obstacle().map(why -> "the network of the containers " + why));
         try (Network network = new Network(4)) {
             network.open();
-            for (int number = 1; number <= 4; number++) {
-                network.add(number);
-            }
-            String first = network.namespace(1);
-            Compose compose = new Compose(first.substring(0, first.length() - 1), folder, Images.service(images));
+            network.addAll();
+            Compose compose = new Compose(network.prefix(), folder, Images.service(images));
 
             assertThat(NetworkProgram.run(compose, network, folder, true)).contains("answers: [201, 200, 200]");
         }

@@ -41,7 +41,8 @@ final class Kubernetes implements AutoCloseable {
 
     private final Manifests manifests;
     private final Path folder;
-    private final Namespaces namespaces;
+    /// The prefix of the network's namespaces; a number follows.
+    private final String namespaces;
     private final String own;
     private final ApiServer api = ApiServer.http();
     private final TlsFront front;
@@ -54,27 +55,19 @@ final class Kubernetes implements AutoCloseable {
     /// What the pods run from now on.
     private Release release;
 
-    /// The namespaces of the network that no pod has had yet, by the number that is the end of the address.
-    interface Namespaces {
-        /// The words before a command that is to run in one.
-        List<String> inside(int number);
-
-        String address(int number);
-
-        int next();
-    }
+    private int lastNamespace = 1;
 
     /// @param arguments in place of those in the manifest, if there are any
     /// @param files more of them, and where they are in the container
     record Release(Image image, List<String> arguments, Map<Path, String> files, List<String> slowly) {}
 
-    Kubernetes(Manifests manifests, Path folder, Namespaces namespaces, Release release, Authority.KeyEncoding keys)
+    Kubernetes(Manifests manifests, Path folder, String namespaces, Release release, Authority.KeyEncoding keys)
             throws IOException, GeneralSecurityException {
         this.manifests = manifests;
         this.folder = folder;
         this.namespaces = namespaces;
         this.release = release;
-        this.own = namespaces.address(1);
+        this.own = Network.address(1);
         Authority authority = Authority.make(folder.resolve("authority"), keys);
         this.front = new TlsFront(
                 own,
@@ -153,11 +146,11 @@ final class Kubernetes implements AutoCloseable {
     // ---- What a machine does
 
     private void start(int ordinal) throws IOException {
-        int number = namespaces.next();
-        String address = namespaces.address(number);
+        int number = ++lastNamespace;
+        String address = Network.address(number);
         String name = manifests.set().getMetadata().getName() + "-" + ordinal;
         Path own = Files.createDirectories(folder.resolve(name + "-" + number));
-        List<String> command = new ArrayList<>(namespaces.inside(number));
+        List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", namespaces + number));
         command.addAll(release.slowly());
         List<String> arguments =
                 release.arguments().isEmpty() ? manifests.container().getArgs() : release.arguments();

@@ -1,11 +1,11 @@
 package dev.pando.proof.pods;
 
 import dev.pando.cli.Json;
+import dev.pando.cli.NodeJvm;
 import dev.pando.proof.chaos.testbed.Network;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.LogManager;
@@ -31,17 +31,9 @@ interface NetworkProgram {
         Path file = folder.resolve("program.json");
         Json.mapper().writeValue(file.toFile(), program);
         Path log = folder.resolve("program.log");
-        List<String> command = new ArrayList<>(network.inside(1, List.of()));
-        command.addAll(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                NetworkProgram.class.getName(),
-                program.getClass().getName(),
-                file.toString()));
+        List<String> flags = List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+        List<String> arguments = List.of(program.getClass().getName(), file.toString());
+        List<String> command = network.inside(1, NodeJvm.java(flags, NetworkProgram.class.getName(), arguments));
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())

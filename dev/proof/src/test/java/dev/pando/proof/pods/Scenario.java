@@ -1,12 +1,10 @@
 package dev.pando.proof.pods;
 
-import dev.pando.proof.chaos.testbed.Network;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /// What is done with pods in one test.
 ///
@@ -36,26 +34,6 @@ record Scenario(
     private static final int DETECTOR = 7900;
     private static final int COMPLAINTS_MAX = 5;
     private static final String CONFIGURATIONS = "/etc/pando/node";
-
-    private Kubernetes.Namespaces network() {
-        AtomicInteger last = new AtomicInteger(1);
-        return new Kubernetes.Namespaces() {
-            @Override
-            public List<String> inside(int number) {
-                return List.of("ip", "netns", "exec", namespaces + number);
-            }
-
-            @Override
-            public String address(int number) {
-                return Network.address(number);
-            }
-
-            @Override
-            public int next() {
-                return last.incrementAndGet();
-            }
-        };
-    }
 
     private Kubernetes.Release release(Image image) throws IOException {
         List<String> slowly = slow == 0 ? List.of() : List.of("sh", "-ec", "sleep " + slow + "; exec \"$@\"", "sh");
@@ -91,7 +69,7 @@ record Scenario(
         Authority.KeyEncoding keys = upgrade ? Authority.KeyEncoding.PKCS8 : Authority.KeyEncoding.PKCS1;
         try (Postgres _ = Postgres.start();
                 Kubernetes kubernetes =
-                        new Kubernetes(manifests, folder, network(), release(images.getFirst()), keys)) {
+                        new Kubernetes(manifests, folder, namespaces, release(images.getFirst()), keys)) {
             if (!configuration.isEmpty()) {
                 kubernetes.scale(replicas, ready);
                 return meet(kubernetes, replicas, ready);

@@ -78,12 +78,9 @@ final class Stage {
         int pods = 3 * (rounds + 1) + 3 * scales.size();
         try (Network network = new Network(pods + 1)) {
             network.open();
-            for (int node = 1; node <= pods + 1; node++) {
-                network.add(node);
-            }
-            String first = network.namespace(1);
+            network.addAll();
             Scenario scenario = new Scenario(
-                    first.substring(0, first.length() - 1),
+                    network.prefix(),
                     Files.createDirectories(folder.resolve("pods")),
                     images,
                     without,

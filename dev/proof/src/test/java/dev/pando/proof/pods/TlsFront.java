@@ -1,6 +1,5 @@
 package dev.pando.proof.pods;
 
-import dev.pando.proof.chaos.testbed.SystemCommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -17,7 +16,7 @@ import javax.net.ssl.SSLServerSocket;
 /// for an address.
 final class TlsFront implements AutoCloseable {
 
-    private static final char[] PASSWORD = "only here".toCharArray();
+    private static final char[] PASSWORD = "only-here".toCharArray();
     private static final int BACKLOG = 50;
 
     private final SSLServerSocket front;
@@ -27,18 +26,8 @@ final class TlsFront implements AutoCloseable {
     /// @param port of the server behind it
     TlsFront(String address, int ownPort, Path secret, int port) throws IOException, GeneralSecurityException {
         Path store = secret.resolve("tls.p12");
-        SystemCommand.run(
-                "openssl",
-                "pkcs12",
-                "-export",
-                "-in",
-                secret.resolve("tls.crt").toString(),
-                "-inkey",
-                secret.resolve("tls.key").toString(),
-                "-out",
-                store.toString(),
-                "-passout",
-                "pass:" + new String(PASSWORD));
+        Authority.openssl("pkcs12 -export -in " + secret + "/tls.crt -inkey " + secret + "/tls.key -out " + store
+                + " -passout pass:" + new String(PASSWORD));
         KeyStore keys = KeyStore.getInstance("PKCS12");
         try (InputStream in = Files.newInputStream(store)) {
             keys.load(in, PASSWORD);

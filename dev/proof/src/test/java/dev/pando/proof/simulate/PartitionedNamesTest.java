@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Names through partitions of given shapes, each in many orders of what happens.
 class PartitionedNamesTest implements Setup<PartitionedNamesTest.Desk> {
@@ -59,6 +60,10 @@ class PartitionedNamesTest implements Setup<PartitionedNamesTest.Desk> {
                     // It is given up with the end.
                 }
             });
+        }
+
+        Stream<Pid> holders() {
+            return KEYS.stream().flatMap(key -> living(key).stream());
         }
 
         List<Pid> living(String key) {
@@ -110,6 +115,14 @@ class PartitionedNamesTest implements Setup<PartitionedNamesTest.Desk> {
         }
     }
 
+    private static void claimOnBothSides(SimulatedNodes<Desk> nodes, int largest, String... side) {
+        nodes.partition(List.of(side));
+        awaitParted(nodes, largest);
+        claimAll(nodes);
+        nodes.runFor(Duration.ofSeconds(1));
+        healAndLook(nodes);
+    }
+
     private static boolean isSettled(SimulatedNodes<Desk> nodes, String key) {
         List<Pid> living = nodes.alive().stream()
                 .flatMap(member -> member.app().living(key).stream())
@@ -135,41 +148,23 @@ class PartitionedNamesTest implements Setup<PartitionedNamesTest.Desk> {
 
     @SimulatedCluster(nodes = 4, seeds = 10)
     void aLoneNodeOfFourAndTheOthersClaimTheSameKeys(SimulatedNodes<Desk> nodes) {
-        nodes.partition(List.of("n2"));
-        awaitParted(nodes, 3);
-        claimAll(nodes);
-        nodes.runFor(Duration.ofSeconds(1));
-
-        healAndLook(nodes);
+        claimOnBothSides(nodes, 3, "n2");
     }
 
     @SimulatedCluster(nodes = 4, seeds = 10)
     void whatALoneNodeHeldBeforeStaysItsOwn(SimulatedNodes<Desk> nodes) {
         KEYS.forEach(nodes.member("n2").app()::claim);
         nodes.runFor(Duration.ofSeconds(1));
-        List<Pid> before = KEYS.stream()
-                .flatMap(key -> nodes.member("n2").app().living(key).stream())
-                .toList();
+        List<Pid> before = nodes.member("n2").app().holders().toList();
         assertThat(before).hasSameSizeAs(KEYS);
-        nodes.partition(List.of("n2"));
-        awaitParted(nodes, 3);
-        claimAll(nodes);
-        nodes.runFor(Duration.ofSeconds(1));
+        claimOnBothSides(nodes, 3, "n2");
 
-        healAndLook(nodes);
-
-        assertThat(KEYS.stream().flatMap(key -> nodes.member("n2").app().living(key).stream()))
-                .containsExactlyElementsOf(before);
+        assertThat(nodes.member("n2").app().holders()).containsExactlyElementsOf(before);
     }
 
     @SimulatedCluster(nodes = 4, seeds = 10)
     void twoAndTwoClaimTheSameKeys(SimulatedNodes<Desk> nodes) {
-        nodes.partition(List.of("n1", "n3"));
-        awaitParted(nodes, 2);
-        claimAll(nodes);
-        nodes.runFor(Duration.ofSeconds(1));
-
-        healAndLook(nodes);
+        claimOnBothSides(nodes, 2, "n1", "n3");
     }
 
     @SimulatedCluster(nodes = 4, seeds = 10)
@@ -193,12 +188,7 @@ class PartitionedNamesTest implements Setup<PartitionedNamesTest.Desk> {
         KEYS.forEach(nodes.member("n5").app()::claim);
         nodes.runFor(Duration.ofSeconds(1));
         nodes.crash("n5");
-        nodes.partition(List.of("n1", "n2"));
-        awaitParted(nodes, 2);
-        claimAll(nodes);
-        nodes.runFor(Duration.ofSeconds(1));
-
-        healAndLook(nodes);
+        claimOnBothSides(nodes, 2, "n1", "n2");
     }
 
     @SimulatedCluster(nodes = 4, seeds = 10)
@@ -206,9 +196,8 @@ class PartitionedNamesTest implements Setup<PartitionedNamesTest.Desk> {
         claimAll(nodes);
         nodes.runFor(Duration.ofSeconds(1));
         healAndLook(nodes);
-        List<Pid> before = nodes.alive().stream()
-                .flatMap(member -> KEYS.stream().flatMap(key -> member.app().living(key).stream()))
-                .toList();
+        List<Pid> before =
+                nodes.alive().stream().flatMap(member -> member.app().holders()).toList();
         for (int flap = 0; flap < 10; flap++) {
             nodes.partition(List.of("n" + (1 + nodes.chance("who").nextInt(4))));
             nodes.runFor(Duration.ofSeconds(1));
@@ -218,9 +207,8 @@ class PartitionedNamesTest implements Setup<PartitionedNamesTest.Desk> {
 
         healAndLook(nodes);
 
-        List<Pid> after = nodes.alive().stream()
-                .flatMap(member -> KEYS.stream().flatMap(key -> member.app().living(key).stream()))
-                .toList();
+        List<Pid> after =
+                nodes.alive().stream().flatMap(member -> member.app().holders()).toList();
         assertThat(after).containsExactlyInAnyOrderElementsOf(before);
     }
 
@@ -228,16 +216,10 @@ class PartitionedNamesTest implements Setup<PartitionedNamesTest.Desk> {
     void clocksThatAreFarApartDecideWronglyButAllDecideAlike(SimulatedNodes<Desk> nodes) {
         nodes.simulation().ahead("n1", Duration.ofHours(1));
         nodes.simulation().ahead("n2", Duration.ofHours(-1));
-        nodes.partition(List.of("n1"));
-        awaitParted(nodes, 2);
-        claimAll(nodes);
-        nodes.runFor(Duration.ofSeconds(1));
-
-        healAndLook(nodes);
+        claimOnBothSides(nodes, 2, "n1");
 
         // A claim from the future loses, and leads nobody there.
-        assertThat(KEYS.stream().flatMap(key -> nodes.member("n1").app().living(key).stream()))
-                .isEmpty();
+        assertThat(nodes.member("n1").app().holders()).isEmpty();
         nodes.runFor(Duration.ofSeconds(1));
         Duration skew = nodes.call(
                 nodes.member("n3").node(),

@@ -58,6 +58,6 @@ final class ChildProcess {
         Optional<List<Count>> told = counts.map(all -> all.byProcess().entrySet().stream()
                 .map(entry -> new Count(entry.getKey(), entry.getValue()))
                 .toList());
-        return new Life(id, pid, token, alive, over, told, winners, stopped);
+        return new Life(id, pid, token, alive, over, told, List.copyOf(winners), stopped);
     }
 }

@@ -31,15 +31,6 @@ public record ChildrenSnapshot(
         long failed,
         List<String> faults) {
 
-    public ChildrenSnapshot {
-        lives = List.copyOf(lives);
-        found = List.copyOf(found);
-        listed = List.copyOf(listed);
-        answered = List.copyOf(answered);
-        orders = List.copyOf(orders);
-        faults = List.copyOf(faults);
-    }
-
     /// A process of a child.
     ///
     /// @param token of the claim that it was started under
@@ -56,11 +47,6 @@ public record ChildrenSnapshot(
             Optional<List<Count>> counts,
             List<Pid> winners,
             boolean stopped) {
-
-        public Life {
-            counts = counts.map(List::copyOf);
-            winners = List.copyOf(winners);
-        }
 
         /// Whether it runs, and nobody has told it to end.
         public boolean isLiving() {

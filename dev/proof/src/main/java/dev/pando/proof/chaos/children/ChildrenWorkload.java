@@ -306,7 +306,7 @@ public final class ChildrenWorkload implements Workload {
                 listed(faults),
                 status(faults),
                 answers,
-                orders,
+                List.copyOf(orders),
                 calls.answered(),
                 calls.failed(),
                 faults);

@@ -123,17 +123,6 @@ public final class HordeScenario extends PlannedScenario<HordeScenario.Figures> 
         }
     }
 
-    public HordeScenario() {
-        super(
-                InjectedBug.KEEP_LOSER,
-                InjectedBug.FORGET_ORPHANS,
-                InjectedBug.TELL_TWICE,
-                InjectedBug.LIE,
-                InjectedBug.RESET_STATE,
-                InjectedBug.OUTLIVE_END,
-                InjectedBug.FORGET_COPIES);
-    }
-
     @Override
     protected int nodesMax() {
         return nodeCount;

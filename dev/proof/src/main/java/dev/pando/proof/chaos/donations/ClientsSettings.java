@@ -16,10 +16,4 @@ record ClientsSettings(
         int perSecond,
         List<String> givers,
         String reader,
-        InjectedBug plant) {
-
-    ClientsSettings {
-        nodes = List.copyOf(nodes);
-        givers = List.copyOf(givers);
-    }
-}
+        InjectedBug plant) {}

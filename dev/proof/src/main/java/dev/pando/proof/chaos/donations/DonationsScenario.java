@@ -67,10 +67,6 @@ public final class DonationsScenario extends Scenario {
     /// @param requests those that were sent from the start of the fault until then
     record Figures(double took, Optional<Double> again, Books.Tally requests) {}
 
-    public DonationsScenario() {
-        super(InjectedBug.ANSWER_EARLY, InjectedBug.COMMIT_LATE, InjectedBug.FORGET_KEY);
-    }
-
     @Override
     protected void validate() {
         between("--count", count, 1, 10_000_000);

@@ -74,9 +74,7 @@ final class Site implements AutoCloseable {
     void open() throws IOException {
 
         network.open();
-        for (int number = 1; number <= clients(); number++) {
-            network.add(number);
-        }
+        network.addAll();
         write("cookie", Cookie.random().secret());
         write("password", ledger.password());
         List<String> tokens = new ArrayList<>(List.of("read reports " + reader));

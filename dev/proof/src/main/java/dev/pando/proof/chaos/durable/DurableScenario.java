@@ -104,10 +104,6 @@ public final class DurableScenario extends Scenario {
     private final Map<String, Double> longestSeconds = new TreeMap<>();
     private final List<String> violations = new ArrayList<>();
 
-    public DurableScenario() {
-        super(InjectedBug.COMMIT_LATE);
-    }
-
     @Override
     protected void validate() {
         between("--seconds", seconds, 1, 86_400);

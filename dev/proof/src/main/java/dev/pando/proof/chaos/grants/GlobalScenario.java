@@ -76,10 +76,6 @@ public final class GlobalScenario extends Scenario {
     private Optional<Token> highest = Optional.empty();
     private long agreed;
 
-    public GlobalScenario() {
-        super(InjectedBug.FORGET_LOG, InjectedBug.IGNORE_LEASE, InjectedBug.STALE_READ, InjectedBug.FORGET_FENCE);
-    }
-
     @Override
     protected void validate() {
         between("--minutes", minutes, 1, 10_000);

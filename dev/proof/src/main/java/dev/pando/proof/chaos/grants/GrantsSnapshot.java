@@ -23,13 +23,6 @@ public record GrantsSnapshot(
         List<Found> found,
         List<String> faults) {
 
-    public GrantsSnapshot {
-        voters = List.copyOf(voters);
-        held = List.copyOf(held);
-        found = List.copyOf(found);
-        faults = List.copyOf(faults);
-    }
-
     /// In words for people.
     public String told() {
         return "voters " + String.join(", ", voters) + ", leader " + leader.orElse("unknown") + ", term " + term + ", "

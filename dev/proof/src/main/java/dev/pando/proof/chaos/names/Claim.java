@@ -84,6 +84,6 @@ final class Claim {
     ///
     /// @param alive whether the process lived before this was asked for
     Held held(boolean alive) {
-        return new Held(key, pid, token, value, state, alive, winners);
+        return new Held(key, pid, token, value, state, alive, List.copyOf(winners));
     }
 }

@@ -21,13 +21,6 @@ public record NamesSnapshot(
         long granted,
         List<String> faults) {
 
-    public NamesSnapshot {
-        held = List.copyOf(held);
-        found = List.copyOf(found);
-        heard = List.copyOf(heard);
-        faults = List.copyOf(faults);
-    }
-
     /// A claim that was granted.
     ///
     /// @param value as it was set last
@@ -36,10 +29,6 @@ public record NamesSnapshot(
     /// @param winners whom its process was told to have lost to, each time that it was told
     public record Held(
             String key, Pid pid, Optional<Token> token, int value, State state, boolean alive, List<Pid> winners) {
-
-        public Held {
-            winners = List.copyOf(winners);
-        }
 
         public enum State {
             /// It was granted, and nobody here has ended it.

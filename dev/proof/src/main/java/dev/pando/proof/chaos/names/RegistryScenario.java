@@ -84,16 +84,6 @@ public final class RegistryScenario extends PlannedScenario<RegistryScenario.Fig
 
     private record Found(Optional<Agreement> agreement, Map<String, NamesSnapshot> nodes) {}
 
-    public RegistryScenario() {
-        super(
-                InjectedBug.HOLD_UNGRANTED,
-                InjectedBug.FORGET_GRANT,
-                InjectedBug.SWALLOW_CONFLICT,
-                InjectedBug.TELL_TWICE,
-                InjectedBug.SKIP_UPDATE,
-                InjectedBug.MISS_NOTICES);
-    }
-
     @Override
     protected int nodesMax() {
         return nodes;

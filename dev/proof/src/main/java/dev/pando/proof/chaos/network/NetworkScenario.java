@@ -4,7 +4,6 @@ import dev.pando.cluster.NodeDown.Reason;
 import dev.pando.proof.chaos.network.TalkSnapshot.Trips;
 import dev.pando.proof.chaos.testbed.Fault;
 import dev.pando.proof.chaos.testbed.History.Event;
-import dev.pando.proof.chaos.testbed.InjectedBug;
 import dev.pando.proof.chaos.testbed.Member;
 import dev.pando.proof.chaos.testbed.NodeSettings;
 import dev.pando.proof.chaos.testbed.Outcome;
@@ -93,10 +92,6 @@ public final class NetworkScenario extends PlannedScenario<NetworkScenario.Figur
             implements Remerged {
         static final Figures NONE = new Figures(
                 List.of(), Optional.empty(), Optional.empty(), Optional.empty(), 0, Optional.empty(), 0, 0, 0);
-    }
-
-    public NetworkScenario() {
-        super(InjectedBug.DROP_SESSIONS, InjectedBug.DROP_SIGNALS);
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 
 /// Round trips of one node to others, and the times in which its process stood still.
 ///
-/// The late ones are kept until they are asked for. Whoever uses this holds a lock.
+/// The late ones are kept until they are asked for. Thread-safe.
 final class RoundTrips {
 
     private static final double MILLI = 1e6;
@@ -42,11 +42,11 @@ final class RoundTrips {
         this.pauses = new Pauses(boundNanos);
     }
 
-    void begins(String peer, long nanos) {
+    synchronized void begins(String peer, long nanos) {
         open.put(peer, nanos);
     }
 
-    void ends(String peer, long nanos, boolean answered) {
+    synchronized void ends(String peer, long nanos, boolean answered) {
         Long begun = open.remove(peer);
         if (begun == null) {
             throw new IllegalStateException("no trip to " + peer + " has begun");
@@ -76,13 +76,13 @@ final class RoundTrips {
     }
 
     /// Forgets all but the trips that are under way.
-    void clear() {
+    synchronized void clear() {
         ended.clear();
         pauses.clear();
     }
 
     /// Judges them. A trip that is under way has taken the time until now at least.
-    List<TalkSnapshot.Trips> judged(long nanos) {
+    synchronized List<TalkSnapshot.Trips> judged(long nanos) {
         Set<String> peers = new TreeSet<>(ended.keySet());
         peers.addAll(open.keySet());
         return peers.stream().map(peer -> judged(peer, nanos)).toList();

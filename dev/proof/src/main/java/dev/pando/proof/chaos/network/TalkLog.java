@@ -106,24 +106,8 @@ public final class TalkLog {
 
     // ---- times
 
-    synchronized void tripBegins(String peer, long nanos) {
-        trips.begins(peer, nanos);
-    }
-
-    synchronized void tripEnds(String peer, long nanos, boolean answered) {
-        trips.ends(peer, nanos, answered);
-    }
-
-    synchronized void watch() {
-        trips.watch();
-    }
-
-    synchronized void stoodStill(long begun, long ended) {
-        trips.stoodStill(begun, ended);
-    }
-
-    public synchronized void rest() {
-        trips.clear();
+    RoundTrips trips() {
+        return trips;
     }
 
     public synchronized TalkSnapshot snapshot(long incarnation, List<String> more) {
@@ -139,7 +123,7 @@ public final class TalkLog {
                 incarnation,
                 sessions,
                 told.values().stream().flatMap(List::stream).toList(),
-                arms,
+                List.copyOf(arms),
                 downs.entrySet().stream()
                         .map(entry -> new TalkSnapshot.Downs(entry.getKey(), entry.getValue()))
                         .toList(),

@@ -21,24 +21,10 @@ public record TalkSnapshot(
         double hiccupMillis,
         List<String> faults) {
 
-    public TalkSnapshot {
-        heard = List.copyOf(heard);
-        told = List.copyOf(told);
-        arms = List.copyOf(arms);
-        downs = List.copyOf(downs);
-        ended = List.copyOf(ended);
-        trips = List.copyOf(trips);
-        faults = List.copyOf(faults);
-    }
-
     /// Messages of one epoch that came one after the other, none left out.
     public record Run(long epoch, long first, long last) {}
 
-    public record Heard(String peer, long incarnation, boolean over, List<Run> runs) {
-        public Heard {
-            runs = List.copyOf(runs);
-        }
-    }
+    public record Heard(String peer, long incarnation, boolean over, List<Run> runs) {}
 
     /// What was sent in one session.
     ///

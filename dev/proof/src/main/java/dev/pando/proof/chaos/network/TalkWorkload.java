@@ -52,7 +52,7 @@ public final class TalkWorkload implements Workload {
         if (settings.plant() == InjectedBug.DROP_SESSIONS) {
             cluster.monitorNodes(node.spawn(this::dropSessions));
         }
-        log.watch();
+        log.trips().watch();
         return List.of();
     }
 
@@ -74,9 +74,9 @@ public final class TalkWorkload implements Workload {
             Self.sleep(PAUSE);
             if (cluster.nodes().contains(peer)) {
                 value++;
-                log.tripBegins(peer.toString(), System.nanoTime());
+                log.trips().begins(peer.toString(), System.nanoTime());
                 boolean answered = isAnswered(peer, value);
-                log.tripEnds(peer.toString(), System.nanoTime(), answered);
+                log.trips().ends(peer.toString(), System.nanoTime(), answered);
             }
         }
     }
@@ -99,7 +99,7 @@ public final class TalkWorkload implements Workload {
         switch (request.what()) {
             case LOOK -> {}
             case CALLS -> failed.addAll(callAll());
-            case REST -> log.rest();
+            case REST -> log.trips().clear();
             case FLOOD -> node.spawn(() -> flood(NodeName.of(request.peer())));
             default -> throw request.unsupported();
         }

@@ -3,7 +3,6 @@ package dev.pando.proof.chaos.scale;
 import dev.pando.cli.Json;
 import dev.pando.cluster.ClusterConfig;
 import dev.pando.proof.chaos.scale.EntriesWorkload.Counted;
-import dev.pando.proof.chaos.testbed.InjectedBug;
 import dev.pando.proof.chaos.testbed.Member;
 import dev.pando.proof.chaos.testbed.NodeSettings;
 import dev.pando.proof.chaos.testbed.PlannedFault.Way;
@@ -109,10 +108,6 @@ public final class ScaleScenario extends Scenario {
     /// @param lost sessions that ended between nodes that no fault had separated
     record Step(String what, double seconds, long lost) {}
 
-    public ScaleScenario() {
-        super(InjectedBug.FORGET_GRANT);
-    }
-
     /// A cut ends half of all sessions at once, and the heal begins them again. That work is shared by the processors.
     static int failureSeconds(int nodes, int processors) {
         return Math.min(
@@ -143,7 +138,7 @@ public final class ScaleScenario extends Scenario {
         openTestbed(nodes, NodeSettings.Work.ENTRIES, entries);
         testbed.failureTimeout(Duration.ofSeconds(failureSeconds()));
         List<Integer> all = IntStream.rangeClosed(1, nodes).boxed().toList();
-        all.forEach(testbed.network()::add);
+        testbed.network().addAll();
         shareClasses(archive);
         try {
             play(all);

@@ -1,52 +1,70 @@
 package dev.pando.proof.chaos.testbed;
 
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
 /// A known bug that `--plant` injects into one node, to prove that the checks catch it.
 public enum InjectedBug implements Choice {
     NONE,
     /// Once it has lost a node, it ends each session that begins again.
-    DROP_SESSIONS,
+    DROP_SESSIONS("network"),
     /// Once it has lost a node, it sends it no message any more, and says that it did.
-    DROP_SIGNALS,
+    DROP_SIGNALS("network"),
     /// Some claims that were refused are taken for granted ones.
-    HOLD_UNGRANTED,
+    HOLD_UNGRANTED("registry"),
     /// Some processes that were granted a name are not known to hold it.
-    FORGET_GRANT,
+    FORGET_GRANT("registry", "scale"),
     /// Processes that are told that they have lost their name go on, and do not write it down.
-    SWALLOW_CONFLICT,
+    SWALLOW_CONFLICT("registry"),
     /// Each loser is told twice.
-    TELL_TWICE,
+    TELL_TWICE("registry", "horde"),
     /// Some values are not changed, though the node says that they are.
-    SKIP_UPDATE,
+    SKIP_UPDATE("registry"),
     /// A listener leaves some notices out.
-    MISS_NOTICES,
+    MISS_NOTICES("registry"),
     /// Some children that are told that another copy stays go on.
-    KEEP_LOSER,
+    KEEP_LOSER("horde"),
     /// A node takes over no child of a node that is lost.
-    FORGET_ORPHANS,
+    FORGET_ORPHANS("horde"),
     /// A node finds some children where they do not run.
-    LIE,
+    LIE("horde"),
     /// Children begin anew when a node comes back.
-    RESET_STATE,
+    RESET_STATE("horde"),
     /// Some children that are terminated go on.
-    OUTLIVE_END,
+    OUTLIVE_END("horde"),
     /// Children drop the states of copies that stand back.
-    FORGET_COPIES,
+    FORGET_COPIES("horde"),
     /// Two voters have lost their logs when they are started again.
-    FORGET_LOG,
+    FORGET_LOG("global"),
     /// Another process does what a holder does, and goes on when the lease is over.
-    IGNORE_LEASE,
+    IGNORE_LEASE("global"),
     /// Nodes that do not vote answer reads with what they have heard.
-    STALE_READ,
+    STALE_READ("global"),
     /// The sink does not look at tokens.
-    FORGET_FENCE,
+    FORGET_FENCE("global"),
     /// The service answers before it has recorded the donation.
-    ANSWER_EARLY,
+    ANSWER_EARLY("donations"),
     /// The database says that it has committed what is not in its file yet.
-    COMMIT_LATE,
+    COMMIT_LATE("donations", "durable"),
     /// The service does not know a donation again that was sent before.
-    FORGET_KEY;
+    FORGET_KEY("donations");
 
-    private static final int PLANTED = 2;
+    private static final int AFFECTED_NODE = 2;
+
+    @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable
+    private final Set<String> scenarios;
+
+    InjectedBug(String... scenarios) {
+        this.scenarios = Set.of(scenarios);
+    }
+
+    /// The bugs that the scenario of this name has to find.
+    static List<InjectedBug> of(String scenario) {
+        return Stream.of(values())
+                .filter(bug -> bug.scenarios.contains(scenario))
+                .toList();
+    }
 
     /// Whether it is built into this node.
     boolean isIn(int node) {
@@ -54,7 +72,7 @@ public enum InjectedBug implements Choice {
             // All have to expect the same of a lease; and any node can be one that loses it.
             case FORGET_LOG, IGNORE_LEASE -> true;
             case STALE_READ -> node > NodeSettings.FOUNDERS;
-            default -> node == PLANTED;
+            default -> node == AFFECTED_NODE;
         };
     }
 }

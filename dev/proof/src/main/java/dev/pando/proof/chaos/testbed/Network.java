@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// A network of namespaces of this machine: one for each node, and one that holds the bridge between them, so that
@@ -98,6 +99,11 @@ public final class Network implements AutoCloseable {
         sweep();
         SystemCommand.run("ip", "netns", "add", hub);
         batch(hub, "link add " + BRIDGE + " type bridge forward_delay 0", "link set " + BRIDGE + " up");
+    }
+
+    /// Adds the namespaces of all nodes that it may have.
+    public void addAll() {
+        IntStream.rangeClosed(1, nodesMax).forEach(this::add);
     }
 
     /// Adds the namespace of a node.
@@ -232,9 +238,13 @@ public final class Network implements AutoCloseable {
         return PORT + node;
     }
 
-    /// The name of a node's namespace.
-    public String namespace(int node) {
-        return run + "node" + node;
+    /// The name of a node's namespace is this prefix and its number.
+    public String prefix() {
+        return run + "node";
+    }
+
+    private String namespace(int node) {
+        return prefix() + node;
     }
 
     /// Removes all of it, and ends what still runs inside.

@@ -39,10 +39,6 @@ public abstract class PlannedScenario<F extends PlannedScenario.Remerged> extend
         Optional<Double> remerge();
     }
 
-    protected PlannedScenario(InjectedBug... bugs) {
-        super(bugs);
-    }
-
     /// How many nodes the last cycles may have.
     protected abstract int nodesMax();
 

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
@@ -53,21 +52,15 @@ public abstract class Scenario implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // openTestbed sets it
     protected Testbed testbed;
 
-    private final List<InjectedBug> bugs;
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
     private InjectedBug bug = InjectedBug.NONE;
     private long seed;
-
-    /// @param bugs those that `--inject` accepts
-    protected Scenario(InjectedBug... bugs) {
-        this.bugs = List.of(bugs);
-    }
 
     /// Adds `--inject`, whose help lists the bugs of one scenario. An annotation cannot do that.
     static final class InjectOption implements IModelTransformer {
         @Override
         public CommandSpec transform(CommandSpec command) {
-            String ids = String.join(", ", Choice.ids(((Scenario) command.userObject()).bugs));
+            String ids = String.join(", ", Choice.ids(InjectedBug.of(command.name())));
             return command.addOption(OptionSpec.builder(INJECT, "--plant")
                     .paramLabel("BUG")
                     .type(String.class)
@@ -98,7 +91,7 @@ public abstract class Scenario implements Callable<Integer> {
     @Override
     public final Integer call() throws Exception {
         String injected = spec.findOption(INJECT).getValue();
-        bug = injected == null ? InjectedBug.NONE : Choice.parse(INJECT, injected, bugs);
+        bug = injected == null ? InjectedBug.NONE : Choice.parse(INJECT, injected, InjectedBug.of(spec.name()));
         validate();
         obstacle().ifPresent(why -> {
             throw new UsageException("chaos " + spec.name() + " " + why);

@@ -18,6 +18,10 @@ final class NetworkChecksTest {
 
     private static final Set<String> REASONS = Set.of("UNREACHABLE", "RENEWED");
 
+    private static void assertOnly(String violation, List<String> found) {
+        assertThat(found).singleElement().asString().contains(violation);
+    }
+
     // ---- messages
 
     private static Told told(long epoch, long sent, long certain, boolean over) {
@@ -80,21 +84,17 @@ final class NetworkChecksTest {
 
     @Test
     void aLostBeginningIsFound() {
-        assertThat(signals(List.of(told(1, 9, 3, false)), heard(false, run(1, 4, 9))))
-                .singleElement()
-                .asString()
-                .contains("what was before it is lost");
+        assertOnly("what was before it is lost", signals(List.of(told(1, 9, 3, false)), heard(false, run(1, 4, 9))));
     }
 
     @Test
     void aMessageOfAnEarlierSessionIsFound() {
-        assertThat(signals(
+        assertOnly(
+                "message 51 of epoch 1 came in a later session",
+                signals(
                         List.of(told(1, 60, 60, true), told(2, 40, 40, false)),
                         heard(true, run(1, 1, 50)),
-                        heard(false, run(1, 51, 60), run(2, 1, 40))))
-                .singleElement()
-                .asString()
-                .contains("message 51 of epoch 1 came in a later session");
+                        heard(false, run(1, 51, 60), run(2, 1, 40))));
     }
 
     @Test
@@ -181,30 +181,20 @@ final class NetworkChecksTest {
 
     @Test
     void aLinkThatFiresWithoutNeedIsFound() {
-        assertThat(links(0, 1, new Arm("b", 2, true, true, false, 1, 1, ""), live()))
-                .singleElement()
-                .asString()
-                .contains("links fired 1 times more than the node went down");
+        assertOnly(
+                "links fired 1 times more than the node went down",
+                links(0, 1, new Arm("b", 2, true, true, false, 1, 1, ""), live()));
     }
 
     @Test
     void aWrongReasonIsFound() {
-        assertThat(links(1, 1, new Arm("b", 2, true, true, true, 1, 1, "Killed[]"), live()))
-                .singleElement()
-                .asString()
-                .contains("fired with Killed[]");
+        assertOnly("fired with Killed[]", links(1, 1, new Arm("b", 2, true, true, true, 1, 1, "Killed[]"), live()));
     }
 
     @Test
     void anEndThatTheOtherSideDidNotSeeOrSawTwiceIsFound() {
-        assertThat(links(1, 0, spent(), live()))
-                .singleElement()
-                .asString()
-                .contains("1 links that ended here were known there and did not end");
-        assertThat(links(1, 2, spent(), live()))
-                .singleElement()
-                .asString()
-                .contains("1 links ended there and not here");
+        assertOnly("1 links that ended here were known there and did not end", links(1, 0, spent(), live()));
+        assertOnly("1 links ended there and not here", links(1, 2, spent(), live()));
     }
 
     @Test
@@ -242,10 +232,9 @@ final class NetworkChecksTest {
     void anotherFaultOfTheSameKindIsNew() {
         Arm bad = new Arm("b", 2, true, true, true, 2, 1, "");
 
-        assertThat(NetworkChecks.added(links(2, 2, bad, bad, live()), links(1, 1, bad, live())))
-                .singleElement()
-                .asString()
-                .contains("a monitor fired 2 times");
+        assertOnly(
+                "a monitor fired 2 times",
+                NetworkChecks.added(links(2, 2, bad, bad, live()), links(1, 1, bad, live())));
         assertThat(NetworkChecks.added(links(2, 0, spent(), spent(), live()), links(1, 0, spent(), live())))
                 .containsExactly("a→b: 2 links that ended here were known there and did not end");
     }
@@ -268,10 +257,7 @@ final class NetworkChecksTest {
 
     @Test
     void comingTwiceIsFound() {
-        assertThat(NetworkChecks.events(List.of(up(1), up(1)), 1, REASONS))
-                .singleElement()
-                .asString()
-                .contains("two events in turn");
+        assertOnly("two events in turn", NetworkChecks.events(List.of(up(1), up(1)), 1, REASONS));
     }
 
     @Test
@@ -282,18 +268,12 @@ final class NetworkChecksTest {
 
     @Test
     void theEndOfAnotherStartIsFound() {
-        assertThat(NetworkChecks.events(List.of(up(1), down(2, "UNREACHABLE")), 0, REASONS))
-                .singleElement()
-                .asString()
-                .contains("another start");
+        assertOnly("another start", NetworkChecks.events(List.of(up(1), down(2, "UNREACHABLE")), 0, REASONS));
     }
 
     @Test
     void aReasonThatCannotBeIsFound() {
-        assertThat(NetworkChecks.events(List.of(up(1), down(1, "LEFT")), 0, REASONS))
-                .singleElement()
-                .asString()
-                .contains("LEFT");
+        assertOnly("LEFT", NetworkChecks.events(List.of(up(1), down(1, "LEFT")), 0, REASONS));
     }
 
     @Test

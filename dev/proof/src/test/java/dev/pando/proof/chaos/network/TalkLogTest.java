@@ -66,13 +66,13 @@ final class TalkLogTest {
     @Test
     void aRestForgetsTimesAndKeepsFaults() {
         log.fault("so");
-        log.tripBegins("b", 0);
-        log.tripEnds("b", 8_000_000, true);
-        log.stoodStill(0, 5_000_000);
+        log.trips().begins("b", 0);
+        log.trips().ends("b", 8_000_000, true);
+        log.trips().stoodStill(0, 5_000_000);
         assertThat(snapshot().trips()).containsExactly(new TalkSnapshot.Trips("b", 1, 0, 0, 8));
         assertThat(snapshot().hiccupMillis()).isEqualTo(5);
 
-        log.rest();
+        log.trips().clear();
 
         assertThat(snapshot().trips()).isEmpty();
         assertThat(snapshot().hiccupMillis()).isZero();

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 
 final class ScenarioTest {
 
@@ -22,13 +23,10 @@ final class ScenarioTest {
     private final List<String> closed = new ArrayList<>();
 
     /// Has 25 violations in its second cycle if a bug is injected.
+    @Command(name = "horde")
     private final class Sample extends Scenario {
 
         record Figures(long conflicts, @JsonUnwrapped Convergence convergence) implements Convergence.Figures {}
-
-        Sample() {
-            super(InjectedBug.LIE);
-        }
 
         @Override
         protected void validate() {}
