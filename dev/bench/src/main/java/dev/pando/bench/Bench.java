@@ -34,7 +34,7 @@ public final class Bench {
     private static final Duration NAMES_LIMIT = Duration.ofMinutes(4);
 
     /// A node is killed and started again.
-    private static final Duration RUN = Duration.ofSeconds(10);
+    private static final Duration TIME_PER_KILL = Duration.ofSeconds(10);
 
     private final Settings settings;
     private final Optional<Beam> beam;
@@ -43,7 +43,7 @@ public final class Bench {
     private final RoundSamples samples = new RoundSamples();
     private final List<String> leftOut = new ArrayList<>();
 
-    /// What to measure, and for how long.
+    /// The settings of one run.
     ///
     /// @param works all of one suite
     /// @param rounds how often each work is measured for each contender, in fresh processes
@@ -165,7 +165,8 @@ public final class Bench {
 
     private static Duration limit(Contender contender, Job job) {
         if (job.work() == Work.KILLS) {
-            return MeasuredProcess.LIMIT.plus(RUN.multipliedBy(job.effort().runs()));
+            return MeasuredProcess.LIMIT.plus(
+                    TIME_PER_KILL.multipliedBy(job.effort().runs()));
         }
         boolean names = job.work().suite() == Suite.REGISTRY || job.work().suite() == Suite.GLOBAL;
         return names && contender != Contender.PANDO ? NAMES_LIMIT : MeasuredProcess.LIMIT;

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/// What is measured beside what. A runtime that can be set up in several ways is several contenders for one column.
+/// A runtime in one set-up. Several contenders can compete for one column.
 enum Contender {
     PANDO(Column.PANDO, ""),
     /// As it comes: at least eight threads.
@@ -19,7 +19,7 @@ enum Contender {
     PEKKO_ASK(Column.PEKKO, "ask"),
     /// Actors on virtual threads, and virtual threads that `ask`.
     PEKKO_VIRTUAL_ASK(Column.PEKKO, "ask-virtual"),
-    /// As it comes, and nobody waits for what the wire can carry.
+    /// The default set-up, without back-pressure.
     PEKKO_UNPACED(Column.PEKKO, "unpaced"),
     /// The receptionist of Pekko Cluster.
     PEKKO_RECEPTIONIST(Column.PEKKO, "receptionist"),
@@ -90,7 +90,7 @@ enum Contender {
         return work == Work.REGISTER || work == Work.VISIBLE;
     }
 
-    /// What Erlang's `global` does as well: it has neither a leader nor a copy that can be behind.
+    /// Erlang's `global` has neither a leader nor a replica that can lag, so it takes part only in these.
     private static boolean isAboutGlobal(Work work) {
         return work == Work.REGISTER1 || work == Work.REGISTER64 || work == Work.WHEREIS;
     }

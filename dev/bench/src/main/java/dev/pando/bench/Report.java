@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What was measured.
+/// The results of a suite.
 ///
 /// @param processors that the computer has for this JVM
 /// @param nodes that worked together

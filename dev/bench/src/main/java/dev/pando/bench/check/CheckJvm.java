@@ -12,7 +12,7 @@ import java.util.OptionalInt;
 /// The main class of a JVM that measures all comparisons.
 final class CheckJvm {
 
-    /// With one thread for all virtual threads it is not chance that decides which of them share a processor.
+    /// One carrier thread, so that random scheduling does not decide which virtual threads share a processor.
     private static final int PARALLELISM = 1;
 
     private static final RatioMeter METER =

@@ -51,7 +51,6 @@ enum Comparison {
         };
     }
 
-    /// What it is, for people.
     String title() {
         return title;
     }

@@ -58,7 +58,7 @@ final class PlainThreads implements LocalSubject {
                 body.run();
                 done.complete(true);
             } catch (Throwable failure) {
-                // Whatever it is, it has spoilt the measurement.
+                // Any failure invalidates the measurement.
                 done.completeExceptionally(failure);
             }
         });

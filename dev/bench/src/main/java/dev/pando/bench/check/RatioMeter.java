@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
 /// @param turns how many times each load is measured
 record RatioMeter(LongSupplier nanos, Duration warmUp, Duration batch, int turns) {
 
-    /// What an operation of the first load takes, divided by what one of the second takes: the median of all turns.
+    /// The time per operation of the first load, divided by that of the second: the median of all turns.
     double ratio(Load one, Load other) throws Exception {
         long operations = warmUp(one);
         long others = warmUp(other);

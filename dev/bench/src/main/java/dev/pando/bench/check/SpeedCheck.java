@@ -23,7 +23,7 @@ public final class SpeedCheck {
         Map<Comparison, Double> measure() throws IOException;
     }
 
-    /// What came of one comparison.
+    /// The result of one comparison.
     ///
     /// @param ratio how many times as long Pando has taken as the plain code
     /// @param limit the highest ratio that is good enough

@@ -1,9 +1,8 @@
 package dev.pando.bench.child;
 
-import dev.pando.cli.Json;
-
 import dev.pando.bench.measure.Findings;
 import dev.pando.bench.measure.Sample;
+import dev.pando.cli.Json;
 import dev.pando.cli.NodeJvm;
 import dev.pando.core.spi.MinRunnable;
 import java.io.IOException;
@@ -62,7 +61,7 @@ public final class MeasuredJvm {
             failure.printStackTrace();
             status = FAILED;
         }
-        // Whatever threads are left.
+        // Also ends the threads that are left.
         System.exit(status);
     }
 
@@ -95,7 +94,7 @@ public final class MeasuredJvm {
         System.out.println(RESULT + Json.mapper().valueToTree(result));
     }
 
-    /// As this JVM was told.
+    /// The parallelism that this JVM was started with.
     public static OptionalInt parallelism() {
         Integer threads = Integer.getInteger(PARALLELISM);
         return threads == null ? OptionalInt.empty() : OptionalInt.of(threads);

@@ -1,8 +1,7 @@
 package dev.pando.bench.child;
 
-import dev.pando.cli.Json;
-
 import dev.pando.bench.measure.Findings;
+import dev.pando.cli.Json;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +20,7 @@ public final class MeasuredProcess implements AutoCloseable {
 
     public static final Duration LIMIT = Duration.ofMinutes(10);
 
-    private static final Duration START = Duration.ofMinutes(1);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
 
     private final Process process;
     private final Thread end;
@@ -114,7 +113,7 @@ public final class MeasuredProcess implements AutoCloseable {
         boolean isReady;
         try {
             isReady = readiness(sign)
-                    .completeOnTimeout(false, START.toSeconds(), TimeUnit.SECONDS)
+                    .completeOnTimeout(false, START_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .join();
         } catch (CompletionException e) {
             throw new IllegalStateException("the far node cannot be read: " + e.getCause(), e);

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Where the nodes of a registry listen on 127.0.0.1: the first one measures, and the last one is not there until
-/// somebody starts it. Travels as a command-line argument.
+/// The ports of a measurement's nodes on 127.0.0.1. The first node measures, and the last port is for a node that
+/// starts later. It is passed as a command-line argument.
 public record NodePorts(List<Integer> ports) {
 
     public static final String HOST = "127.0.0.1";
@@ -24,7 +24,7 @@ public record NodePorts(List<Integer> ports) {
         ports = List.copyOf(ports);
     }
 
-    /// Ports that nobody has now.
+    /// Picks free ports.
     public static NodePorts free(int nodes) {
         return new NodePorts(FreePorts.take(nodes + 1));
     }

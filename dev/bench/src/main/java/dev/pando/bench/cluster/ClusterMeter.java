@@ -38,7 +38,7 @@ public record ClusterMeter(ClusterSubject subject, Effort effort) implements Met
         return List.of(spread.median(Row.RPC1), spread.slowest(Row.RPC1_P99));
     }
 
-    /// What arrives counts, and what was lost is told beside it.
+    /// The rate counts the messages that arrive. A second row reports the lost ones.
     private List<Sample> stream(Work work, ClusterSubject.Stream stream, Row rate, Row lost) throws Exception {
         List<Long> arrivals = new ArrayList<>();
         Timing timing = Timing.of(operations -> arrivals.add(stream.run(operations)), work.operationsMax(), effort);

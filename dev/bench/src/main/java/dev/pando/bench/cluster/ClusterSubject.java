@@ -7,9 +7,9 @@ import java.util.function.LongConsumer;
 /// A runtime on two nodes, on the one that measures. The work comes to the other.
 public interface ClusterSubject extends Subject {
 
-    /// Requests, each of them answered.
+    /// Calls, each with a reply.
     ///
-    /// @param took is told of each call of each caller how many nanoseconds it took
+    /// @param took receives the latency of each call, in nanoseconds
     Load call(int callers, LongConsumer took);
 
     /// Messages in one direction.
@@ -27,11 +27,11 @@ public interface ClusterSubject extends Subject {
         throw new UnsupportedOperationException();
     }
 
-    /// Messages that nobody answers.
+    /// One-way messages.
     @FunctionalInterface
     interface Stream {
 
-        /// Sends so many and waits until none is on its way.
+        /// Sends the messages, and waits until none is in flight.
         ///
         /// @return how many have arrived
         /// @throws IllegalStateException when a runtime that promises all has lost some

@@ -14,7 +14,7 @@ final class PandoGroupWatcher implements GenServer<PandoGroupWatcher.Await, Long
 
     static final Name NAME = new Name("watch");
 
-    /// Answered with the number of groups, once one group has so many members.
+    /// Replies with the number of groups, once one group has the given number of members.
     record Await(String group, int members) implements Call<Long> {}
 
     private final Groups groups;

@@ -25,7 +25,7 @@ public final class CodecBench {
     /// Variables from which a JVM takes flags; it says so on standard error.
     private static final Set<String> FLAGS = Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
-    /// What became of one codec.
+    /// The result of one codec.
     ///
     /// @param millis from before the codec was made until the first message was read, in the median
     /// @param bytes of the message
@@ -39,7 +39,7 @@ public final class CodecBench {
 
     private record First(long nanos, int bytes, List<String> complaints) {}
 
-    /// Starts so many JVMs for each codec, by turns.
+    /// Starts one JVM for each codec and round, alternating between the codecs.
     ///
     /// @throws IllegalStateException when one fails or does not end
     public static List<Start> starts(int rounds, Consumer<String> progress) throws IOException, InterruptedException {

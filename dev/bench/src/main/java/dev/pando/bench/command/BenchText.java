@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// The report for people: a table with columns for each runtime that took part, and one of Pekko's set-ups.
+/// The text report: a table with columns for each runtime, and a table of Pekko's set-ups.
 final class BenchText {
 
     private static final int CELL = 12;

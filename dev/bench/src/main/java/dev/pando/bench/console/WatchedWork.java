@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/// How fast a node does something with and without a watcher.
+/// The throughput of a node with and without a watcher.
 ///
-/// @param perSecond operations a second while nobody watches: the median of all turns
-/// @param shares for each turn, what is left of that speed while somebody does
+/// @param perSecond without a watcher: the median of all turns
+/// @param shares for each turn, the throughput with a watcher divided by that without
 public record WatchedWork(Work work, double perSecond, List<Double> shares) {
 
     public double share() {

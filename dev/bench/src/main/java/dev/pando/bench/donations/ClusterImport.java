@@ -29,8 +29,8 @@ final class ClusterImport {
     /// How often the heaps are looked at.
     private static final int MOMENTS = 5;
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-    private static final Duration LOOK = Duration.ofMillis(20);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final double MIB = 1 << 20;
 
     private final GeneratedRows rows;
@@ -55,7 +55,7 @@ final class ClusterImport {
     /// @param heapMiB of each node, at [#MOMENTS] moments
     record Result(Cost cost, SortedMap<String, List<Long>> heapMiB, List<String> faults) {}
 
-    /// Starts so many nodes on a ledger, imports the rows, and ends the nodes.
+    /// Starts the nodes on a ledger, imports the rows, and stops the nodes.
     static Result run(LedgerConfig ledger, GeneratedRows rows, int nodes, Consumer<String> log)
             throws IOException, InterruptedException {
         NodePorts ports = NodePorts.free(nodes);
@@ -66,7 +66,7 @@ final class ClusterImport {
             }
             int here = ports.newcomer();
             try (PandoMember near = PandoMember.of(PandoMember.name(here), here, ports, DonationProtocols.all())) {
-                near.node().speak(Protocols.of(HeapMeter.class));
+                near.node().addProtocols(Protocols.of(HeapMeter.class));
                 near.join();
                 near.await(nodes + 1);
                 List<NodeName> names =
@@ -83,7 +83,7 @@ final class ClusterImport {
             Waits.until(name + " starts workers", () -> isReady(name));
         }
         log.accept(names.size() + " nodes are up");
-        DonationImport imports = new DonationImport(near.node(), () -> names, PATIENCE);
+        DonationImport imports = new DonationImport(near.node(), () -> names, TIMEOUT);
         imports.run(rows.first(), DonationsBench.SOURCE);
         FutureTask<Cost> cost =
                 new FutureTask<>(() -> Cost.of(nodes, () -> imports.run(rows.others(), DonationsBench.SOURCE)));
@@ -92,7 +92,7 @@ final class ClusterImport {
         for (int moment = 1; moment <= MOMENTS; moment++) {
             long due = rows.warmUp() + (long) rows.timed() * moment / MOMENTS;
             while (!cost.isDone() && imports.progress().done() < due) {
-                Thread.sleep(LOOK);
+                Thread.sleep(POLL_INTERVAL);
             }
             names.forEach(name -> heaps.computeIfAbsent(name.toString(), _ -> new ArrayList<>())
                     .add(heap(name)));

@@ -4,9 +4,10 @@ import dev.pando.bench.child.MeasuredProcess;
 import java.time.Duration;
 import java.util.List;
 
-/// What some work has taken.
+/// The time that some work took.
 ///
-/// @param processor the processor time of this process and of others, which other work on the machine changes little
+/// @param processor the processor time of this process and of others, which other work on the machine changes
+///     little
 record Cost(double seconds, Duration processor) {
 
     @FunctionalInterface

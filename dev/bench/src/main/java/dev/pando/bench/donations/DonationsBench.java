@@ -33,9 +33,9 @@ public final class DonationsBench {
         this.log = log;
     }
 
-    /// Records so many donations in both ways, after a fifth as many to warm up.
+    /// Records the donations in both ways, after a fifth as many to warm up.
     ///
-    /// @param log told of the progress
+    /// @param log receives progress messages
     public static DonationsReport run(int rows, Consumer<String> log) throws IOException, InterruptedException {
         try (TemporaryFolder folder = TemporaryFolder.create("bench")) {
             return new DonationsBench(GeneratedRows.of(rows), log).run(folder.path());

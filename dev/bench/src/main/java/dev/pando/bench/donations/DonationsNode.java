@@ -56,7 +56,7 @@ final class DonationsNode {
     private static PandoMember join(int index, NodePorts ports, Ledger ledger) {
         PandoMember member =
                 PandoMember.of(PandoMember.name(index), index, ports, DonationProtocols.all(), Resources.of(ledger));
-        member.node().speak(Protocols.of(HeapMeter.class));
+        member.node().addProtocols(Protocols.of(HeapMeter.class));
         Workers workers = Workers.horde(member.cluster(), Placement.consistentHash());
         // Before any other node can see this one and ask.
         member.node().start(new HeapMeter(), HeapMeter.NAME);

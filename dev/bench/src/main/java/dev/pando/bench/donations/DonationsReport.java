@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 
-/// What a run has found.
+/// The result of a run.
 ///
 /// @param rows how many donations were timed. The files and the totals also have those of the warm-up
 /// @param ratio how much faster the cluster was than plain JDBC

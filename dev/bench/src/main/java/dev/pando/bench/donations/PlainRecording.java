@@ -21,7 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/// What a program without Pando does to record donations: it writes batches, through several connections.
+/// The baseline without Pando: batch inserts on several connections.
 final class PlainRecording {
 
     private static final int BATCH = 1_000;

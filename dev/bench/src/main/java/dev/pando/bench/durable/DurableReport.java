@@ -3,7 +3,7 @@ package dev.pando.bench.durable;
 import java.util.List;
 import java.util.Locale;
 
-/// What durable servers reach, and others beside them.
+/// The throughput and recovery of durable servers and their peers.
 public record DurableReport(List<Database> databases) {
 
     public DurableReport {

@@ -19,13 +19,13 @@ public interface FailoverSubject extends Subject {
     /// @throws IllegalStateException when the outcome is wrong
     FillTimes start(int callers, List<Integer> marks) throws Exception;
 
-    /// Callers of this node call so many workers by their ids, in turn.
+    /// Callers on this node call the workers by id, in turn.
     Load call(int callers, int workers) throws Exception;
 
-    /// A node that has a third of so many workers is killed, and comes back when that is over.
+    /// Kills a node that has a third of the workers, and restarts it after the failover.
     Loss kill(int workers) throws Exception;
 
-    /// What came of it.
+    /// The result of one kill.
     ///
     /// @param noticed nanoseconds from the kill until the first node knew of it
     /// @param back nanoseconds from then until all workers were found on the nodes that are left, by each of them

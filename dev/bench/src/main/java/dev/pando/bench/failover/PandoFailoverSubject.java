@@ -95,7 +95,7 @@ public final class PandoFailoverSubject implements FailoverSubject {
         return result;
     }
 
-    /// Returns when all nodes find so many workers.
+    /// Returns when all nodes find this number of workers.
     private void await(int workers) throws InterruptedException {
         PandoProcess.run(node(), () -> askAll(names, new PandoSupervisorAgent.Await(workers, Optional.empty())));
     }
@@ -146,7 +146,7 @@ public final class PandoFailoverSubject implements FailoverSubject {
         repeat(Work.MANY, workers, () -> work.accept(next.getAndIncrement()));
     }
 
-    /// So many processes do something so many times together.
+    /// Divides the repetitions of some work among processes.
     private void repeat(int processes, int times, Runnable work) throws InterruptedException {
         PandoProcess.divide(node(), processes, times, share -> {
             for (long i = 0; i < share; i++) {

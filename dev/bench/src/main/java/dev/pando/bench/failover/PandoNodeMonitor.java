@@ -15,10 +15,10 @@ import dev.pando.core.Step;
 /// Reports when its own node has noticed the loss of another one.
 ///
 /// @param watched a process of that one
-/// @param told who hears of it
+/// @param told the process to notify
 record PandoNodeMonitor(Pid watched, Pid told) implements GenServer<PandoNodeMonitor.Fallen, Ref> {
 
-    /// What it tells.
+    /// The notification.
     record Fallen(Pid watched) implements Cast {}
 
     @Override

@@ -31,10 +31,10 @@ final class PandoSupervisorAgent implements GenServer<PandoSupervisorAgent.Messa
     /// Replaces the supervisor by a new one.
     record Renew(int generation) implements Message, Call<Boolean> {}
 
-    /// Answered once there are so many workers to be found, none of them on a node that is gone.
+    /// Replies once this number of workers can be found, none of them on a lost node.
     record Await(int workers, Optional<NodeName> gone) implements Message, Call<Boolean> {}
 
-    /// Where each of so many workers is to be found.
+    /// Asks where each worker is found.
     record Known(int workers) implements Message, Call<List<Optional<Pid>>> {}
 
     /// The workers that live on this node.
@@ -77,7 +77,7 @@ final class PandoSupervisorAgent implements GenServer<PandoSupervisorAgent.Messa
         };
     }
 
-    /// Does not look again for those that were found, so it takes little of what the nodes have to do meanwhile.
+    /// Looks up each worker only until it is found, so that polling takes little from the failover.
     private void await(Await await) throws InterruptedException {
         DistributedSupervisor supervisor = workplace.supervisor();
         for (int number = 0; number < await.workers(); number++) {

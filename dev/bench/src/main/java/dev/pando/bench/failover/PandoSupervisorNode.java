@@ -17,7 +17,7 @@ public record PandoSupervisorNode(
         PandoMember member, PandoGenerations<DistributedSupervisor> supervisors, AtomicBoolean resting)
         implements AutoCloseable {
 
-    /// Waits until there are sessions between so many nodes, this one included.
+    /// Joins, and waits until the cluster has this number of nodes.
     public static PandoSupervisorNode join(int index, NodePorts ports, int nodes) {
         PandoMember member = PandoMember.of(
                 PandoMember.name(index),

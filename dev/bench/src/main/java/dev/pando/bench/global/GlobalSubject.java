@@ -7,16 +7,16 @@ import java.util.function.LongConsumer;
 /// A registry whose names a majority of nodes grants, on the one of them that measures; the others may be killed.
 public interface GlobalSubject extends Subject {
 
-    /// Callers of this node register names, each when it holds the one before. After a run all nodes are asked
-    /// whether they know the names, and these are given up.
+    /// Callers on this node register names, one after the other. After a run, all nodes must know the names, which
+    /// are then released.
     ///
-    /// @param took is told of each name of each caller how many nanoseconds it took
+    /// @param took receives the latency of each registration, in nanoseconds
     Load register(int callers, LongConsumer took);
 
-    /// What a name costs at least: one process of this node appends to a file beside the logs and forces it to the
-    /// disk, then calls a process of another node.
+    /// The minimum cost of a name: a process appends to a file beside the logs, forces it to disk, and calls a
+    /// process on another node.
     ///
-    /// @param took is told how many nanoseconds both took together, each time
+    /// @param took receives the latency of both together, in nanoseconds
     Load bare(LongConsumer took);
 
     /// One caller of this node looks up the names of a process of another node.

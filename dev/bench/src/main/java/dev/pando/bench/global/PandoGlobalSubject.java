@@ -67,7 +67,7 @@ public final class PandoGlobalSubject implements GlobalSubject {
         return near.registries().current();
     }
 
-    /// Returns when all nodes know so many names.
+    /// Returns when all nodes know this number of names.
     private void await(int count) throws InterruptedException {
         List<RemoteName> agents =
                 names.stream().map(PandoRegistryAgent.NAME::on).toList();
@@ -164,7 +164,7 @@ public final class PandoGlobalSubject implements GlobalSubject {
         return node().spawn(names.getLast(), new PandoEcho());
     }
 
-    /// Has a process hold so many names.
+    /// Registers names for one process.
     private List<String> hold(int count, Pid holder) throws InterruptedException {
         List<String> keys = IntStream.range(0, count).mapToObj(i -> "held-" + i).toList();
         AtomicInteger next = new AtomicInteger();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// Idle processes and the one that started them.
 final class PandoPopulation implements Population {
 
-    /// Starts so many and waits until they are there. Returns those which the end of their parent does not end.
+    /// Starts the processes and waits for them. Returns those that do not end with their parent.
     @FunctionalInterface
     private interface Nursery {
         List<Pid> raise(int count);
@@ -95,7 +95,7 @@ final class PandoPopulation implements Population {
                 Self.receive(Leave.class);
                 pids.forEach(pid -> Self.send(pid, new Leave()));
             } catch (Throwable failure) {
-                // Whatever it is, it has spoilt the measurement.
+                // Any failure invalidates the measurement.
                 started.completeExceptionally(failure);
             }
             Self.exit(ExitReason.shutdown());

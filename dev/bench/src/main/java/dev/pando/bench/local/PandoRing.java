@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 /// Plain processes of which each passes a token on to the next, the last one to the first.
 final class PandoRing {
 
-    /// Whoever gets it when no hop is left says where it is.
+    /// The process that receives it with no hop left reports its place.
     private record Token(long hopsLeft, CompletableFuture<Integer> end) {}
 
     private record Next(Pid pid) {}

@@ -16,7 +16,7 @@ import java.util.concurrent.Callable;
 public record Effort(Duration warmUp, int batches, Duration batch, int population, int names, int runs) {
 
     /// Of batches that take long, one that begins within this time is measured, and the first one in any case.
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration REPEAT_LIMIT = Duration.ofSeconds(40);
 
     /// Long enough for the JVM's last compiler.
     public static final Effort FULL =
@@ -54,7 +54,7 @@ public record Effort(Duration warmUp, int batches, Duration batch, int populatio
 
     /// Runs a batch as often as batches are measured, if time permits.
     public <T> List<T> repeat(Callable<T> work) throws Exception {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + REPEAT_LIMIT.toNanos();
         List<T> results = new ArrayList<>();
         do {
             results.add(work.call());

@@ -3,7 +3,7 @@ package dev.pando.bench.measure;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a virtual machine has printed.
+/// The parsed output of a measured virtual machine.
 ///
 /// @param about its name and version
 public record Findings(String about, List<Sample> samples) {

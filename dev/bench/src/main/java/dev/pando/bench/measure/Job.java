@@ -4,8 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What one virtual machine has to measure, and for how long. Travels as command-line arguments, since not every
-/// machine is a JVM.
+/// A work and its effort. It is passed as command-line arguments, since the BEAM reads it too.
 public record Job(Work work, Effort effort) {
 
     public List<String> arguments() {

@@ -13,7 +13,7 @@ public record LatencyTiming(Timing timing, List<Long> medians, List<Long> slowes
 
     /// Measures it.
     ///
-    /// @param work makes the load, which tells how many nanoseconds each operation took
+    /// @param work makes the load, which reports how many nanoseconds each operation took
     public static LatencyTiming of(Function<LongConsumer, Load> work, long operationsMax, Effort effort)
             throws Exception {
         Latencies latencies = new Latencies();

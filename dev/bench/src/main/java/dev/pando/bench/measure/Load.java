@@ -4,12 +4,12 @@ package dev.pando.bench.measure;
 @FunctionalInterface
 public interface Load {
 
-    /// Does so many operations, waits until all of them are done, and checks what came of them.
+    /// Runs the operations, waits until all are done, and checks their result.
     ///
     /// @throws IllegalStateException when the outcome is wrong
     void run(long operations) throws Exception;
 
-    /// Clears away what a run has left. Not timed.
+    /// Cleans up after a run. Not timed.
     default void settle() throws Exception {}
 
     /// Starting a population, and only that.

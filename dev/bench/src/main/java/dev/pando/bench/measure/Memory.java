@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What this virtual machine uses, in bytes.
+/// The memory use of this JVM, in bytes.
 ///
 /// @param heap after a collection
 /// @param resident as the operating system sees it; empty where there is no `/proc`
@@ -34,7 +34,7 @@ public record Memory(long heap, OptionalLong resident) {
         return line.find() ? OptionalLong.of(Long.parseLong(line.group(1)) * 1024) : OptionalLong.empty();
     }
 
-    /// What all threads together have ever allocated. Virtual threads count through their carriers.
+    /// The bytes that all threads have allocated so far. Virtual threads count through their carriers.
     public static long allocated() {
         return ((ThreadMXBean) ManagementFactory.getThreadMXBean()).getTotalThreadAllocatedBytes();
     }

@@ -85,7 +85,7 @@ public enum Row {
         this.title = title;
     }
 
-    /// What has to be run for it.
+    /// The work that produces it.
     public Work work() {
         return work;
     }
@@ -94,7 +94,6 @@ public enum Row {
         return unit;
     }
 
-    /// What it says, for people.
     public String title() {
         return title;
     }

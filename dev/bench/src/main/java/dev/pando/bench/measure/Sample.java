@@ -3,7 +3,7 @@ package dev.pando.bench.measure;
 import java.util.List;
 import java.util.Optional;
 
-/// What one virtual machine has found for one row. Travels as a line of text, since not every machine is a JVM.
+/// One virtual machine's value for one row. It is sent as a line of text, since the BEAM writes it too.
 public record Sample(Row row, double value) {
 
     private static final String MARK = "sample ";

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What the measured batches of one load took.
+/// The durations of the measured batches of one load.
 ///
 /// @param operations in each batch
 /// @param nanos of each batch

@@ -3,7 +3,7 @@ package dev.pando.bench.measure;
 import java.util.Collections;
 import java.util.List;
 
-/// What a figure counts, and whether more of it is better.
+/// The unit of a figure, which also determines whether more is better.
 public enum Unit {
     PER_SECOND("/s"),
     NANOS("ns"),
@@ -36,7 +36,7 @@ public enum Unit {
         };
     }
 
-    /// The figure for so many operations in so much time.
+    /// Converts a number of operations and their duration to this unit.
     public double of(long operations, long nanos) {
         return switch (this) {
             case PER_SECOND -> operations * 1e9 / nanos;

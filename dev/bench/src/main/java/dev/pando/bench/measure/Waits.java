@@ -16,7 +16,7 @@ public final class Waits {
     /// Far beyond what anything here takes, however slow the machine.
     public static final Duration LIMIT = Duration.ofMinutes(2);
 
-    private static final Duration POLL = Duration.ofMillis(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
 
     public static <T> T result(CompletableFuture<T> future) throws InterruptedException {
         try {
@@ -34,11 +34,11 @@ public final class Waits {
             if (System.nanoTime() - deadline >= 0) {
                 throw new IllegalStateException("not after " + LIMIT.toSeconds() + " s: " + what);
             }
-            Thread.sleep(POLL);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 
-    /// What is there, once it is.
+    /// Polls until a value is present.
     public static <T> T found(String what, Supplier<Optional<T>> look) throws InterruptedException {
         AtomicReference<Optional<T>> found = new AtomicReference<>(Optional.empty());
         until(what, () -> {

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/// What one virtual machine is started for, or several of them. Each gives one or more rows of the report.
+/// One measurement in fresh virtual machines. Each gives one or more rows of the report.
 public enum Work {
     /// One process calls one server.
     CALL1,
@@ -44,7 +44,7 @@ public enum Work {
     GROUPS(Suite.CLUSTER),
     /// Ten thousand processes join one group, until the other node lists them.
     GROUP(Suite.CLUSTER),
-    /// One process registers names, one after the other, while all nodes are told.
+    /// One process registers names, one after the other, while they are replicated.
     REGISTER(Suite.REGISTRY),
     /// One process registers names, until all nodes know them.
     VISIBLE(Suite.REGISTRY),
@@ -52,7 +52,7 @@ public enum Work {
     LOOKUP(Suite.REGISTRY),
     /// Names that a node knows from others.
     COPIES(Suite.REGISTRY),
-    /// A node comes and is told all names.
+    /// A node joins and receives all names.
     JOIN(Suite.REGISTRY),
     /// Processes claim one key at once, on one node and on all.
     CONTEND(Suite.REGISTRY),
@@ -100,12 +100,12 @@ public enum Work {
         return suite;
     }
 
-    /// What is done there.
+    /// The works of a suite.
     public static List<Work> all(Suite suite) {
         return Arrays.stream(values()).filter(work -> work.suite == suite).toList();
     }
 
-    /// Whether it sends messages that nobody answers to another node.
+    /// Whether it sends one-way messages to another node.
     public boolean isStream() {
         return this == STREAM1 || this == STREAM64 || this == STREAM1K;
     }

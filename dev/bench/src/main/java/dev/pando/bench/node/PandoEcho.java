@@ -26,10 +26,10 @@ public record PandoEcho() implements GenServer<PandoEcho.Ask, Long> {
         return reply(ask, ask.number(), count + 1);
     }
 
-    /// Asks one again and again. For a process.
+    /// Calls an echo server repeatedly. Must run in a process.
     ///
-    /// @param took told how many nanoseconds each answer has taken
-    /// @return how many have been answered rightly
+    /// @param took receives the latency of each call, in nanoseconds
+    /// @return the number of correct replies
     public static long ask(Pid echo, long times, LongConsumer took) {
         for (long i = 0; i < times; i++) {
             long start = System.nanoTime();

@@ -32,7 +32,7 @@ public final class PandoProcess {
             try {
                 done.complete(body.call());
             } catch (Throwable failure) {
-                // Whatever it is, it has spoilt the measurement.
+                // Any failure invalidates the measurement.
                 done.completeExceptionally(failure);
             }
         });
@@ -47,7 +47,7 @@ public final class PandoProcess {
         long run(long operations) throws Exception;
     }
 
-    /// Has so many processes do a share of it each.
+    /// Divides the operations among processes.
     public static void divide(Node node, int processes, long operations, Share share) throws InterruptedException {
         run(node, () -> {
             List<Task<Long>> tasks = new ArrayList<>();

@@ -18,7 +18,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /// An actor system in which actors are started and asked from outside.
 final class PekkoActors implements AutoCloseable {
 
-    private static final Duration ASK = Duration.ofSeconds(5);
+    private static final Duration ASK_TIMEOUT = Duration.ofSeconds(5);
     private static final long END_SECONDS = 10;
     private static final String QUIET = "pekko { use-slf4j = off, loglevel = WARNING, log-dead-letters = off,"
             + " coordinated-shutdown.run-by-jvm-shutdown-hook = off }";
@@ -48,7 +48,7 @@ final class PekkoActors implements AutoCloseable {
     }
 
     <M, R> CompletionStage<R> ask(ActorRef<M> actor, Function<ActorRef<R>, M> request) {
-        return AskPattern.ask(actor, request::apply, ASK, system.scheduler());
+        return AskPattern.ask(actor, request::apply, ASK_TIMEOUT, system.scheduler());
     }
 
     /// Waits no longer than that: all has been measured, and the workers of its pool have been seen to spin for good.

@@ -36,7 +36,7 @@ public record PekkoClusterNode(PekkoActors actors) implements AutoCloseable {
         return new PekkoActors(PekkoThreads.asItComes() + "\n" + config(index, ports) + more);
     }
 
-    /// Waits until so many nodes are members.
+    /// Waits until the cluster has this number of members.
     public static void await(PekkoActors actors, int members) throws InterruptedException {
         Cluster cluster = Cluster.get(actors.system());
         Waits.until(members + " members", () -> up(cluster) == members);

@@ -12,8 +12,8 @@ import org.apache.pekko.cluster.ddata.SelfUniqueAddress;
 import org.apache.pekko.cluster.ddata.typed.javadsl.DistributedData;
 import org.apache.pekko.cluster.ddata.typed.javadsl.Replicator;
 
-/// Distributed Data: names are the keys of maps in which the last writer wins, spread over many maps, since what
-/// travels is a whole map now and then. A write is acknowledged by its own node.
+/// Distributed Data: names are keys of last-writer-wins maps. There are many maps, since gossip sometimes sends a
+/// whole one. A write is acknowledged locally.
 public final class PekkoDdata implements PekkoRegistry {
 
     private static final int MAPS = 100;

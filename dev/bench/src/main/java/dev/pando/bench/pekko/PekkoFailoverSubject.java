@@ -32,10 +32,10 @@ public final class PekkoFailoverSubject implements FailoverSubject {
     private static final int WORKERS_MAX = 10_000;
 
     /// The workers have so long to be back.
-    private static final Duration BACK = Duration.ofSeconds(30);
+    private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(30);
 
     /// A question to a node that is gone is lost, and asked again.
-    private static final Duration AGAIN = Duration.ofSeconds(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     private final NodePorts ports;
     private final PekkoShardingNode near;
@@ -116,7 +116,7 @@ public final class PekkoFailoverSubject implements FailoverSubject {
                 "the killed node is unreachable",
                 () -> !cluster.state().getUnreachable().isEmpty());
         long noticed = System.nanoTime();
-        askAll(0, BACK);
+        askAll(0, RECOVERY_TIMEOUT);
         long back = System.nanoTime();
         victim = victims.start(ports.newcomer());
         PekkoClusterNode.await(near.actors(), ports.nodes() + 1);
@@ -140,7 +140,7 @@ public final class PekkoFailoverSubject implements FailoverSubject {
     private int population(Predicate<Address> where) {
         CompletableFuture<ClusterShardingStats> stats = AskPattern.<ClusterShardingQuery, ClusterShardingStats>ask(
                         near.sharding().shardState(),
-                        replyTo -> new GetClusterShardingStats(PekkoShardingNode.WORKER, AGAIN, replyTo),
+                        replyTo -> new GetClusterShardingStats(PekkoShardingNode.WORKER, RETRY_INTERVAL, replyTo),
                         Waits.LIMIT,
                         near.actors().system().scheduler())
                 .toCompletableFuture();
@@ -187,7 +187,7 @@ public final class PekkoFailoverSubject implements FailoverSubject {
     }
 
     private static boolean answers(EntityRef<PekkoMessage> worker, long question) {
-        return worker.<PekkoMessage.Answer>ask(replyTo -> new PekkoMessage.Ask(question, replyTo), AGAIN)
+        return worker.<PekkoMessage.Answer>ask(replyTo -> new PekkoMessage.Ask(question, replyTo), RETRY_INTERVAL)
                 .handle((_, late) -> late == null)
                 .toCompletableFuture()
                 .join();

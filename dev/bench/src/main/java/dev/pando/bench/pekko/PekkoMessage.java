@@ -2,7 +2,7 @@ package dev.pando.bench.pekko;
 
 import org.apache.pekko.actor.typed.ActorRef;
 
-/// What Pekko's nodes send to each other. [PekkoSerializer] writes and reads it.
+/// The messages between Pekko's nodes, serialized by [PekkoSerializer].
 sealed interface PekkoMessage {
 
     record Ask(long number, ActorRef<Answer> replyTo) implements PekkoMessage {}

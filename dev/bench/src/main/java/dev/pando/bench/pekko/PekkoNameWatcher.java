@@ -7,14 +7,13 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/// An actor that says when its node knows so many names – or none of them any more, when it is asked for the negative
-/// of their number; then it goes on with the names of the next fill. It looks for one after the other, and looks
-/// again a millisecond later for what is not as it should be.
+/// An actor that replies once its node knows a given number of names. A negative number waits until these names are
+/// gone, and moves on to the next generation. It polls every millisecond.
 final class PekkoNameWatcher {
 
     static final String NAME = "watch";
 
-    private static final Duration POLL = Duration.ofMillis(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
 
     /// How many names there were to be seen.
     record Found(int names) {}
@@ -52,7 +51,7 @@ final class PekkoNameWatcher {
                         look++;
                         return look();
                     }
-                    timers.startSingleTimer(new Again(), POLL);
+                    timers.startSingleTimer(new Again(), POLL_INTERVAL);
                     return Behaviors.same();
                 })
                 .onMessage(Again.class, _ -> look())

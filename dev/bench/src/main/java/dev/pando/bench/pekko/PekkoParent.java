@@ -15,7 +15,7 @@ final class PekkoParent {
         LEAVE
     }
 
-    /// What kind of children, and how many.
+    /// The kind and number of children.
     ///
     /// @param unbornMax how many may be on their way at once
     record Plan(Child child, int count, int unbornMax) {}
@@ -37,8 +37,8 @@ final class PekkoParent {
         this.complete = complete;
     }
 
-    /// @param complete told when all children have been born
-    /// @param gone told when neither the parent nor any child is left
+    /// @param complete completed when all children have started
+    /// @param gone completed when the parent and all children have ended
     static Behavior<Message> create(Plan plan, CompletableFuture<Boolean> complete, CompletableFuture<Boolean> gone) {
         return Behaviors.setup(context -> {
             PekkoParent parent = new PekkoParent(context, plan, complete);

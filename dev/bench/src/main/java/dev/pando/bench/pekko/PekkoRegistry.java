@@ -2,21 +2,21 @@ package dev.pando.bench.pekko;
 
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
-/// One of Pekko's ways to tell names to all nodes of a cluster. Each fill has names of its own.
+/// One of Pekko's ways to replicate names to all nodes. Each fill has its own names.
 public interface PekkoRegistry {
 
     /// An actor of this node registers names, one after the other, each when the one before has been acknowledged.
     ///
-    /// @return clears them away
+    /// @return an action that removes them
     Runnable fill(PekkoActors actors, int generation, PekkoFillTimer timer);
 
-    /// In how many looks one sees all names.
+    /// How many queries cover all names.
     int looks(int names);
 
-    /// How many names there are to be found at one look.
+    /// How many names one query has to find.
     int namesAt(int look, int names);
 
-    /// Looks on behalf of an actor, which is sent a [PekkoNameWatcher.Found] for each look.
+    /// Queries on behalf of an actor, which receives a [PekkoNameWatcher.Found] for each query.
     Looker looker(ActorContext<Object> context);
 
     /// Asks this node alone.

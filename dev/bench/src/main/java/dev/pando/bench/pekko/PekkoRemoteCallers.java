@@ -14,10 +14,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /// Actors that call another node, each with one request at a time.
 final class PekkoRemoteCallers {
 
-    /// Waits until so many questions are answered, each by its own number.
+    /// Waits until all requests have the correct reply.
     ///
-    /// @param asked gives each caller somebody to ask
-    /// @param took hears how long each question took
+    /// @param asked supplies each caller's target
+    /// @param took receives the latency of each request, in nanoseconds
     static void run(
             PekkoActors actors,
             int callers,

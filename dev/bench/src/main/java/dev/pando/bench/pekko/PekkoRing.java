@@ -12,7 +12,7 @@ final class PekkoRing {
 
     private sealed interface Message {}
 
-    /// Whoever gets it when no hop is left says where it is.
+    /// The actor that receives it with no hop left reports its place.
     private record Token(long hopsLeft, CompletableFuture<Integer> end) implements Message {}
 
     private record Next(ActorRef<Message> actor) implements Message {}

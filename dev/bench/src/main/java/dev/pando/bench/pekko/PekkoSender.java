@@ -10,13 +10,13 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /// Sends letters, and asks for the total in between or only afterwards.
 final class PekkoSender {
 
-    /// All senders together leave so many unanswered, which is less than Artery's queue to a node holds.
+    /// The limit of unacknowledged messages of all senders, which is below the size of Artery's outbound queue.
     private static final int OPEN_MAX = 2048;
 
     /// So many parts of a sender's letters are on their way at once.
     private static final int PARTS = 2;
 
-    private static final Duration AGAIN = Duration.ofMillis(50);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(50);
 
     /// No total has come for so long.
     private static final PekkoMessage.Total NONE = new PekkoMessage.Total(-1, -1);
@@ -86,11 +86,11 @@ final class PekkoSender {
         left -= now;
     }
 
-    /// What asks for the total is lost like any other message, and then is sent again.
+    /// The request for the total can be lost like any other message, so it is retried.
     private Behavior<PekkoMessage.Total> unpaced() {
         sendLetters();
         counter.tell(new PekkoMessage.Report(context.getSelf()));
-        context.setReceiveTimeout(AGAIN, NONE);
+        context.setReceiveTimeout(RETRY_INTERVAL, NONE);
         return Behaviors.receiveMessage(total -> {
             if (total.equals(NONE)) {
                 counter.tell(new PekkoMessage.Report(context.getSelf()));

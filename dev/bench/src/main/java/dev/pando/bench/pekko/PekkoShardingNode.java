@@ -38,7 +38,7 @@ public record PekkoShardingNode(PekkoActors actors, ClusterSharding sharding) im
         }
         """;
 
-    /// Waits until so many nodes are members, this one included.
+    /// Joins, and waits until the cluster has this number of members.
     public static PekkoShardingNode join(int index, NodePorts ports, int nodes) throws InterruptedException {
         PekkoActors actors = PekkoClusterNode.actors(index, ports, TUNED);
         ClusterSharding sharding = ClusterSharding.get(actors.system());

@@ -32,7 +32,7 @@ public final class PandoRegistryAgent implements GenServer<PandoRegistryAgent.Me
     /// Replaces the registry by a new one.
     record Renew(int generation) implements Message, Call<Boolean> {}
 
-    /// Answered with the number of names, once there are so many.
+    /// Replies with the number of names, once it is the given one.
     public record Await(int names) implements Message, Call<Integer> {}
 
     /// The used heap after a collection.
@@ -41,7 +41,7 @@ public final class PandoRegistryAgent implements GenServer<PandoRegistryAgent.Me
     /// A new process of this node claims a key; answered with whether it has been granted.
     record Claim(String key) implements Message, Call<Boolean> {}
 
-    /// Who holds each of the keys.
+    /// Asks for the holder of each key.
     record Holders(List<String> keys) implements Message, Call<List<Optional<Pid>>> {}
 
     /// How many of those that have claimed a key live.

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 public final class PandoRegistrySubject implements RegistrySubject {
 
     /// A node has been asked to come, and has to start a virtual machine.
-    private static final Duration COMES = Duration.ofMinutes(1);
+    private static final Duration JOIN_TIMEOUT = Duration.ofMinutes(1);
 
     private static final String PROBE = "probe";
 
@@ -116,7 +116,7 @@ public final class PandoRegistrySubject implements RegistrySubject {
         return Self.call(agent, request, Waits.LIMIT);
     }
 
-    /// The old registries end first, so their names are told to nobody when the holders end.
+    /// The old registries end first, so that the holders' exits are not replicated.
     @Override
     public void clear() throws InterruptedException {
         generation++;
@@ -166,7 +166,7 @@ public final class PandoRegistrySubject implements RegistrySubject {
             List<Long> nanos = new ArrayList<>();
             try (AutoCloseable _ = newcomers.start(generation)) {
                 while (nanos.size() < times) {
-                    NodeUp up = Self.receive(NodeUp.class, COMES)
+                    NodeUp up = Self.receive(NodeUp.class, JOIN_TIMEOUT)
                             .orElseThrow(() -> new IllegalStateException("no node has come"));
                     long start = System.nanoTime();
                     RemoteName visitor = PandoRegistryAgent.NAME.on(up.node());
@@ -179,7 +179,7 @@ public final class PandoRegistrySubject implements RegistrySubject {
         });
     }
 
-    /// What the claimers hear and say.
+    /// The messages to and from the claimers.
     private record Go(String key) {}
 
     private record Outcome(Pid claimer, Registration registration) {}
@@ -214,7 +214,7 @@ public final class PandoRegistrySubject implements RegistrySubject {
         }
     }
 
-    /// One is granted the key, and all others are told that it is.
+    /// One claimer is granted the key, and all others learn that it holds it.
     private static boolean isRight(List<Outcome> outcomes, Optional<Pid> holder) {
         return outcomes.stream().allMatch(outcome -> switch (outcome.registration()) {
             case Registration.Registered _ -> holder.equals(Optional.of(outcome.claimer()));

@@ -125,7 +125,7 @@ public final class RegistryMeter implements Meter {
         effort.warmUp(() -> fill(names));
     }
 
-    /// What is left of the last fill is cleared away first, so the last of all is not waited for.
+    /// Cleans up before a fill, not after it, so that the run does not wait for the last clean-up.
     private FillTimes fill(List<Integer> marks) throws Exception {
         clear();
         filled = true;

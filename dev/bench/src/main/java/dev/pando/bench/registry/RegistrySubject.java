@@ -18,7 +18,7 @@ public interface RegistrySubject extends Subject {
     /// @throws IllegalStateException when the outcome is wrong
     FillTimes fill(List<Integer> marks) throws Exception;
 
-    /// Clears away what a fill has left, on all nodes.
+    /// Removes the names of a fill from all nodes.
     void clear() throws Exception;
 
     /// One thread of this node looks up the names of a process of another node.
@@ -36,7 +36,7 @@ public interface RegistrySubject extends Subject {
         throw new UnsupportedOperationException();
     }
 
-    /// A node comes and goes so many times; the first time it is a virtual machine that has done nothing before.
+    /// A node joins and leaves repeatedly. The first time, its JVM is cold.
     ///
     /// @return how many nanoseconds passed each time from its session with this node until it knew all names
     default List<Long> join(int names, int times) throws Exception {
@@ -45,7 +45,7 @@ public interface RegistrySubject extends Subject {
 
     /// Processes of this node claim one key at once, again and again.
     ///
-    /// @return in how many rounds one process was granted the key, and all others were told so
+    /// @return in how many rounds one process was granted the key, and all others learned of it
     default int contend(int processes, int rounds) throws Exception {
         throw new UnsupportedOperationException();
     }

@@ -33,7 +33,7 @@ public final class ServiceBench {
     private static final String HEAP = "-Xmx512m";
     private static final String HOST = "127.0.0.1:";
 
-    private static final Duration START = Duration.ofMinutes(1);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     /// A client may send 200 donations a second to each node.
@@ -66,7 +66,7 @@ public final class ServiceBench {
     /// Measures with three nodes of their own on a ledger.
     ///
     /// @param ledger a database server; what it holds already stays
-    /// @param log told of the progress
+    /// @param log receives progress messages
     public static ServiceReport run(LedgerConfig ledger, Load load, Consumer<String> log) throws IOException {
         try (TemporaryFolder folder = TemporaryFolder.create("bench")) {
             ServiceBench bench = new ServiceBench(ledger, folder.path(), log);
@@ -99,14 +99,15 @@ public final class ServiceBench {
 
     /// As a load balancer does before it sends requests to a node.
     private static void awaitReady(URI probe) throws IOException {
-        long end = System.nanoTime() + START.toNanos();
+        long end = System.nanoTime() + START_TIMEOUT.toNanos();
         try (HttpClient client = HttpClient.newHttpClient()) {
-            HttpRequest request = HttpRequest.newBuilder(probe).timeout(START).build();
+            HttpRequest request =
+                    HttpRequest.newBuilder(probe).timeout(START_TIMEOUT).build();
             HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
             while (answer.statusCode() != HttpURLConnection.HTTP_OK) {
                 if (System.nanoTime() > end) {
                     throw new IOException(
-                            probe + " still says after " + START.toSeconds() + " seconds: " + answer.body());
+                            probe + " still says after " + START_TIMEOUT.toSeconds() + " seconds: " + answer.body());
                 }
                 Thread.sleep(PAUSE);
                 answer = client.send(request, HttpResponse.BodyHandlers.ofString());

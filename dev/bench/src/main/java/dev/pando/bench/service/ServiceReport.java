@@ -3,7 +3,7 @@ package dev.pando.bench.service;
 import java.util.List;
 import java.util.Locale;
 
-/// What a run has found.
+/// The result of a run.
 ///
 /// @param database what the ledger is kept in
 /// @param answers those that `wrk` has seen

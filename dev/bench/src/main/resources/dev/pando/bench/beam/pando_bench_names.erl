@@ -10,7 +10,7 @@
 %% A name takes a millisecond and more.
 -define(NAMES, 1000).
 -define(MANY, 64).
--define(PATIENCE, 40000).
+-define(REPEAT_LIMIT, 40000).
 
 main([End, Others, Work | Numbers]) ->
     [WarmUp, Batches, Batch, _, Names, _, Max] = [list_to_integer(Number) || Number <- Numbers],
@@ -53,7 +53,7 @@ hold() -> receive leave -> ok end.
 %% Each with when all names were held, and when all nodes knew them.
 fills(Far, {_, Batches, _, _}, Names) ->
     fill(Far, max(1, Names div 10)),
-    fills(Far, Batches, Names, now_nanos() + ?PATIENCE * 1000000).
+    fills(Far, Batches, Names, now_nanos() + ?REPEAT_LIMIT * 1000000).
 
 fills(Far, Left, Names, End) ->
     Fill = fill(Far, Names),

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Planted subjects whose operations take a known time of a clock that only they move.
+/// Fake subjects whose operations take a known time on a clock that only they advance.
 final class SpeedCheckTest {
 
     private static final Duration SHORT = Duration.ofMillis(1);

@@ -53,7 +53,7 @@ final class BenchCommandTest {
                 "bench service --seconds 0",
                 "bench service --connections 2"
             })
-    void whatCannotBeMeasuredIsRefusedBeforeAnythingStarts(String arguments) {
+    void anInvalidOptionIsRefusedBeforeAnythingStarts(String arguments) {
         assertThat(execute(arguments)).isEqualTo(CommandLine.ExitCode.USAGE);
         assertThat(err.toString()).isNotEmpty();
         assertThat(out.toString()).isEmpty();

@@ -1,14 +1,13 @@
 package dev.pando.bench.global;
 
-import dev.pando.bench.measure.Meters;
-import dev.pando.bench.measure.Suite;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.bench.measure.Effort;
 import dev.pando.bench.measure.Load;
+import dev.pando.bench.measure.Meters;
 import dev.pando.bench.measure.Row;
 import dev.pando.bench.measure.Sample;
+import dev.pando.bench.measure.Suite;
 import dev.pando.bench.measure.Waits;
 import dev.pando.bench.measure.Work;
 import java.time.Duration;

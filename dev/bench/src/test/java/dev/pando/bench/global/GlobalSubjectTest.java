@@ -63,7 +63,7 @@ final class GlobalSubjectTest {
     }
 
     @Test
-    void whoeverLeadsCanBeLostAgainAndAgain() throws Exception {
+    void theLeaderCanBeKilledRepeatedly() throws Exception {
         for (int i = 0; i < 3; i++) {
             assertThat(subject.lose()).isPositive();
         }

@@ -1,11 +1,11 @@
 package dev.pando.bench.measure;
 
-import java.util.Arrays;
-import java.time.Duration;
-import java.util.List;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 
 /// What the tests of all suites share.
 public final class Meters {

@@ -1,13 +1,12 @@
 package dev.pando.bench.registry;
 
-import dev.pando.bench.measure.Meters;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pando.bench.measure.Effort;
 import dev.pando.bench.measure.FillTimes;
 import dev.pando.bench.measure.Load;
+import dev.pando.bench.measure.Meters;
 import dev.pando.bench.measure.Row;
 import dev.pando.bench.measure.Sample;
 import dev.pando.bench.measure.Suite;

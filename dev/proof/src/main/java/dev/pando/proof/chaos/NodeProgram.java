@@ -35,9 +35,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
-/// One node of a network that is to be disturbed, in a process of its own. Is asked on standard input and tells on
-/// standard output, a line of JSON each. Ends when its standard input does, that is with the process that started
-/// it, however that one ends.
+/// The main program of a testbed node. It reads requests from standard input and writes events to standard output,
+/// one line of JSON each. It exits when its standard input ends, so it never outlives its parent.
 @Command(name = "chaos-node", hidden = true)
 public final class NodeProgram implements Subcommand, Callable<Integer> {
 
@@ -51,7 +50,7 @@ public final class NodeProgram implements Subcommand, Callable<Integer> {
         Node node = Node.start(
                 NodeName.of(settings.name()),
                 Probe.PROTOCOLS,
-                Resources.of(new ChildLog(settings.plant())),
+                Resources.of(new ChildLog(settings.bug())),
                 clock.host());
         Cluster cluster = Cluster.of(node, settings.cluster());
         cluster.monitorNodes(node.spawn(this::report));

@@ -73,7 +73,7 @@ final class CrossingAccount {
     @WireName("crossing.State")
     record Later(long serial, List<Integer> numbers, List<Owed> owed, List<Integer> marks) {}
 
-    /// What a read answers.
+    /// The reply to a read.
     record Page(long serial, List<Integer> numbers, List<Integer> marks) {}
 
     /// Where the servers of a node find its registry.

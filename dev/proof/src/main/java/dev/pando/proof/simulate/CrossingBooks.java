@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// What the clients of [SimulatedCrossing] have sent to one account and were answered, and the checks against it.
+/// The requests of [SimulatedCrossing] to one account, their replies, and the checks against them.
 final class CrossingBooks {
 
     private final String id;
@@ -69,7 +69,7 @@ final class CrossingBooks {
 
     // ---- checks
 
-    /// What is wrong with the account as the later build reads it at the end.
+    /// Checks the account as the later build reads it at the end.
     ///
     /// @param survived whether a sender has been up ever since its casts
     List<String> check(Page last, Predicate<Node> survived) {

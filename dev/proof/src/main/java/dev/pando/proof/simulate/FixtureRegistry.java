@@ -27,11 +27,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Names that are told to all nodes: the smallest registry that keeps the promises, and three that do not. It is there
-/// to show what the simulator finds; use [dev.pando.horde.HordeRegistry].
+/// A minimal replicated registry, into which three bugs can be injected. It shows what the simulator finds;
+/// applications use [dev.pando.horde.HordeRegistry].
 ///
-/// Each node decides about its own processes and tells the others, and tells a node that appears what it has. Of two
-/// claims the older one stays, everywhere.
+/// Each node decides about its own processes, broadcasts its claims, and sends them to each node that joins. Of two
+/// claims, the older one wins everywhere.
 final class FixtureRegistry implements Registry {
 
     private static final Name SERVER = new Name("fixture");
@@ -49,7 +49,7 @@ final class FixtureRegistry implements Registry {
 
     record Tell(List<Held> held) implements Message, Cast {}
 
-    /// From a server that has started: whoever met its node earlier told nobody.
+    /// Sent by a server that has just started, and so has missed earlier announcements.
     record Hello(NodeName from) implements Message, Cast {}
 
     record GivenUp(String key, Pid pid) implements Message, Cast {}
@@ -135,8 +135,8 @@ final class FixtureRegistry implements Registry {
             return mine;
         }
 
-        private void tellAll(Cast news) {
-            cluster.nodes().forEach(other -> Self.cast(SERVER.on(other), news));
+        private void tellAll(Cast update) {
+            cluster.nodes().forEach(other -> Self.cast(SERVER.on(other), update));
         }
 
         private void hear(Held claim) {

@@ -44,8 +44,8 @@ record FixtureRelay() implements Talker.Line {
     record Seen(NodeName from, Talker.Word word) implements Message, Cast {}
 
     static FixtureRelay start(Cluster cluster, Trial trial) {
-        boolean planted = trial.has(Bug.EARLIER_SESSION);
-        cluster.node().start(new Server(cluster, planted), SERVER);
+        boolean injected = trial.has(Bug.EARLIER_SESSION);
+        cluster.node().start(new Server(cluster, injected), SERVER);
         return new FixtureRelay();
     }
 
@@ -78,12 +78,12 @@ record FixtureRelay() implements Talker.Line {
             return peers.computeIfAbsent(node, _ -> new Peer());
         }
 
-        void tell(Signal news) {
-            talkers.forEach(talker -> Self.send(talker, news));
+        void tell(Signal update) {
+            talkers.forEach(talker -> Self.send(talker, update));
         }
     }
 
-    private record Server(Cluster cluster, boolean planted) implements GenServer<Message, State> {
+    private record Server(Cluster cluster, boolean injected) implements GenServer<Message, State> {
 
         @Override
         public State init() {
@@ -122,7 +122,7 @@ record FixtureRelay() implements Talker.Line {
                 case Say(NodeName to, Talker.Word word) -> say(to, state.peer(to), word);
                 case Hello hello -> open(hello, state);
                 case Letter(NodeName from, long number, Talker.Word word) -> {
-                    if (number == state.peer(from).mine || planted) {
+                    if (number == state.peer(from).mine || injected) {
                         state.talkers.forEach(talker -> Self.cast(talker, word));
                     }
                     Self.cast(SERVER.on(from), new Seen(Self.pid().node(), word));

@@ -4,7 +4,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.util.Locale;
 
-/// What this JVM holds after so many runs, when none is under way. It must not grow with their number.
+/// The memory that this JVM holds between runs. It must not grow with their number.
 ///
 /// A virtual thread that is left behind shows in the heap, since the JDK keeps track of all that live.
 ///
@@ -16,7 +16,7 @@ record MemoryUse(long runs, int threads, long heapBytes, long metaspaceBytes) {
     private static final int COLLECTIONS = 3;
     private static final double MEGABYTE = 1e6;
 
-    /// Collects garbage and looks.
+    /// Collects garbage, and measures.
     static MemoryUse after(long runs) {
         long heap = Long.MAX_VALUE;
         for (int i = 0; i < COLLECTIONS; i++) {

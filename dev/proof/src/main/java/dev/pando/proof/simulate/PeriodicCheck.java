@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// Looks now and then, for a look that takes longer than a step of the run.
+/// Limits the frequency of a check that costs more than a step of the simulation.
 final class PeriodicCheck implements Supplier<Verdict> {
 
     private final Simulation simulation;
@@ -15,7 +15,7 @@ final class PeriodicCheck implements Supplier<Verdict> {
     private long nextNanos;
     private Verdict last = new Verdict(List.of("nobody has looked yet"));
 
-    /// @param pause between two looks, in virtual time
+    /// @param pause between two checks, in virtual time
     PeriodicCheck(Simulation simulation, Duration pause, Supplier<Verdict> checker) {
         this.simulation = simulation;
         this.pause = pause;

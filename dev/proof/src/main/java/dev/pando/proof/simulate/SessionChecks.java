@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Looks whether sessions have kept their promises, from what the processes at their ends have noted.
+/// Checks the guarantees of sessions against the logs of the processes at both ends.
 ///
-/// Words of one process to another come in order and at most once. Within a session none is missing. What comes in
-/// one session was sent in one session, and what comes in a later one in a later one. A monitor or link across a
-/// session tells of its end once, and before the node is said to be down.
+/// Messages ("words") between two processes arrive in order and at most once, without gaps within a session.
+/// Messages that arrive in one session were sent in one session, and sessions do not overtake each other. A monitor
+/// or link fires once when its session ends, before the `NodeDown`.
 final class SessionChecks {
 
     private final Map<Pid, SessionLog> notes = new LinkedHashMap<>();
@@ -31,7 +31,7 @@ final class SessionChecks {
         return new Verdict(promises.violations);
     }
 
-    /// Looks, when nobody has sent anything for a while, whether all has come that was sent in sessions that live.
+    /// Checks, after a quiet period, that all messages of living sessions have arrived.
     ///
     /// @param living one process of each node that runs
     static Verdict nothingUnderWay(List<SessionLog> living) {
@@ -106,7 +106,7 @@ final class SessionChecks {
         }
     }
 
-    /// Whoever hears a word of a session has heard all earlier ones of it, unless they were sent before he was there.
+    /// A receiver of a message has all earlier ones of that session, except those sent before the receiver started.
     private void noneMissing(
             SessionLog receiver, SessionLog sender, List<SessionLog.Sent> sent, List<SessionLog.Heard> heard) {
         Set<Integer> numbers = new LinkedHashSet<>();
@@ -162,9 +162,9 @@ final class SessionChecks {
         if (bond.isCertain() && SessionLog.isUp(bond.before())) {
             boolean over = peer.turn() > bond.before();
             if (over && !bond.fired().contains(bond.before())) {
-                wrong(receiver, "is not told of the end of " + bond.what() + " to " + node + " with its session");
+                wrong(receiver, "misses the end of " + bond.what() + " to " + node + " with its session");
             } else if (!over && !bond.fired().isEmpty()) {
-                wrong(receiver, "is told of the end of " + bond.what() + " to " + node + ", whose session lives");
+                wrong(receiver, "sees the end of " + bond.what() + " to " + node + ", whose session lives");
             }
         }
     }

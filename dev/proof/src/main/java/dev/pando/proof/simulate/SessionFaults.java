@@ -20,7 +20,7 @@ record SessionFaults(SimulatedNodes<?> nodes, Trial trial) {
     /// As much as may wait for a node, and a little more.
     private static final int LOAD_BYTES = 4 << 20;
 
-    private static final Duration FAREWELL = Duration.ofMillis(100);
+    private static final Duration LEAVE_LOSS_TIME = Duration.ofMillis(100);
 
     private enum Kind {
         STALL,
@@ -30,9 +30,9 @@ record SessionFaults(SimulatedNodes<?> nodes, Trial trial) {
 
     /// Two nodes.
     private record Pair(String from, String to) {
-        static Pair of(List<String> names, RandomGenerator chance) {
-            int number = chance.nextInt(names.size());
-            int other = number + 1 + chance.nextInt(names.size() - 1);
+        static Pair of(List<String> names, RandomGenerator random) {
+            int number = random.nextInt(names.size());
+            int other = number + 1 + random.nextInt(names.size() - 1);
             return new Pair(names.get(number), names.get(other % names.size()));
         }
 
@@ -45,14 +45,14 @@ record SessionFaults(SimulatedNodes<?> nodes, Trial trial) {
         return nodes.simulation();
     }
 
-    /// Has nodes lose others for a moment, which do not lose them, while much is on its way to them.
+    /// Makes nodes briefly suspect peers that do not suspect them, while many messages are in flight.
     void blink() {
-        RandomGenerator chance = simulation().chance("blinks");
+        RandomGenerator random = simulation().random("blinks");
         for (int i = 0; i < trial.faults(); i++) {
-            Pair pair = Pair.of(nodes.names(), chance);
-            Duration way = Duration.ofMillis(chance.nextInt(BLINK_MAX_MILLIS));
-            Duration time = Duration.ofMillis(chance.nextInt(BLINK_MAX_MILLIS));
-            later(chance, () -> {
+            Pair pair = Pair.of(nodes.names(), random);
+            Duration way = Duration.ofMillis(random.nextInt(BLINK_MAX_MILLIS));
+            Duration time = Duration.ofMillis(random.nextInt(BLINK_MAX_MILLIS));
+            later(random, () -> {
                 simulation().slow(pair.to(), pair.from(), way);
                 simulation().suspect(pair.from(), pair.to(), time);
             });
@@ -64,19 +64,19 @@ record SessionFaults(SimulatedNodes<?> nodes, Trial trial) {
     ///
     /// @param loaders where those are put that send so much
     void fail(List<Pid> loaders) {
-        RandomGenerator chance = simulation().chance("engines");
-        int fills = chance.nextInt(2 * trial.faults() + 1);
+        RandomGenerator random = simulation().random("engines");
+        int fills = random.nextInt(2 * trial.faults() + 1);
         for (int i = 0; i < trial.faults(); i++) {
-            Pair pair = Pair.of(nodes.names(), chance);
-            Duration loss = Duration.ofMillis(1 + chance.nextInt(LOSS_MAX_MILLIS));
-            Duration stall = Duration.ofMillis(1 + chance.nextInt(STALL_MAX_MILLIS));
-            int refused = 1 + chance.nextInt(REFUSED_MAX);
-            boolean lost = chance.nextBoolean();
-            Kind kind = Kind.values()[chance.nextInt(Kind.values().length)];
+            Pair pair = Pair.of(nodes.names(), random);
+            Duration loss = Duration.ofMillis(1 + random.nextInt(LOSS_MAX_MILLIS));
+            Duration stall = Duration.ofMillis(1 + random.nextInt(STALL_MAX_MILLIS));
+            int refused = 1 + random.nextInt(REFUSED_MAX);
+            boolean lost = random.nextBoolean();
+            Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
             if (i == fills) {
-                later(chance, () -> fill(pair, stall, lost, loaders));
+                later(random, () -> fill(pair, stall, lost, loaders));
             } else {
-                later(chance, () -> {
+                later(random, () -> {
                     switch (kind) {
                         case STALL -> simulation().stall(pair.from(), pair.to(), stall);
                         case LOSE -> simulation().lose(pair.from(), pair.to(), loss);
@@ -87,11 +87,11 @@ record SessionFaults(SimulatedNodes<?> nodes, Trial trial) {
         }
     }
 
-    private void later(RandomGenerator chance, Runnable fault) {
-        simulation().after(Duration.ofNanos(chance.nextLong(trial.window().toNanos())), fault);
+    private void later(RandomGenerator random, Runnable fault) {
+        simulation().after(Duration.ofNanos(random.nextLong(trial.window().toNanos())), fault);
     }
 
-    /// Has all wait who send to a node, until it takes something again or is lost.
+    /// Applies back-pressure to all senders to a node, until it accepts messages again or is lost.
     private void fill(Pair pair, Duration stall, boolean lost, List<Pid> loaders) {
         simulation().stall(pair.from(), pair.to(), stall);
         if (!simulation().isDown(pair.from())) {
@@ -107,21 +107,20 @@ record SessionFaults(SimulatedNodes<?> nodes, Trial trial) {
         }
     }
 
-    /// Has one node part from another, which may not hear of it.
+    /// Disconnects one node from another, whose notification may be lost.
     void part() {
-        RandomGenerator chance = simulation().chance("partings");
-        Pair pair = Pair.of(nodes.names(), chance);
-        if (chance.nextBoolean()) {
-            simulation().lose(pair.from(), pair.to(), FAREWELL);
+        RandomGenerator random = simulation().random("partings");
+        Pair pair = Pair.of(nodes.names(), random);
+        if (random.nextBoolean()) {
+            simulation().lose(pair.from(), pair.to(), LEAVE_LOSS_TIME);
         }
         TestCluster.Member<?> parts = nodes.member(pair.from());
         nodes.run(parts.node(), () -> parts.cluster().disconnect(pair.other()));
     }
 
-    /// Has a node say one more word, at which its engine throws. Nothing comes after it that could show that it is
-    /// missing.
+    /// Sends one last message, on which the engine throws. No later message could reveal the gap.
     void refuseLastWord() {
-        Pair pair = Pair.of(nodes.names(), simulation().chance("last words"));
+        Pair pair = Pair.of(nodes.names(), simulation().random("last words"));
         simulation().refuse(pair.from(), pair.to(), 1);
         nodes.member(pair.from()).node().cast(Talker.NAME, new Talker.Tell(pair.other()));
     }

@@ -11,11 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/// What one process was told of other nodes, what it sent there and what it heard, in the order of its mailbox.
+/// One process's node events, and the messages that it sent and received, in mailbox order.
 ///
-/// A turn counts what it was told of a node: odd while that is up, even while it is down. Of what comes in, the turn is
-/// exact. Of what goes out it is not: the session may have changed already, and the news of it lie in the mailbox. So
-/// such a thing has two turns, one of before it was done and one of when all news of that time have been read.
+/// A turn counts the events about a node: it is odd while the node is up, and even while it is down. The turn of a
+/// received message is exact. That of a sent one is not, since the session may have changed while the event still
+/// waits in the mailbox. So a sent message has two turns: one from before it was sent, and one from when the
+/// mailbox had been read.
 final class SessionLog {
 
     /// A word to a node; its number is its place in the list, from 1.
@@ -39,7 +40,7 @@ final class SessionLog {
 
     /// A monitor, or a link, to a process of a node.
     ///
-    /// @param fired the turns in which it was told of
+    /// @param fired the turns in which it fired
     record Bond(String what, int before, int after, List<Integer> fired) {
         boolean isCertain() {
             return before == after;
@@ -126,14 +127,14 @@ final class SessionLog {
         return peers;
     }
 
-    /// What was wrong at once.
+    /// The violations that were evident at once.
     List<String> violations() {
         return violations;
     }
 
     // ---- what comes in
 
-    /// The node was there before anybody could tell; news of its coming may still follow.
+    /// The node was connected before the subscription. Its `NodeUp` may still follow.
     void found(NodeName node) {
         Peer peer = peer(node);
         peer.turn = 1;
@@ -184,7 +185,7 @@ final class SessionLog {
         return first;
     }
 
-    /// A monitor or a link has told of an end, which is that of the session: the other lives.
+    /// A monitor or link has fired because the session ended. Its target is alive.
     void fires(NodeName node, Object bond) {
         Peer peer = peer(node);
         Bond known = peer.bonds.get(bond);
@@ -195,7 +196,7 @@ final class SessionLog {
         }
     }
 
-    /// There was nobody to watch.
+    /// The monitored process did not exist.
     void without(NodeName node, Ref monitor) {
         peer(node).bonds.remove(monitor);
     }
@@ -221,7 +222,7 @@ final class SessionLog {
         }
     }
 
-    /// All news of the time before have been read.
+    /// All earlier node events have been read.
     void settle() {
         peers.values().forEach(Peer::settle);
     }

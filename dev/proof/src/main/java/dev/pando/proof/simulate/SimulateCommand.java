@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         description = {
             "Runs the library's protocols in simulated clusters, in virtual time, under faults that are drawn from a"
-                    + " seed, and looks whether what they promise holds.",
+                    + " seed, and checks their guarantees.",
             "Exits with 0 when it does for all seeds, with 1 when it does not, and prints the first seed that shows it."
         })
 public final class SimulateCommand implements Subcommand, Callable<Integer> {

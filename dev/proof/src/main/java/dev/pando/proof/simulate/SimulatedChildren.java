@@ -33,9 +33,9 @@ import java.util.stream.IntStream;
 final class SimulatedChildren {
 
     private static final int IDS = 20;
-    private static final Duration CONVERGES = Duration.ofSeconds(60);
+    private static final Duration CONVERGENCE_TIMEOUT = Duration.ofSeconds(60);
 
-    /// What all children of a run have in common.
+    /// The starts and ends of all children of a run.
     static final class Census {
         private final Map<String, List<Pid>> births = new LinkedHashMap<>();
         private final Map<Pid, Integer> ends = new LinkedHashMap<>();
@@ -100,7 +100,7 @@ final class SimulatedChildren {
         }
     }
 
-    /// What a client was promised, and on which node.
+    /// A start that a client on this node saw succeed.
     private record Promise(String id, String node) {}
 
     void run(Trial trial) {
@@ -115,17 +115,17 @@ final class SimulatedChildren {
             promises.stream()
                     .filter(promise -> !down.contains(promise.node()))
                     .forEach(promise -> expected.add(promise.id()));
-            nodes.converge(CONVERGES, () -> verdict(nodes, census, expected));
+            nodes.converge(CONVERGENCE_TIMEOUT, () -> verdict(nodes, census, expected));
             nodes.require(endedOnce(census));
         }
     }
 
     private static DistributedSupervisor boot(Trial trial, Node node, Cluster cluster, Set<Promise> promises) {
         DistributedSupervisor supervisor = DistributedSupervisor.start(cluster, "workers", Placement.consistentHash());
-        trial.repeat(node, chance -> chance.nextInt(1_000), chance -> {
-            String id = "child-" + chance.nextInt(IDS);
-            if (chance.nextInt(4) == 0) {
-                move(supervisor, id, cluster, chance);
+        trial.repeat(node, random -> random.nextInt(1_000), random -> {
+            String id = "child-" + random.nextInt(IDS);
+            if (random.nextInt(4) == 0) {
+                move(supervisor, id, cluster, random);
                 return;
             }
             try {
@@ -138,12 +138,12 @@ final class SimulatedChildren {
         return supervisor;
     }
 
-    /// Whether it comes to that is nobody's promise.
-    private static void move(DistributedSupervisor supervisor, String id, Cluster cluster, RandomGenerator chance) {
+    /// A move may fail; the suite does not require it.
+    private static void move(DistributedSupervisor supervisor, String id, Cluster cluster, RandomGenerator random) {
         List<NodeName> nodes = cluster.nodes();
         if (!nodes.isEmpty()) {
             try {
-                supervisor.move(id, nodes.get(chance.nextInt(nodes.size())), Duration.ofSeconds(2));
+                supervisor.move(id, nodes.get(random.nextInt(nodes.size())), Duration.ofSeconds(2));
             } catch (ExitException e) {
                 // It stays where it is, or has gone and the answer is lost.
                 return;

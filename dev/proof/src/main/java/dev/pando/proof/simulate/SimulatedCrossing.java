@@ -67,7 +67,7 @@ final class SimulatedCrossing {
 
     private static App boot(Node node, Cluster cluster, Trial trial, CrossingClients clients) {
         boolean later = Integer.parseInt(node.name().name().substring(1)) % 2 == 0;
-        node.speak(Protocols.of(later ? CrossingAccount.LaterBuild.class : CrossingAccount.EarlierBuild.class));
+        node.addProtocols(Protocols.of(later ? CrossingAccount.LaterBuild.class : CrossingAccount.EarlierBuild.class));
         HordeRegistry names = HordeRegistry.of(cluster, "names");
         node.resources().get(CrossingAccount.Names.class).registry = names;
         DistributedSupervisor accounts = DistributedSupervisor.of(
@@ -88,7 +88,7 @@ final class SimulatedCrossing {
 
     /// Two rounds of faults, with a step of a rolling upgrade between them. Partitions last through both.
     private static void injectFaults(SimulatedNodes<App> nodes, SimulatedStateStore store, Trial trial) {
-        RandomGenerator random = nodes.chance("crossing");
+        RandomGenerator random = nodes.random("crossing");
         failStore(store, trial, random);
         nodes.faults(trial.faults() / 2, trial.window());
         if (random.nextBoolean()) {

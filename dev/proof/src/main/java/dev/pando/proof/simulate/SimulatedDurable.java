@@ -40,15 +40,15 @@ import java.util.random.RandomGenerator;
 final class SimulatedDurable {
 
     private static final int BOOKS = 4;
-    private static final Duration TRY = Duration.ofSeconds(2);
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(2);
     /// How often a state is read at the end before the store counts as lost.
     private static final int READS = 10;
 
     private static final Duration PAUSE_MAX = Duration.ofMillis(300);
-    private static final Duration CONVERGES = Duration.ofMinutes(2);
-    private static final Duration LOOKS = Duration.ofSeconds(1);
+    private static final Duration CONVERGENCE_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-    /// What callers were told.
+    /// The requests that are open, and those that were acknowledged.
     static final class Journal {
         private final Map<String, Set<Integer>> answered = new LinkedHashMap<>();
         private final Map<Pid, Integer> asking = new LinkedHashMap<>();
@@ -136,18 +136,18 @@ final class SimulatedDurable {
             failStates(trial, states);
             trial.disturb(nodes);
             nodes.converge(
-                    CONVERGES,
-                    new PeriodicCheck(trial.simulation(), LOOKS, () -> Trial.answered(nodes, journal.asking)));
+                    CONVERGENCE_TIMEOUT,
+                    new PeriodicCheck(trial.simulation(), CHECK_INTERVAL, () -> Trial.answered(nodes, journal.asking)));
             nodes.require(check(nodes, journal));
         }
     }
 
     private static void failStates(Trial trial, SimulatedStateStore states) {
-        RandomGenerator chance = trial.simulation().chance("faults of states");
+        RandomGenerator random = trial.simulation().random("faults of states");
         for (int i = 0; i < trial.faults(); i++) {
-            Duration time = Duration.ofMillis(chance.nextLong(trial.window().toMillis()));
-            Duration away = Duration.ofMillis(chance.nextInt(1_500));
-            boolean crashes = chance.nextBoolean();
+            Duration time = Duration.ofMillis(random.nextLong(trial.window().toMillis()));
+            Duration away = Duration.ofMillis(random.nextInt(1_500));
+            boolean crashes = random.nextBoolean();
             trial.simulation().after(time, () -> {
                 if (crashes) {
                     states.crash(away);
@@ -163,9 +163,9 @@ final class SimulatedDurable {
                 .intensity(1_000, Duration.ofSeconds(5))
                 .backOff(Duration.ofMillis(20), Duration.ofSeconds(1));
         DistributedSupervisor books = DistributedSupervisor.start(cluster, "books", options);
-        trial.repeat(node, chance -> (int) chance.nextLong(PAUSE_MAX.toMillis()), chance -> {
+        trial.repeat(node, random -> (int) random.nextLong(PAUSE_MAX.toMillis()), random -> {
             int number = journal.requests++;
-            String id = "book-" + chance.nextInt(BOOKS);
+            String id = "book-" + random.nextInt(BOOKS);
             node.spawn(() -> enter(node, books, id, number, journal));
         });
         return books;
@@ -184,7 +184,7 @@ final class SimulatedDurable {
     private static boolean tryToEnter(Node node, Ref request, DistributedSupervisor books, String id, int number) {
         try {
             Pid book = books.startOrGet(ChildSpec.of(id, new Book(id))).pid();
-            return node.callOnce(request, book, new Book.Enter(number), TRY) == number;
+            return node.callOnce(request, book, new Book.Enter(number), ATTEMPT_TIMEOUT) == number;
         } catch (ExitException e) {
             // Its own node may have crashed.
             Self.checkpoint();
@@ -201,7 +201,7 @@ final class SimulatedDurable {
                 if (tries == READS) {
                     throw e;
                 }
-                Self.sleep(TRY);
+                Self.sleep(ATTEMPT_TIMEOUT);
             }
         }
     }

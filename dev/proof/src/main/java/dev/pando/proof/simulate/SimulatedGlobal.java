@@ -34,35 +34,34 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Names that a majority grants, the voters' Raft included, under faults, long stops and restarts of all voters.
+/// A global registry, including its Raft, under faults, long pauses and restarts of all voters.
 ///
-/// What callers were answered has to be explained by one copy of the names, and nobody may act for a key after a
-/// later holder has.
+/// The history must be linearizable, and no holder may act for a key after a later holder has.
 final class SimulatedGlobal {
 
     private static final int KEYS = 3;
     private static final int CALLS_MAX = 12;
     private static final Duration LEASE = Duration.ofSeconds(3);
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
-    private static final Duration CONVERGES = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration CONVERGENCE_TIMEOUT = Duration.ofSeconds(40);
     private static final int PAUSE_MILLIS = 1_500;
     private static final int ACTS_MAX = 20;
     private static final int ACT_MILLIS = 400;
     private static final int STOP_MAX_MILLIS = 12_000;
 
-    /// What is asked of the names.
+    /// An operation on the registry.
     sealed interface Input {
         String key();
 
         record Claim(String key, Pid pid) implements Input {}
 
-        /// Given up, or freed in the end of its holder at a time that nobody knows.
+        /// A release, or the end of the holder at an unknown time.
         record Free(String key, Pid pid) implements Input {}
 
         record Read(String key) implements Input {}
     }
 
-    /// What one copy of the names answers: who holds the key after a claim, and when it is read.
+    /// The state and the output of the sequential model: the holder of a key.
     record Holder(Optional<Pid> pid) {}
 
     private static final class Names implements Linearizability.Model<Holder, Input, Holder> {
@@ -79,14 +78,14 @@ final class SimulatedGlobal {
                     state.pid().filter(pid::equals).isPresent() ? initial() : state;
                 case Input.Read _ -> state;
             };
-            // What was not answered is only worth a try where it changes something: else there are too many ways.
+            // An operation without a reply is tried only where it changes the state, to keep the search small.
             boolean fits = output.map(answer -> input instanceof Input.Free || next.equals(answer))
                     .orElse(!next.equals(state));
             return fits ? Optional.of(next) : Optional.empty();
         }
     }
 
-    /// What was asked, answered and done, by all nodes.
+    /// The operations and effects of all nodes.
     private static final class History {
         private final Simulation simulation;
         private final List<Call> calls = new ArrayList<>();
@@ -107,12 +106,12 @@ final class SimulatedGlobal {
             call.returned = simulation.nanos();
         }
 
-        /// What nobody knows the time of did not happen before now.
+        /// Records that an operation with an unknown time has not happened yet.
         void later(Call call) {
             call.invoked = simulation.nanos();
         }
 
-        /// An effect that nobody stops: so late ones show.
+        /// No fence guards this effect, so a late one shows.
         void act(String key, Token token) {
             effects.add(new TokenOrder.Effect<>(key, token, true));
         }
@@ -172,7 +171,7 @@ final class SimulatedGlobal {
 
     void run(Trial trial) {
         History history = new History(trial.simulation());
-        MemoryDisks disks = new MemoryDisks(trial.simulation().chance("disks"));
+        MemoryDisks disks = new MemoryDisks(trial.simulation().random("disks"));
         int voters = trial.nodes() < 3 ? 1 : 3;
         GlobalConfig config = GlobalConfig.voters(IntStream.rangeClosed(1, voters)
                         .mapToObj(i -> NodeName.of("n" + i))
@@ -184,7 +183,7 @@ final class SimulatedGlobal {
                                 : disks::open);
         Optional<String> careless = trial.has(Bug.ENDLESS_LEASE) ? Optional.of("n" + trial.nodes()) : Optional.empty();
         boolean operated =
-                trial.nodes() > voters && trial.simulation().chance("operator").nextInt(3) == 0;
+                trial.nodes() > voters && trial.simulation().random("operator").nextInt(3) == 0;
         long end = trial.simulation().nanos() + trial.window().toNanos();
         try (SimulatedNodes<GlobalRegistry> nodes = trial.start(Protocols.none(), Resources.none(), (node, cluster) -> {
             boolean endless = careless.filter(node.name().name()::equals).isPresent();
@@ -198,34 +197,34 @@ final class SimulatedGlobal {
         })) {
             disturb(nodes, trial, voters);
             nodes.heal();
-            nodes.converge(CONVERGES, () -> works(nodes));
+            nodes.converge(CONVERGENCE_TIMEOUT, () -> works(nodes));
             nodes.require(history.verdict().and(remembered(nodes)));
         }
     }
 
     /// The faults of all suites, and what a lease and a log are there for.
     private static void disturb(SimulatedNodes<GlobalRegistry> nodes, Trial trial, int voters) {
-        RandomGenerator chance = nodes.simulation().chance("names");
-        if (trial.faults() > 0 && chance.nextBoolean()) {
-            String stopped = nodes.names().get(chance.nextInt(nodes.names().size()));
+        RandomGenerator random = nodes.simulation().random("names");
+        if (trial.faults() > 0 && random.nextBoolean()) {
+            String stopped = nodes.names().get(random.nextInt(nodes.names().size()));
             nodes.simulation()
                     .after(
-                            Duration.ofMillis(chance.nextInt(
+                            Duration.ofMillis(random.nextInt(
                                     Math.toIntExact(trial.window().toMillis()))),
                             () -> {
                                 if (!nodes.simulation().isDown(stopped)) {
-                                    nodes.pause(stopped, Duration.ofMillis(chance.nextInt(STOP_MAX_MILLIS)));
+                                    nodes.pause(stopped, Duration.ofMillis(random.nextInt(STOP_MAX_MILLIS)));
                                 }
                             });
         }
         nodes.faults(trial.faults(), trial.window());
-        if (trial.faults() > 0 && chance.nextInt(4) == 0) {
+        if (trial.faults() > 0 && random.nextInt(4) == 0) {
             // All voters lose their power, one after the other or at once.
             for (int i = 1; i <= voters; i++) {
                 if (!nodes.simulation().isDown("n" + i)) {
                     nodes.crash("n" + i);
                 }
-                nodes.runFor(Duration.ofMillis(chance.nextInt(2) * 500L));
+                nodes.runFor(Duration.ofMillis(random.nextInt(2) * 500L));
             }
         }
     }
@@ -234,30 +233,30 @@ final class SimulatedGlobal {
     /// or ends.
     private static void comeAndGo(
             Simulation simulation, long end, GlobalRegistry registry, History history, boolean endless) {
-        RandomGenerator chance = Self.node().host().entropy().random();
+        RandomGenerator random = Self.node().host().entropy().random();
         for (int calls = 0; calls < CALLS_MAX && simulation.nanos() < end; calls++) {
-            Self.sleep(Duration.ofMillis(chance.nextInt(PAUSE_MILLIS)));
-            String key = "key-" + chance.nextInt(KEYS);
-            if (chance.nextInt(3) == 0) {
+            Self.sleep(Duration.ofMillis(random.nextInt(PAUSE_MILLIS)));
+            String key = "key-" + random.nextInt(KEYS);
+            if (random.nextInt(3) == 0) {
                 Self.spawn(() -> read(registry, key, history));
             } else {
-                Self.spawn(() -> hold(registry, key, chance, history, endless));
+                Self.spawn(() -> hold(registry, key, random, history, endless));
             }
         }
     }
 
-    /// An operator adds voters and takes others out, never so many that three are not left.
+    /// An operator adds and removes voters, and always leaves at least three.
     private static void regroup(Trial trial, GlobalRegistry registry) {
-        RandomGenerator chance = trial.simulation().chance("operator");
-        for (int changes = 1 + chance.nextInt(4); changes > 0; changes--) {
-            Self.sleep(Duration.ofMillis(chance.nextInt(PAUSE_MILLIS * 2)));
-            NodeName voter = NodeName.of("n" + (1 + chance.nextInt(trial.nodes())));
+        RandomGenerator random = trial.simulation().random("operator");
+        for (int changes = 1 + random.nextInt(4); changes > 0; changes--) {
+            Self.sleep(Duration.ofMillis(random.nextInt(PAUSE_MILLIS * 2)));
+            NodeName voter = NodeName.of("n" + (1 + random.nextInt(trial.nodes())));
             List<NodeName> voters = registry.status().voters();
             try {
                 if (!voters.contains(voter)) {
-                    registry.addVoter(voter, PATIENCE);
+                    registry.addVoter(voter, TIMEOUT);
                 } else if (voters.size() > 3) {
-                    registry.removeVoter(voter, PATIENCE);
+                    registry.removeVoter(voter, TIMEOUT);
                 }
             } catch (ExitException e) {
                 // Changed or not.
@@ -268,7 +267,7 @@ final class SimulatedGlobal {
     private static void read(GlobalRegistry registry, String key, History history) {
         Call call = history.begin(new Input.Read(key));
         try {
-            history.end(call, registry.read(key, PATIENCE).map(RegistryEntry::pid));
+            history.end(call, registry.read(key, TIMEOUT).map(RegistryEntry::pid));
         } catch (ExitException e) {
             // Not answered, and without effect.
         }
@@ -276,14 +275,14 @@ final class SimulatedGlobal {
 
     /// @param endless whether what is done under the key goes on when the holder has lost its lease
     private static void hold(
-            GlobalRegistry registry, String key, RandomGenerator chance, History history, boolean endless) {
+            GlobalRegistry registry, String key, RandomGenerator random, History history, boolean endless) {
         Pid self = Self.pid();
-        // Whatever becomes of this process, its key is free some time after it has last been heard of.
+        // However this process ends, its key becomes free some time after its last sign of life.
         Call over = history.begin(new Input.Free(key, self));
         Call claim = history.begin(new Input.Claim(key, self));
         Registration answer;
         try {
-            answer = registry.register(key, self, "", PATIENCE);
+            answer = registry.register(key, self, "", TIMEOUT);
         } catch (ExitException e) {
             return;
         }
@@ -293,8 +292,8 @@ final class SimulatedGlobal {
         }
         history.later(over);
         Runnable work = () -> {
-            for (int acts = chance.nextInt(ACTS_MAX); acts > 0; acts--) {
-                Self.sleep(Duration.ofMillis(chance.nextInt(ACT_MILLIS)));
+            for (int acts = random.nextInt(ACTS_MAX); acts > 0; acts--) {
+                Self.sleep(Duration.ofMillis(random.nextInt(ACT_MILLIS)));
                 history.act(key, token);
                 history.later(over);
             }
@@ -305,7 +304,7 @@ final class SimulatedGlobal {
         } else {
             work.run();
         }
-        if (chance.nextBoolean()) {
+        if (random.nextBoolean()) {
             Call free = history.begin(new Input.Free(key, self));
             try {
                 registry.unregister(key, self);
@@ -316,12 +315,12 @@ final class SimulatedGlobal {
         }
     }
 
-    /// Has a node hold a name of its own whenever it can.
+    /// Makes a node hold its own name whenever it can.
     private static void holdOwn(GlobalRegistry registry) {
         String key = own(Self.node().name().name());
         while (true) {
             Self.spawnMonitor(() -> {
-                if (registry.register(key, Self.pid(), "", PATIENCE) instanceof Registered) {
+                if (registry.register(key, Self.pid(), "", TIMEOUT) instanceof Registered) {
                     Self.sleep(Node.FOREVER);
                 }
             });

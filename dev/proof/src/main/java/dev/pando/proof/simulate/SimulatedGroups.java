@@ -31,13 +31,13 @@ import java.util.random.RandomGenerator;
 final class SimulatedGroups {
 
     private static final int GROUPS = 4;
-    private static final Duration CONVERGES = Duration.ofSeconds(60);
-    private static final Duration GLANCE = Duration.ofMillis(100);
+    private static final Duration CONVERGENCE_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
     /// One membership; the second of a process that has joined twice is another one.
     private record Seat(String group, Pid pid, int nth) {}
 
-    /// What all nodes of a run have in common: what their members know of themselves.
+    /// The memberships that the members themselves know.
     private static final class Truth {
         private final Map<Pid, List<String>> joined = new LinkedHashMap<>();
         private final List<String> violations = new ArrayList<>();
@@ -74,7 +74,7 @@ final class SimulatedGroups {
         return seats;
     }
 
-    /// One start of a node: its groups, and what a process that monitors them has been told.
+    /// One incarnation of a node: its groups, and the view of a process that monitors them.
     private static final class Station {
         private final Node node;
         private final Cluster cluster;
@@ -152,9 +152,9 @@ final class SimulatedGroups {
             Station station = new Station(node, cluster, forgets);
             trial.repeat(
                     node,
-                    chance -> chance.nextInt(1_000),
-                    chance -> Self.spawn(() -> member(station, truth, chance.nextInt(8), chance)));
-            trial.repeat(node, chance -> 500 + chance.nextInt(5_000), _ -> station.crashScope());
+                    random -> random.nextInt(1_000),
+                    random -> Self.spawn(() -> member(station, truth, random.nextInt(8), random)));
+            trial.repeat(node, random -> 500 + random.nextInt(5_000), _ -> station.crashScope());
             if (!forgets) {
                 node.spawn(station::watch);
             }
@@ -162,18 +162,19 @@ final class SimulatedGroups {
         })) {
             trial.disturb(nodes);
             nodes.converge(
-                    CONVERGES, new PeriodicCheck(trial.simulation(), GLANCE, () -> verdict(nodes, truth, forgets)));
+                    CONVERGENCE_TIMEOUT,
+                    new PeriodicCheck(trial.simulation(), CHECK_INTERVAL, () -> verdict(nodes, truth, forgets)));
             nodes.require(new Verdict(truth.violations));
         }
     }
 
     /// Joins and leaves so often, and is then a member for as long as the run lasts, or not.
-    private static void member(Station station, Truth truth, int changes, RandomGenerator chance) {
+    private static void member(Station station, Truth truth, int changes, RandomGenerator random) {
         List<String> own = truth.joined.computeIfAbsent(Self.pid(), _ -> new ArrayList<>());
         try {
             for (int i = 0; i < changes; i++) {
-                change(station.groups(), own, "group-" + chance.nextInt(GROUPS), chance.nextInt(3) == 0);
-                Self.sleep(Duration.ofMillis(chance.nextInt(500)));
+                change(station.groups(), own, "group-" + random.nextInt(GROUPS), random.nextInt(3) == 0);
+                Self.sleep(Duration.ofMillis(random.nextInt(500)));
                 own.forEach(group -> truth.mustHold(
                         station.groups().localMembers(group).contains(Self.pid()),
                         Self.pid() + " is not listed in " + group + " on its own node"));
@@ -183,7 +184,7 @@ final class SimulatedGroups {
             own.clear();
             return;
         }
-        if (chance.nextInt(3) > 0) {
+        if (random.nextInt(3) > 0) {
             Self.receive(ExitReason.class);
         }
     }

@@ -45,8 +45,8 @@ final class SimulatedNames {
             IntStream.range(0, KEYS).mapToObj(i -> "key-" + i).toList();
     private static final int TOPICS = 3;
     private static final int PAUSE_MILLIS = 2_000;
-    private static final Duration CONVERGES = Duration.ofSeconds(60);
-    private static final Duration GLANCE = Duration.ofMillis(100);
+    private static final Duration CONVERGENCE_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
     private static final Name CLERK = new Name("clerk");
 
@@ -55,11 +55,11 @@ final class SimulatedNames {
 
     record Enrolled(boolean granted) {}
 
-    /// Who has been given a key, and who has been told that it lost it.
+    /// The processes that were granted a key, and the conflicts that they lost.
     static final class Holders {
         private final Map<Pid, String> keys = new LinkedHashMap<>();
         private final Map<Pid, Integer> told = new LinkedHashMap<>();
-        /// What each holder has given as its value; unknown to one whose last change may have been made or not.
+        /// The value of each holder; absent when the outcome of its last update is unknown.
         private final Map<Pid, Integer> values = new LinkedHashMap<>();
         private final Map<Pid, String> topics = new LinkedHashMap<>();
         private final List<String> violations = new ArrayList<>();
@@ -101,7 +101,7 @@ final class SimulatedNames {
         }
     }
 
-    /// One start of a node: its registries, and what a process that listens has been told.
+    /// One incarnation of a node: its registries, and the view of a listener.
     private static final class Station {
         private final Node node;
         private final Cluster cluster;
@@ -118,12 +118,12 @@ final class SimulatedNames {
                     .intensity(100, Duration.ofSeconds(1)));
         }
 
-        void killServer(RandomGenerator chance) {
-            Name server = new Name(chance.nextBoolean() ? names.toString() : topics.toString());
+        void killServer(RandomGenerator random) {
+            Name server = new Name(random.nextBoolean() ? names.toString() : topics.toString());
             node.whereis(server).ifPresent(pid -> node.exit(pid, ExitReason.killed()));
         }
 
-        /// Claims keys for processes of other nodes, and looks whether what was granted can be read here.
+        /// Claims keys for processes of other nodes, and checks read-your-writes on this node.
         void enrol(Holders holders) {
             while (true) {
                 Enrol ask = Self.receive(Enrol.class);
@@ -174,9 +174,9 @@ final class SimulatedNames {
                     Station station = new Station(node, cluster);
                     trial.repeat(
                             node,
-                            chance -> chance.nextInt(PAUSE_MILLIS),
-                            chance -> Self.spawn(() -> hold(station, chance, holders)));
-                    trial.repeat(node, chance -> 500 + chance.nextInt(10_000), station::killServer);
+                            random -> random.nextInt(PAUSE_MILLIS),
+                            random -> Self.spawn(() -> hold(station, random, holders)));
+                    trial.repeat(node, random -> 500 + random.nextInt(10_000), station::killServer);
                     node.spawn(station::listen);
                     ProcessBody clerk = () -> station.enrol(holders);
                     node.start(clerk, CLERK);
@@ -184,34 +184,36 @@ final class SimulatedNames {
                 })) {
             trial.disturb(nodes);
             PeriodicCheck glances = new PeriodicCheck(
-                    trial.simulation(), GLANCE, () -> verdict(nodes, holders).and(holders.toldOnce()));
-            nodes.converge(CONVERGES, glances);
+                    trial.simulation(),
+                    CHECK_INTERVAL,
+                    () -> verdict(nodes, holders).and(holders.toldOnce()));
+            nodes.converge(CONVERGENCE_TIMEOUT, glances);
             nodes.require(repairs(nodes).and(new Verdict(holders.violations)));
         }
     }
 
-    /// Claims a key and a topic and changes its mind now and then; ends when it is told that it has lost.
-    private static void hold(Station station, RandomGenerator chance, Holders holders) {
+    /// Claims, updates and releases a key and a topic, until it loses a conflict.
+    private static void hold(Station station, RandomGenerator random, Holders holders) {
         Self.trapExits(true);
         Pid self = Self.pid();
-        String key = "key-" + chance.nextInt(KEYS);
-        String topic = "topic-" + chance.nextInt(TOPICS);
+        String key = "key-" + random.nextInt(KEYS);
+        String topic = "topic-" + random.nextInt(TOPICS);
         try {
-            if (chance.nextBoolean()) {
+            if (random.nextBoolean()) {
                 station.topics.register(topic, self, 0);
                 holders.topics.put(self, topic);
             }
             for (int turn = 0; turn < 4; turn++) {
-                if (!claim(station, key, chance, holders)) {
+                if (!claim(station, key, random, holders)) {
                     return;
                 }
                 holders.values.put(self, 0);
                 holders.keys.put(self, key);
-                if (isTold(Duration.ofMillis(500L + chance.nextInt(40_000)), self, holders)) {
+                if (isTold(Duration.ofMillis(500L + random.nextInt(40_000)), self, holders)) {
                     return;
                 }
                 change(station.names, key, 10 + turn, holders);
-                if (isTold(Duration.ofMillis(500L + chance.nextInt(40_000)), self, holders)) {
+                if (isTold(Duration.ofMillis(500L + random.nextInt(40_000)), self, holders)) {
                     return;
                 }
                 // A conflict may come in between: it counts, and is looked for when the name is claimed again.
@@ -224,14 +226,14 @@ final class SimulatedNames {
     }
 
     /// Claims a key by itself or by another node; what is not known to be granted is given up with the end.
-    private static boolean claim(Station station, String key, RandomGenerator chance, Holders holders) {
+    private static boolean claim(Station station, String key, RandomGenerator random, Holders holders) {
         Pid self = Self.pid();
         List<NodeName> others = station.cluster.nodes();
-        if (others.isEmpty() || chance.nextBoolean()) {
+        if (others.isEmpty() || random.nextBoolean()) {
             return station.names.register(key, self, 0) instanceof Registration.Registered;
         }
         holders.waiting.add(self);
-        Self.send(CLERK.on(others.get(chance.nextInt(others.size()))), new Enrol(key, self));
+        Self.send(CLERK.on(others.get(random.nextInt(others.size()))), new Enrol(key, self));
         Optional<Enrolled> answer = Self.receive(Enrolled.class, Duration.ofSeconds(20));
         holders.waiting.remove(self);
         return answer.filter(Enrolled::granted).isPresent();
@@ -249,7 +251,7 @@ final class SimulatedNames {
         boolean told = lost.isPresent() && lost.get().reason() instanceof ExitReason.NameConflict;
         if (told) {
             holders.told.merge(self, 1, Integer::sum);
-            // Who is told twice must live to hear it.
+            // Stays alive to detect a second exit signal.
             Self.receive(Exit.class, Duration.ofSeconds(1)).ifPresent(_ -> holders.told.merge(self, 1, Integer::sum));
         }
         return lost.isPresent();
@@ -282,7 +284,7 @@ final class SimulatedNames {
         return SingleOwner.check(Set.of(), living, known).and(new Verdict(violations));
     }
 
-    /// Nodes tell each other what has changed; none is to need the comparison of digests that mends what was missed.
+    /// Deltas must suffice: no node may need an anti-entropy repair.
     private static Verdict repairs(SimulatedNodes<Station> nodes) {
         List<String> violations = new ArrayList<>();
         for (TestCluster.Member<Station> member : nodes.alive()) {
@@ -303,16 +305,16 @@ final class SimulatedNames {
         try (SimulatedNodes<Registry> nodes =
                 trial.start(Protocols.of(FixtureRegistry.Message.class), Resources.none(), (node, cluster) -> {
                     Registry registry = FixtureRegistry.start(cluster, trial);
-                    trial.repeat(node, chance -> chance.nextInt(1_000), chance -> {
-                        String key = "key-" + chance.nextInt(KEYS);
-                        Duration keeps = Duration.ofMillis(500L + chance.nextInt(200_000));
+                    trial.repeat(node, random -> random.nextInt(1_000), random -> {
+                        String key = "key-" + random.nextInt(KEYS);
+                        Duration keeps = Duration.ofMillis(500L + random.nextInt(200_000));
                         Self.spawn(() -> keep(registry, key, keeps, holders));
                     });
                     return registry;
                 })) {
             trial.disturb(nodes);
             nodes.converge(
-                    CONVERGES,
+                    CONVERGENCE_TIMEOUT,
                     () -> SingleOwner.check(
                                     Set.of(), holders.living(nodes), Trial.known(nodes, ALL_KEYS, Registry::lookup))
                             .and(holders.toldOnce()));

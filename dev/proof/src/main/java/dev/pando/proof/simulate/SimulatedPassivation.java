@@ -40,14 +40,14 @@ final class SimulatedPassivation {
     private static final int KEYS = 8;
     private static final Duration IDLE = Duration.ofMillis(400);
     /// Longer than all faults.
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final Duration CONVERGES = Duration.ofSeconds(90);
-    private static final Duration LOOKS = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration CONVERGENCE_TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-    /// What has become of the requests.
+    /// The fate of all requests.
     static final class Journal {
         private final Map<Pid, List<Integer>> handledBy = new LinkedHashMap<>();
-        /// Who waits for an answer, to which request.
+        /// The request of each caller that waits for a reply.
         private final Map<Pid, Integer> asking = new LinkedHashMap<>();
         /// Requests that were handled by workers which have ended before the callers had their answers.
         private final Set<Integer> forgotten = new LinkedHashSet<>();
@@ -126,21 +126,23 @@ final class SimulatedPassivation {
                 Resources.of(journal),
                 (node, cluster) -> boot(trial, node, cluster, journal))) {
             trial.disturb(nodes);
-            nodes.converge(CONVERGES, new PeriodicCheck(trial.simulation(), LOOKS, () -> forgotten(nodes, journal)));
+            nodes.converge(
+                    CONVERGENCE_TIMEOUT,
+                    new PeriodicCheck(trial.simulation(), CHECK_INTERVAL, () -> forgotten(nodes, journal)));
             nodes.require(new Verdict(journal.faults));
         }
     }
 
     private static DistributedSupervisor boot(Trial trial, Node node, Cluster cluster, Journal journal) {
-        boolean planted = trial.has(Bug.FORGET_ANSWERS);
+        boolean injected = trial.has(Bug.FORGET_ANSWERS);
         SupervisorOptions options = SupervisorOptions.of(Placement.consistentHash());
         DistributedSupervisor workers =
-                DistributedSupervisor.start(cluster, "workers", planted ? options : options.passivateAfter(IDLE));
+                DistributedSupervisor.start(cluster, "workers", injected ? options : options.passivateAfter(IDLE));
         Router<String> router = Router.byKey(
-                workers, key -> ChildSpec.of(key, new Worker(planted)).restart(Restart.TRANSIENT));
-        trial.repeat(node, chance -> chance.nextInt(1_000), chance -> {
+                workers, key -> ChildSpec.of(key, new Worker(injected)).restart(Restart.TRANSIENT));
+        trial.repeat(node, random -> random.nextInt(1_000), random -> {
             int request = journal.requests++;
-            String key = "worker-" + chance.nextInt(KEYS);
+            String key = "worker-" + random.nextInt(KEYS);
             node.spawn(() -> ask(router, key, request, journal));
         });
         return workers;
@@ -149,7 +151,7 @@ final class SimulatedPassivation {
     private static void ask(Router<String> router, String key, int request, Journal journal) {
         journal.asking.put(Self.pid(), request);
         try {
-            int answer = router.call(key, new Worker.Work(request), PATIENCE);
+            int answer = router.call(key, new Worker.Work(request), TIMEOUT);
             if (answer != request) {
                 journal.faults.add("request " + request + " got the answer to " + answer);
             }

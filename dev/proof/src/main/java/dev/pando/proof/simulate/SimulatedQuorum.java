@@ -39,11 +39,11 @@ final class SimulatedQuorum {
 
     private static final int IDS = 12;
     private static final int LATE = 50;
-    private static final Duration STARTS = Duration.ofSeconds(10);
-    private static final Duration CONVERGES = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration CONVERGENCE_TIMEOUT = Duration.ofSeconds(60);
     /// Until a node that is cut off, or met again, has stopped its children: what is started meanwhile may come twice.
-    private static final Duration NOTICED = Duration.ofSeconds(10);
-    private static final Duration WAKES = Duration.ofMillis(50);
+    private static final Duration DETECTION_TIME = Duration.ofSeconds(10);
+    private static final Duration WAKE_UP_TIME = Duration.ofMillis(50);
     private static final int HOLD_MAX_MILLIS = 20_000;
     private static final int FLAP_MAX_MILLIS = 8_000;
     private static final int END_MAX_MILLIS = 5_000;
@@ -122,8 +122,8 @@ final class SimulatedQuorum {
                 TestCluster.Member<DistributedSupervisor> member =
                         nodes.alive().get(i % nodes.alive().size());
                 nodes.run(member.node(), () -> {
-                    member.app().waitForQuorum(STARTS);
-                    member.app().startOrGet(spec(id), STARTS);
+                    member.app().waitForQuorum(START_TIMEOUT);
+                    member.app().startOrGet(spec(id), START_TIMEOUT);
                 });
             }
             settled.addAll(ids);
@@ -145,7 +145,7 @@ final class SimulatedQuorum {
         void pause(String name, Duration time) {
             asleep.add(name);
             nodes.pause(name, time);
-            nodes.simulation().after(time.plus(WAKES), () -> asleep.remove(name));
+            nodes.simulation().after(time.plus(WAKE_UP_TIME), () -> asleep.remove(name));
             cutNanos = nodes.simulation().nanos() + time.toNanos();
         }
 
@@ -167,7 +167,7 @@ final class SimulatedQuorum {
         }
 
         private List<String> twice() {
-            boolean fresh = nodes.simulation().nanos() - cutNanos < NOTICED.toNanos();
+            boolean fresh = nodes.simulation().nanos() - cutNanos < DETECTION_TIME.toNanos();
             List<String> twice = new ArrayList<>();
             census.living(nodes).forEach((id, pids) -> {
                 List<Pid> awake = pids.stream()
@@ -180,7 +180,8 @@ final class SimulatedQuorum {
             return twice;
         }
 
-        /// A cut may end before both sides have noticed it. What was started on both meets only now, and ends then.
+        /// A partition may heal before both sides have detected it. Children that were started on both meet only
+        /// now, and one copy ends afterwards.
         void heal() {
             nodes.heal();
             cutNanos = nodes.simulation().nanos();
@@ -188,7 +189,7 @@ final class SimulatedQuorum {
 
         /// Wants each child to run once, known to all, and the supervisors to be those that were there before.
         void converge() {
-            nodes.converge(CONVERGES, () -> {
+            nodes.converge(CONVERGENCE_TIMEOUT, () -> {
                 Map<String, List<Pid>> living = census.living(nodes);
                 List<String> ids = Stream.concat(settled.stream(), living.keySet().stream())
                         .distinct()
@@ -218,17 +219,17 @@ final class SimulatedQuorum {
     }
 
     void run(Trial trial) {
-        RandomGenerator chance = trial.simulation().chance("quorum");
-        int voters = 1 + 2 * chance.nextInt((trial.nodes() + 1) / 2);
+        RandomGenerator random = trial.simulation().random("quorum");
+        int voters = 1 + 2 * random.nextInt((trial.nodes() + 1) / 2);
         try (Stage stage = new Stage(trial.simulation(), trial.nodes(), voters)) {
             stage.start(IntStream.range(0, IDS).mapToObj(i -> "child-" + i).toList());
             stage.nodes.alive().forEach(member -> member.node().spawn(() -> ask(member, trial.simulation())));
             for (int i = 0; i < trial.faults(); i++) {
-                fault(stage, chance);
-                stage.watch(Duration.ofMillis(chance.nextInt(HOLD_MAX_MILLIS)));
-                if (chance.nextInt(3) > 0) {
+                fault(stage, random);
+                stage.watch(Duration.ofMillis(random.nextInt(HOLD_MAX_MILLIS)));
+                if (random.nextInt(3) > 0) {
                     stage.heal();
-                    stage.watch(Duration.ofMillis(chance.nextInt(HOLD_MAX_MILLIS)));
+                    stage.watch(Duration.ofMillis(random.nextInt(HOLD_MAX_MILLIS)));
                 }
             }
             stage.heal();
@@ -237,24 +238,24 @@ final class SimulatedQuorum {
     }
 
     private static void ask(TestCluster.Member<DistributedSupervisor> member, Simulation simulation) {
-        RandomGenerator chance = member.node().host().entropy().random();
+        RandomGenerator random = member.node().host().entropy().random();
         for (int i = 0; i < LATE; i++) {
-            Self.sleep(Duration.ofMillis(chance.nextInt(3_000)));
+            Self.sleep(Duration.ofMillis(random.nextInt(3_000)));
             try {
-                member.app().startOrGet(spec("late-" + chance.nextInt(IDS)), Duration.ofSeconds(2));
+                member.app().startOrGet(spec("late-" + random.nextInt(IDS)), Duration.ofSeconds(2));
             } catch (ExitException e) {
                 simulation.note(member.name(), "is refused", String.valueOf(e.reason()));
             }
         }
     }
 
-    private static void fault(Stage stage, RandomGenerator chance) {
+    private static void fault(Stage stage, RandomGenerator random) {
         List<String> order = new ArrayList<>(stage.nodes.names());
         for (int i = order.size() - 1; i > 0; i--) {
-            order.add(order.remove(chance.nextInt(i + 1)));
+            order.add(order.remove(random.nextInt(i + 1)));
         }
-        List<String> side = order.subList(0, 1 + chance.nextInt(order.size() - 1));
-        switch (Fault.values()[chance.nextInt(Fault.values().length)]) {
+        List<String> side = order.subList(0, 1 + random.nextInt(order.size() - 1));
+        switch (Fault.values()[random.nextInt(Fault.values().length)]) {
             case PART -> stage.cut(side);
             case PART_IN_THREE -> {
                 stage.cut(side);
@@ -263,14 +264,14 @@ final class SimulatedQuorum {
             case FLAP -> {
                 for (int i = 0; i < 3; i++) {
                     stage.cut(side);
-                    stage.watch(Duration.ofMillis(chance.nextInt(FLAP_MAX_MILLIS)));
+                    stage.watch(Duration.ofMillis(random.nextInt(FLAP_MAX_MILLIS)));
                     stage.heal();
-                    stage.watch(Duration.ofMillis(chance.nextInt(FLAP_MAX_MILLIS)));
+                    stage.watch(Duration.ofMillis(random.nextInt(FLAP_MAX_MILLIS)));
                 }
             }
             case PAUSE -> {
                 if (stage.nodes.alive().size() == order.size()) {
-                    stage.pause(order.getFirst(), Duration.ofMillis(chance.nextInt(HOLD_MAX_MILLIS)));
+                    stage.pause(order.getFirst(), Duration.ofMillis(random.nextInt(HOLD_MAX_MILLIS)));
                 }
             }
             case CRASH -> {

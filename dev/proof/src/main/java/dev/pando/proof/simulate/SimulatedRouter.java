@@ -28,7 +28,7 @@ final class SimulatedRouter {
     private static final int DONATIONS = 10;
     private static final Duration LONG_ENOUGH = Duration.ofSeconds(10);
 
-    /// Records whatever it is told; it has no key of its own that would refuse a second one.
+    /// Records every entry. It has no unique key that would refuse a duplicate.
     static final class Ledger {
         private final List<Map.Entry<String, BigDecimal>> entries = new ArrayList<>();
 
@@ -73,13 +73,13 @@ final class SimulatedRouter {
         for (int i = 0; i < DONATIONS; i++) {
             in.put("donation-" + i, amount("donation-" + i));
         }
-        boolean planted = trial.has(Bug.CHECK_THEN_ACT);
+        boolean injected = trial.has(Bug.CHECK_THEN_ACT);
         try (SimulatedNodes<Router> nodes =
                 trial.start(Protocols.of(Recorder.class), Resources.of(ledger), (node, cluster) -> {
                     DistributedSupervisor workers =
                             DistributedSupervisor.start(cluster, "workers", Placement.consistentHash());
                     HordeRegistry names = HordeRegistry.start(cluster, "names");
-                    return planted ? checkThenAct(names) : donation -> workers.startOrGet(worker(donation));
+                    return injected ? checkThenAct(names) : donation -> workers.startOrGet(worker(donation));
                 })) {
             // Supervisors that have not met yet place children on what they know, which is themselves.
             trial.simulation().runFor(LONG_ENOUGH);

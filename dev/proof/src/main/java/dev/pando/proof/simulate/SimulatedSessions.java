@@ -23,11 +23,11 @@ import java.util.stream.IntStream;
 /// Words, calls, monitors and links between all pairs of nodes while faults happen.
 final class SimulatedSessions {
 
-    private static final Duration CONVERGES = Duration.ofSeconds(60);
-    private static final Duration ARRIVES = Duration.ofSeconds(5);
-    private static final Duration CALL = Duration.ofSeconds(2);
+    private static final Duration CONVERGENCE_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration DELIVERY_TIME = Duration.ofSeconds(5);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(2);
     private static final int PAUSE_MAX_MILLIS = 500;
-    private static final Duration PARTED = Duration.ofSeconds(4);
+    private static final Duration DISCONNECT_TIME = Duration.ofSeconds(4);
 
     private final Lines lines;
     private final boolean enginesFail;
@@ -38,7 +38,7 @@ final class SimulatedSessions {
         Talker.Line line(Cluster cluster, Trial trial);
     }
 
-    /// What all talkers of a run have in common.
+    /// The state that all talkers of a run share.
     static final class Talk {
         private final Simulation simulation;
         private final List<SessionLog> all = new ArrayList<>();
@@ -68,7 +68,7 @@ final class SimulatedSessions {
             simulation.note(talker.node().name(), "", what);
         }
 
-        /// Whoever waits for room has it in the end, or is told that the session is over.
+        /// Back-pressure must release each sender, at the latest when the session ends.
         private Verdict nobodyWaits(SimulatedNodes<?> nodes) {
             return new Verdict(loaders.stream()
                     .filter(loader -> Trial.isAlive(nodes, loader))
@@ -119,7 +119,7 @@ final class SimulatedSessions {
             nodes.require(SessionChecks.never(talk.all));
             nodes.heal();
             long healed = trial.simulation().nanos();
-            nodes.converge(CONVERGES, () -> SessionChecks.reachEachOther(talk.living(nodes), healed));
+            nodes.converge(CONVERGENCE_TIMEOUT, () -> SessionChecks.reachEachOther(talk.living(nodes), healed));
             endTalk(nodes, talk, faults);
             nodes.require(SessionChecks.never(talk.all)
                     .and(SessionChecks.nothingUnderWay(talk.living(nodes)))
@@ -128,17 +128,17 @@ final class SimulatedSessions {
         }
     }
 
-    /// Has all words that were said before arrive.
+    /// Lets all earlier messages arrive.
     private void endTalk(SimulatedNodes<?> nodes, Talk talk, SessionFaults faults) {
         if (enginesFail) {
             faults.part();
-            nodes.runFor(PARTED);
+            nodes.runFor(DISCONNECT_TIME);
         }
         talk.over = true;
-        nodes.runFor(ARRIVES);
+        nodes.runFor(DELIVERY_TIME);
         if (enginesFail) {
             faults.refuseLastWord();
-            nodes.runFor(ARRIVES);
+            nodes.runFor(DELIVERY_TIME);
         }
     }
 
@@ -155,17 +155,17 @@ final class SimulatedSessions {
 
     private static void ask(Talk talk, List<NodeName> others, List<CallOutcomes.Made> calls) {
         Node node = Self.node();
-        var chance = node.host().entropy().random();
+        var random = node.host().entropy().random();
         for (int number = 1; talk.goesOn(); number++) {
-            Self.sleep(Duration.ofMillis(chance.nextInt(PAUSE_MAX_MILLIS)));
-            NodeName other = others.get(chance.nextInt(others.size()));
+            Self.sleep(Duration.ofMillis(random.nextInt(PAUSE_MAX_MILLIS)));
+            NodeName other = others.get(random.nextInt(others.size()));
             String what = "call " + number + " of " + node.name() + " to " + other;
             long begun = node.host().clock().nanos();
             // Open until it has ended: one that never does must show.
-            calls.add(new CallOutcomes.Made(what, begun, CALL, Optional.empty(), Optional.empty()));
+            calls.add(new CallOutcomes.Made(what, begun, CALL_TIMEOUT, Optional.empty(), Optional.empty()));
             Optional<ExitReason> failure = Optional.empty();
             try {
-                int answer = Self.call(Talker.NAME.on(other), new Talker.Ask(number), CALL);
+                int answer = Self.call(Talker.NAME.on(other), new Talker.Ask(number), CALL_TIMEOUT);
                 if (answer != number) {
                     throw new IllegalStateException(what + " has the answer of call " + answer);
                 }
@@ -173,7 +173,7 @@ final class SimulatedSessions {
                 failure = Optional.of(e.reason());
             }
             Optional<Long> ended = Optional.of(node.host().clock().nanos());
-            calls.set(calls.size() - 1, new CallOutcomes.Made(what, begun, CALL, ended, failure));
+            calls.set(calls.size() - 1, new CallOutcomes.Made(what, begun, CALL_TIMEOUT, ended, failure));
         }
     }
 

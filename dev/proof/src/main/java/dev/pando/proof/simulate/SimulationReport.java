@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Optional;
 
-/// What `pando simulate` has done.
+/// The result of `pando simulate`.
 ///
 /// @param seconds of real time
 /// @param virtualSeconds of all runs together

@@ -17,7 +17,7 @@ final class SimulationRuns {
     /// For the first seed, and for how many there are: the numbers after them are still numbers.
     static final long SEEDS_MAX = Long.MAX_VALUE / 4;
 
-    /// So many runs, and a look at what they have left behind.
+    /// Memory use is measured after this many runs.
     private static final int BATCH = 1_000;
 
     private final List<SimulationSuite> suites;

@@ -2,22 +2,22 @@ package dev.pando.proof.simulate;
 
 /// A protocol of the library under simulated faults, and what is wanted of it.
 enum SimulationSuite {
-    /// Sessions between nodes: words in order, none missing, none of an earlier session in a later, each end told
-    /// once, nobody who sends left waiting.
+    /// Sessions between nodes: messages arrive in order, without gaps and only in their own session. Each end is
+    /// signalled once, and back-pressure releases its senders.
     SESSIONS,
     /// Children of a distributed supervisor: none lost, one of each, each loser ended once.
     CHILDREN,
     /// Children with a quorum of voters, under cuts, pauses and crashes: never two of one that was there before,
     /// none lost, and supervisors that outlast it.
     QUORUM,
-    /// Names and topics of the available registries, whose servers are killed on the way: one holder of each name,
-    /// known everywhere with its value, listeners told the same, each loser told once.
+    /// `HordeRegistry` and `HordeDuplicateRegistry`, whose servers are killed: all nodes and listeners converge on
+    /// one holder and value of each name, and each loser gets one exit signal.
     NAMES,
-    /// Names that a majority grants, Raft included, also when all voters restart: what callers are answered is what
-    /// one copy of the names would say, and nobody acts for a key after a later holder.
+    /// `GlobalRegistry` with its Raft, also when all voters restart: the history is linearizable, and no holder
+    /// acts after a later one.
     GLOBAL,
-    /// Groups, whose servers are killed on the way: each node lists the members that live, each as often as it has
-    /// joined, and whoever monitors them has been told the same.
+    /// Groups, whose servers are killed: each node and monitor sees the living members, each as often as it has
+    /// joined.
     GROUPS,
     /// Many ask for the same worker at once, on all nodes; there is one, and its donation is recorded once.
     ROUTER,
@@ -30,14 +30,14 @@ enum SimulationSuite {
     /// Durable servers of two builds, routers, passivation, timers and names at once, with their defaults, while
     /// handlers, nodes, network and store fail: nothing is lost or applied twice, and all is answered in the end.
     CROSSING,
-    /// A small registry of this command's own, which is sound, and in which faults can be planted.
+    /// A small, correct registry into which bugs can be injected.
     FIXTURE,
-    /// Small sessions of this command's own, which are sound, and in which a fault can be planted.
+    /// A small, correct session protocol into which a bug can be injected.
     RELAY;
 
-    /// A fault that is built in to see that it is found.
+    /// A known bug that `--inject` adds, to prove that its suite finds it.
     enum Bug {
-        /// The guide's own sample: look whether there is a worker, and start one if not.
+        /// Check-then-act: look up a worker, and start one if there is none.
         CHECK_THEN_ACT(ROUTER),
         /// Workers that end by themselves when nothing has come for a while, and forget what they have answered.
         FORGET_ANSWERS(PASSIVATION),
@@ -57,11 +57,11 @@ enum SimulationSuite {
         FORGETFUL_DISKS(GLOBAL),
         /// A node where what a holder does goes on when its lease is over.
         ENDLESS_LEASE(GLOBAL),
-        /// A registry that tells a node of its names when it sees it first, and not after a flap.
+        /// A registry that sends its names to a peer on first contact, but not after a flap.
         NO_REANNOUNCE(FIXTURE),
         /// A registry in which each node keeps what it has heard first.
         NO_MERGE_RULE(FIXTURE),
-        /// A registry that tells who has lost a name twice.
+        /// A registry that sends a conflict's loser two exit signals.
         ENDED_TWICE(FIXTURE),
         /// Sessions that let in what was sent in an earlier one.
         EARLIER_SESSION(RELAY);

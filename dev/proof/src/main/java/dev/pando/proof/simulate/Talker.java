@@ -18,10 +18,10 @@ import dev.pando.core.Step;
 import java.time.Duration;
 import java.util.List;
 
-/// Says numbered words to its namesakes on other nodes, monitors them and links to them, answers their calls, and notes
-/// all that comes of it.
+/// Sends numbered messages to its peers on other nodes, monitors and links to them, answers their calls, and logs
+/// the results.
 ///
-/// @param others whom it talks to, whether they are there or not
+/// @param others the nodes that it sends to, whether they are up or not
 record Talker(Line line, SimulatedSessions.Talk talk, List<NodeName> others)
         implements GenServer<Talker.Message, SessionLog> {
 
@@ -47,7 +47,7 @@ record Talker(Line line, SimulatedSessions.Talk talk, List<NodeName> others)
     /// To itself: time to say something.
     record Speak() implements Message, Cast {}
 
-    /// What carries words, and tells which nodes come and go.
+    /// The session layer under test.
     interface Line {
 
         /// Tells a process of this node [NodeUp] and [NodeDown] from now on.
@@ -72,9 +72,9 @@ record Talker(Line line, SimulatedSessions.Talk talk, List<NodeName> others)
 
     /// Says a few words at once, so that some wait behind others.
     private void speak(SessionLog notes) {
-        var chance = Self.node().host().entropy().random();
-        NodeName to = others.get(chance.nextInt(others.size()));
-        int words = 1 + chance.nextInt(WORDS_MAX);
+        var random = Self.node().host().entropy().random();
+        NodeName to = others.get(random.nextInt(others.size()));
+        int words = 1 + random.nextInt(WORDS_MAX);
         for (int i = 0; i < words; i++) {
             say(to, notes);
         }

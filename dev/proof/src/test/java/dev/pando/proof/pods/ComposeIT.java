@@ -35,7 +35,7 @@ final class ComposeIT {
 
     @Tag("thorough")
     @Test
-    void theNodesRecordADonationOnceAndStopInOrder(@TempDir Path folder, @TempDir Path images) throws Exception {
+    void theNodesRecordADonationOnceAndShutDownGracefully(@TempDir Path folder, @TempDir Path images) throws Exception {
         Tools.need(Network.obstacle().map(why -> "the network of the containers " + why));
         try (Network network = new Network(4)) {
             network.open();

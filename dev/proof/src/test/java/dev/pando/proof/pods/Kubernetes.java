@@ -1,6 +1,7 @@
 package dev.pando.proof.pods;
 
 import dev.pando.kubernetes.ApiServer;
+import dev.pando.proof.chaos.testbed.Network;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Service;
@@ -23,8 +24,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/// What Kubernetes does with a StatefulSet and its services, on this machine: pods with their addresses, environment
-/// and files, DNS, the API that tells of endpoints, probes, rolling restarts and scaling.
+/// What Kubernetes does with a StatefulSet and its services, on this machine: pods with their addresses,
+/// environment and files, DNS, the API that lists endpoints, probes, rolling restarts and scaling.
 ///
 /// Runs in the first namespace of a network; each pod takes a new one, and with it a new address.
 final class Kubernetes implements AutoCloseable {

@@ -18,7 +18,7 @@ final class Names implements AutoCloseable {
 
     static final String DOMAIN = "cluster.local";
 
-    private static final long LOOK_NANOS = 2_000_000;
+    private static final long POLL_NANOS = 2_000_000;
 
     private final Path folder;
     private final String address;
@@ -92,7 +92,7 @@ final class Names implements AutoCloseable {
             if (!started.isAlive()) {
                 throw new IllegalStateException("dnsmasq does not listen: " + Files.readString(log));
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 

@@ -58,7 +58,7 @@ interface NetworkProgram {
     ///
     /// @param arguments its class, and the file that has it
     static void main(String[] arguments) {
-        // The mock API server tells of each request.
+        // The mock API server logs each request.
         LogManager.getLogManager().reset();
         try {
             Class<? extends NetworkProgram> type = Class.forName(arguments[0]).asSubclass(NetworkProgram.class);

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 /// For what nobody announces.
 final class Waits {
 
-    private static final long LOOK_NANOS = 20_000_000;
+    private static final long POLL_NANOS = 20_000_000;
 
     private Waits() {}
 
@@ -19,7 +19,7 @@ final class Waits {
             if (System.nanoTime() - startNanos > limit.toNanos()) {
                 throw new IllegalStateException("not within " + limit.toSeconds() + " s: " + what + "; " + state.get());
             }
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 }

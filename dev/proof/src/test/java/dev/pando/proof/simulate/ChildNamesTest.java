@@ -142,7 +142,7 @@ class ChildNamesTest {
     private SimulatedNodes<DistributedSupervisor> start(long seed, Kind kind) {
         Simulation simulation = Simulation.of(seed);
         SimulatedStateStore store = SimulatedStateStore.of(simulation);
-        MemoryDisks disks = new MemoryDisks(simulation.chance("disks"));
+        MemoryDisks disks = new MemoryDisks(simulation.random("disks"));
         GlobalConfig config = GlobalConfig.voters("n1", "n2", "n3").disks(disks::open);
         SimulatedNodes<DistributedSupervisor> nodes = SimulatedNodes.start(
                 simulation,

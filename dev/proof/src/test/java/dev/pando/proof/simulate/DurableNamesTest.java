@@ -62,7 +62,7 @@ final class DurableNamesTest {
     @Test
     void theSideWithAMajorityGoesOnWithTheStateAndTheOtherOneCannotChangeIt() {
         Simulation simulation = Simulation.of(7);
-        MemoryDisks disks = new MemoryDisks(simulation.chance("disks"));
+        MemoryDisks disks = new MemoryDisks(simulation.random("disks"));
         GlobalConfig config = GlobalConfig.voters(NodeName.of("n1"), NodeName.of("n2"), NodeName.of("n3"))
                 .disks(disks::open);
         SimulatedStateStore states = SimulatedStateStore.of(simulation);

@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 /// Names through partitions of given shapes, each in many orders of what happens.
 class PartitionedNamesTest implements Setup<PartitionedNamesTest.Desk> {
 
-    private static final Duration NOTICED = Duration.ofSeconds(10);
-    private static final Duration HEALED = Duration.ofSeconds(10);
+    private static final Duration DETECTION_TIME = Duration.ofSeconds(10);
+    private static final Duration HEAL_TIMEOUT = Duration.ofSeconds(10);
     private static final List<String> KEYS = List.of("a", "b", "c", "d", "e", "f", "g", "h");
 
     /// A node's registry, and the processes of the node that were granted a key.
@@ -97,14 +97,15 @@ class PartitionedNamesTest implements Setup<PartitionedNamesTest.Desk> {
         assertThat(nodes.until(
                         () -> nodes.alive().stream()
                                 .allMatch(member -> member.cluster().nodes().size() < largest),
-                        NOTICED))
+                        DETECTION_TIME))
                 .isTrue();
     }
 
     /// Heals, and wants one living holder of each key, found by all; and none told twice.
     private static void healAndLook(SimulatedNodes<Desk> nodes) {
         nodes.heal();
-        assertThat(nodes.until(() -> nodes.isWhole() && KEYS.stream().allMatch(key -> isSettled(nodes, key)), HEALED))
+        assertThat(nodes.until(
+                        () -> nodes.isWhole() && KEYS.stream().allMatch(key -> isSettled(nodes, key)), HEAL_TIMEOUT))
                 .as(() -> "seed " + nodes.seed() + ": " + holders(nodes))
                 .isTrue();
         for (Member<Desk> member : nodes.alive()) {
@@ -168,15 +169,15 @@ class PartitionedNamesTest implements Setup<PartitionedNamesTest.Desk> {
     }
 
     @SimulatedCluster(nodes = 4, seeds = 10)
-    void twoCutsOfOtherShapesInARow(SimulatedNodes<Desk> nodes) {
+    void twoDifferentPartitionsInARowConverge(SimulatedNodes<Desk> nodes) {
         nodes.partition(List.of("n1", "n3"));
         awaitParted(nodes, 2);
         claimAll(nodes);
         nodes.heal();
-        nodes.runFor(Duration.ofMillis(500L + nodes.chance("when").nextInt(4_000)));
+        nodes.runFor(Duration.ofMillis(500L + nodes.random("when").nextInt(4_000)));
         nodes.partition(List.of("n1", "n2"));
         claimAll(nodes);
-        nodes.runFor(NOTICED);
+        nodes.runFor(DETECTION_TIME);
         claimAll(nodes);
         nodes.runFor(Duration.ofSeconds(1));
 
@@ -199,7 +200,7 @@ class PartitionedNamesTest implements Setup<PartitionedNamesTest.Desk> {
         List<Pid> before =
                 nodes.alive().stream().flatMap(member -> member.app().holders()).toList();
         for (int flap = 0; flap < 10; flap++) {
-            nodes.partition(List.of("n" + (1 + nodes.chance("who").nextInt(4))));
+            nodes.partition(List.of("n" + (1 + nodes.random("who").nextInt(4))));
             nodes.runFor(Duration.ofSeconds(1));
             nodes.heal();
             nodes.runFor(Duration.ofSeconds(1));

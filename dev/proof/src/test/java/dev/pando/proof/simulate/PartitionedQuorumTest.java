@@ -20,9 +20,9 @@ class PartitionedQuorumTest {
     private static final List<String> IDS =
             IntStream.range(0, 12).mapToObj(i -> "child-" + i).toList();
     /// By then a node that is cut off has stopped its children; others have not taken them over yet.
-    private static final Duration NOTICED = Duration.ofSeconds(10);
+    private static final Duration DETECTION_TIME = Duration.ofSeconds(10);
     /// By then they have.
-    private static final Duration TAKEN = Duration.ofSeconds(12);
+    private static final Duration FAILOVER_TIME = Duration.ofSeconds(12);
     private static final Duration LONG = Duration.ofSeconds(60);
 
     private static void each(int nodes, int voters, Consumer<SimulatedQuorum.Stage> test) {
@@ -47,16 +47,16 @@ class PartitionedQuorumTest {
 
     private static void healAndLook(SimulatedQuorum.Stage stage) {
         stage.heal();
-        stage.watch(NOTICED);
+        stage.watch(DETECTION_TIME);
         stage.converge();
     }
 
     private static void smallerSideStops(int nodes, List<String> smaller, List<String> larger) {
         each(nodes, 3, stage -> {
             stage.cut(smaller);
-            stage.watch(NOTICED);
+            stage.watch(DETECTION_TIME);
             assertThat(stage.runningOn(smaller)).isZero();
-            stage.watch(TAKEN);
+            stage.watch(FAILOVER_TIME);
             assertThat(stage.runningOn(larger)).isEqualTo(IDS.size());
             stage.watch(LONG);
             assertThat(stage.runningOn(smaller)).isZero();
@@ -76,12 +76,12 @@ class PartitionedQuorumTest {
     }
 
     @Test
-    void whoIsNoVoterStopsToo() {
+    void nonVotersOnTheMinoritySideStopToo() {
         smallerSideStops(5, List.of("n1", "n4", "n5"), List.of("n2", "n3"));
     }
 
     @Test
-    void whoIsBackInTimeKeepsItsChildren() {
+    void aShortPartitionCausesNoFailover() {
         each(3, 3, stage -> {
             Map<String, String> before = owners(stage);
             stage.cut(List.of("n3"));
@@ -102,7 +102,7 @@ class PartitionedQuorumTest {
             Map<String, String> before = owners(stage);
             stage.cut(List.of("n1"));
             stage.cut(List.of("n2"));
-            stage.watch(NOTICED);
+            stage.watch(DETECTION_TIME);
             assertThat(stage.runningOn(stage.nodes.names())).isZero();
             stage.watch(LONG);
             assertThat(stage.runningOn(stage.nodes.names())).isZero();
@@ -117,7 +117,7 @@ class PartitionedQuorumTest {
     void ofFourVotersTwoAreNotEnough() {
         each(4, 4, stage -> {
             stage.cut(List.of("n1", "n2"));
-            stage.watch(NOTICED);
+            stage.watch(DETECTION_TIME);
             assertThat(stage.runningOn(stage.nodes.names())).isZero();
 
             healAndLook(stage);
@@ -128,25 +128,25 @@ class PartitionedQuorumTest {
     void nodesThatFlapRunNothingTwice() {
         each(4, 3, stage -> {
             for (int flap = 0; flap < 10; flap++) {
-                stage.cut(List.of("n" + (1 + stage.nodes.chance("who").nextInt(4))));
-                stage.watch(Duration.ofMillis(stage.nodes.chance("cut").nextInt(15_000)));
+                stage.cut(List.of("n" + (1 + stage.nodes.random("who").nextInt(4))));
+                stage.watch(Duration.ofMillis(stage.nodes.random("cut").nextInt(15_000)));
                 stage.heal();
-                stage.watch(Duration.ofMillis(stage.nodes.chance("heal").nextInt(5_000)));
+                stage.watch(Duration.ofMillis(stage.nodes.random("heal").nextInt(5_000)));
             }
 
             healAndLook(stage);
         });
     }
 
-    /// It was about to take children over when the cut ended, and does not notice the next one for seconds. The owners
-    /// go on with them meanwhile.
+    /// It was about to take children over when the partition healed, and does not notice the next one for seconds.
+    /// The owners go on with them meanwhile.
     @Test
-    void whoIsCutOffAgainTakesNothingOver() {
+    void aNodeThatIsPartitionedAgainStartsNoFailover() {
         each(5, 1, stage -> {
             stage.cut(List.of("n1", "n5"));
-            stage.watch(Duration.ofMillis(14_500L + stage.nodes.chance("cut").nextInt(2_500)));
+            stage.watch(Duration.ofMillis(14_500L + stage.nodes.random("cut").nextInt(2_500)));
             stage.heal();
-            stage.watch(Duration.ofMillis(stage.nodes.chance("heal").nextInt(3_000)));
+            stage.watch(Duration.ofMillis(stage.nodes.random("heal").nextInt(3_000)));
             stage.cut(List.of("n5"));
             stage.watch(Duration.ofSeconds(15));
 
@@ -155,12 +155,12 @@ class PartitionedQuorumTest {
     }
 
     @Test
-    void whoSleepsForLongDoesNotGoOnWhenItWakes() {
+    void aLongPausedNodeStopsItsChildrenWhenItResumes() {
         each(3, 3, stage -> {
             Duration sleep =
-                    Duration.ofMillis(3_000L + stage.nodes.chance("sleep").nextInt(40_000));
+                    Duration.ofMillis(3_000L + stage.nodes.random("sleep").nextInt(40_000));
             stage.pause("n2", sleep);
-            stage.watch(sleep.plus(NOTICED));
+            stage.watch(sleep.plus(DETECTION_TIME));
 
             stage.converge();
         });
@@ -171,7 +171,7 @@ class PartitionedQuorumTest {
         each(3, 3, stage -> {
             Map<String, String> before = owners(stage);
             stage.nodes.names().forEach(name -> stage.pause(name, LONG));
-            stage.watch(LONG.plus(NOTICED));
+            stage.watch(LONG.plus(DETECTION_TIME));
 
             stage.converge();
 
@@ -199,7 +199,7 @@ class PartitionedQuorumTest {
         each(3, 3, stage -> {
             long own = stage.runningOn(List.of("n3"));
             stage.crash("n3");
-            stage.watch(NOTICED);
+            stage.watch(DETECTION_TIME);
             assertThat(stage.runningOn(stage.nodes.names())).isEqualTo(IDS.size() - own);
             stage.watch(Duration.ofSeconds(4));
             assertThat(stage.runningOn(stage.nodes.names())).isEqualTo(IDS.size());
@@ -210,12 +210,12 @@ class PartitionedQuorumTest {
 
     /// It gets children back, and nobody hears of that.
     @Test
-    void whoIsStartedAnewAndCutOffAtOnceRunsNothingTwice() {
+    void aPartitionRightAfterARestartRunsNothingTwice() {
         each(4, 3, stage -> {
             stage.crash("n4");
             stage.watch(Duration.ofSeconds(4));
             stage.heal();
-            stage.watch(Duration.ofMillis(1_500L + stage.nodes.chance("cut").nextInt(1_500)));
+            stage.watch(Duration.ofMillis(1_500L + stage.nodes.random("cut").nextInt(1_500)));
             stage.cut(List.of("n4"));
             stage.watch(LONG);
 

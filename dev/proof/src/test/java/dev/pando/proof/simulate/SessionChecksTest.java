@@ -69,9 +69,9 @@ final class SessionChecksTest {
                 .containsExactly(ANN + " hears nothing of " + BOB + " any more");
     }
 
-    /// The news of a new session may lie in the mailbox of who sends in it.
+    /// The event of a new session may still be in the sender's mailbox.
     @Test
-    void whatIsSentBeforeTheNewsOfASessionAreReadMayBeOfEither() {
+    void aMessageSentBeforeTheNodeEventIsReadMayBelongToEitherSession() {
         bob.hears(ANN, sayForSure());
         int word = say();
         bothBeginAnew();
@@ -171,7 +171,7 @@ final class SessionChecksTest {
     }
 
     @Test
-    void aMonitorThatTellsOfTheEndOfItsSessionOnceIsSound() {
+    void aMonitorThatFiresOnceWithItsSessionIsSound() {
         ann.binds(BOB.node(), "ref", "a monitor");
         ann.settle();
         ann.fires(BOB.node(), "ref");
@@ -190,13 +190,13 @@ final class SessionChecksTest {
         assertThat(never())
                 .containsExactly(
                         ANN + " is told 2 times of the end of a link to b@localhost",
-                        ANN + " is told of the end of a link to b@localhost, whose session lives");
+                        ANN + " sees the end of a link to b@localhost, whose session lives");
 
         down(ann, BOB);
         ann.fires(BOB.node(), "late");
         assertThat(never())
                 .containsExactly(
-                        ANN + " is not told of the end of a monitor to b@localhost with its session",
+                        ANN + " misses the end of a monitor to b@localhost with its session",
                         ANN + " is told 2 times of the end of a link to b@localhost");
     }
 
@@ -210,6 +210,6 @@ final class SessionChecksTest {
         ann.fires(BOB.node(), BOB);
         bothBeginAnew();
 
-        assertThat(never()).containsExactly(ANN + " is not told of the end of a link to b@localhost with its session");
+        assertThat(never()).containsExactly(ANN + " misses the end of a link to b@localhost with its session");
     }
 }

@@ -73,11 +73,12 @@ final class SimulateCommandTest {
         "NAMES, 20005292",
         "NAMES, 20005754",
         "NAMES, 20006382",
-        // A child was started on both sides of a cut that neither had noticed when it ended, and took long to stop.
+        // A child was started on both sides of a partition that neither had noticed when it ended, and took long to
+        // stop.
         "QUORUM, 888379015",
         // A node was given up, did not notice it since the link was whole again, and was cut off once more.
         "QUORUM, 167511766",
-        // The store was still away when its states were read at the end.
+        // The store was still unavailable when its states were read at the end.
         "DURABLE, 2846",
         // A third node relayed the record of a child that was passivated meanwhile, and its key stayed dead.
         "CROSSING, 102560"
@@ -239,7 +240,7 @@ final class SimulateCommandTest {
                 "--seed 9223372036854775807",
                 "--seeds 9223372036854775807"
             })
-    void whatCannotBeUsedIsNamed(String arguments) {
+    void anInvalidOptionIsNamed(String arguments) {
         Run run = simulate(arguments.split(" ", -1));
 
         assertThat(run.exit()).isEqualTo(2);

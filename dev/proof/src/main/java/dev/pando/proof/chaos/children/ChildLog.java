@@ -19,18 +19,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// The starts and ends of all children on a node in a namespace, as their processes report them.
 public final class ChildLog {
 
-    /// How long a process that was told of a conflict lives, to hear whether it is told again.
-    private static final Duration HEARS_AGAIN = Duration.ofSeconds(1);
-    private static final int PLANT_EVERY = 10;
+    /// How long a conflict's loser stays alive, to detect a second exit signal.
+    private static final Duration DUPLICATE_EXIT_WINDOW = Duration.ofSeconds(1);
+    private static final int BUG_EVERY = 10;
 
-    private final InjectedBug plant;
+    private final InjectedBug bug;
     private final Map<Pid, ChildProcess> lives = new ConcurrentHashMap<>();
     private final List<String> faults = new ArrayList<>();
-    private final AtomicInteger planted = new AtomicInteger();
+    private final AtomicInteger opportunities = new AtomicInteger();
     private final AtomicInteger turn = new AtomicInteger();
 
-    public ChildLog(InjectedBug plant) {
-        this.plant = plant;
+    public ChildLog(InjectedBug bug) {
+        this.bug = bug;
     }
 
     private synchronized void fault(String what) {
@@ -45,7 +45,7 @@ public final class ChildLog {
         return lives.values();
     }
 
-    /// Forgets some processes, and all that they should not have been told.
+    /// Forgets some processes, and all recorded violations.
     synchronized void forget(Collection<Pid> some) {
         lives.keySet().removeAll(some);
         faults.clear();
@@ -57,19 +57,19 @@ public final class ChildLog {
         return life;
     }
 
-    /// Changes when children are to begin anew, which they never are but for a planted fault.
+    /// Changes when children have to reset their state, which only an injected bug causes.
     int turn() {
         return turn.get();
     }
 
-    /// Whether children take in the states of copies, which they always do but for a planted fault.
+    /// Whether children merge the states of copies. Only an injected bug prevents it.
     boolean merges() {
-        return plant != InjectedBug.FORGET_COPIES;
+        return bug != InjectedBug.FORGET_COPIES;
     }
 
     /// A node has come back.
     void nodeUp() {
-        if (plant == InjectedBug.RESET_STATE) {
+        if (bug == InjectedBug.RESET_STATE) {
             turn.incrementAndGet();
         }
     }
@@ -78,13 +78,13 @@ public final class ChildLog {
     void ended(ChildProcess life, ExitReason reason) {
         told(life, reason);
         if (reason instanceof ExitReason.NameConflict) {
-            if (plant == InjectedBug.TELL_TWICE) {
+            if (bug == InjectedBug.TELL_TWICE) {
                 Self.exit(life.pid, reason);
             }
-            Optional<Exit> again = Self.receive(Exit.class, HEARS_AGAIN);
+            Optional<Exit> again = Self.receive(Exit.class, DUPLICATE_EXIT_WINDOW);
             while (again.isPresent()) {
                 told(life, again.get().reason());
-                again = Self.receive(Exit.class, HEARS_AGAIN);
+                again = Self.receive(Exit.class, DUPLICATE_EXIT_WINDOW);
             }
         }
         life.over();
@@ -108,9 +108,9 @@ public final class ChildLog {
         }
     }
 
-    /// The planted fault: another process goes on in its place, which no supervisor knows.
+    /// The injected bug: another process, unknown to any supervisor, takes the child's place.
     private void goOn(InjectedBug what, ChildProcess life) {
-        if (plant == what && planted.getAndIncrement() % PLANT_EVERY == 0) {
+        if (bug == what && opportunities.getAndIncrement() % BUG_EVERY == 0) {
             Self.spawn(() -> {
                 born(life.id, Self.pid(), life.token());
                 Self.receive(Exit.class);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// One process of a child, as its node knows it. The process itself writes down what it is told.
+/// One process of a child, as its node knows it. The process itself records the exit signals that it gets.
 final class ChildProcess {
 
     final String id;
@@ -45,15 +45,15 @@ final class ChildProcess {
         return over;
     }
 
-    /// Whether nobody has told it to end.
+    /// Whether it has received no exit signal.
     boolean lasts() {
         return winners.isEmpty() && !stopped;
     }
 
-    /// What has become of it.
+    /// Its snapshot.
     ///
-    /// @param alive whether the process lived before this was asked for
-    /// @param counts its state, when it told it
+    /// @param alive whether the process was alive before this call
+    /// @param counts its state, if it replied
     Life told(boolean alive, Optional<Worker.Counts> counts) {
         Optional<List<Count>> told = counts.map(all -> all.byProcess().entrySet().stream()
                 .map(entry -> new Count(entry.getKey(), entry.getValue()))

@@ -25,15 +25,15 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What is started and ended beside one fault. Each id is drawn once, so that it is certain what
-/// is to become of it; only some are started on every side of a cut.
+/// Starts and terminates children during one fault. Each id is drawn once, so that its expected fate is certain.
+/// Only the contested ids are started on every side of a partition.
 ///
-/// Children are started as the fault begins, and started and terminated as it ends. Where it parts
-/// nodes cleanly, that is once each side has all children again: nobody claims one any more then.
+/// Starts happen as the fault begins and ends, terminations as it ends. After a clean partition they wait until
+/// each side runs all children, so that no failover races with them.
 final class ChildRequests implements Testbed.Attendant {
 
-    private static final long NOTICE = Testbed.seconds(15);
-    private static final long TAKE_OVER = Testbed.seconds(20);
+    private static final long DETECTION_TIMEOUT = Testbed.seconds(15);
+    private static final long FAILOVER_TIMEOUT = Testbed.seconds(20);
 
     private final Testbed testbed;
     private final History history;
@@ -67,7 +67,7 @@ final class ChildRequests implements Testbed.Attendant {
         this.from = history.size();
     }
 
-    /// The ids that nobody has, in an order that is drawn.
+    /// The unused ids, in random order.
     static List<String> free(Map<String, Life> living, int children, Random random) {
         List<String> free = new ArrayList<>();
         for (int i = 0; i < ChildrenWorkload.ids(children); i++) {
@@ -98,7 +98,7 @@ final class ChildRequests implements Testbed.Attendant {
             awaitSides(cycle);
         }
         start();
-        if (cycle.fault().isCut()) {
+        if (cycle.fault().isPartition()) {
             contest(cycle);
         }
         active.forEach(member -> member.send(Request.of(What.TERMINATE, draw(alive, 2 * share, ended))));
@@ -107,14 +107,14 @@ final class ChildRequests implements Testbed.Attendant {
         }
     }
 
-    /// Waits until all is carried out, and has nobody called any more.
+    /// Waits for all starts and terminations, and pauses the calls.
     void rest() {
         active.forEach(member -> member.run(Request.of(What.WAIT)));
         testbed.sendAll(Request.of(What.REST));
     }
 
     private static boolean isClean(PlannedFault cycle) {
-        return cycle.fault().isCut() || cycle.fault() == Fault.KILL || cycle.fault() == Fault.LEAVE;
+        return cycle.fault().isPartition() || cycle.fault() == Fault.KILL || cycle.fault() == Fault.LEAVE;
     }
 
     private void start() {
@@ -139,25 +139,25 @@ final class ChildRequests implements Testbed.Attendant {
 
     /// Waits until each side has all children.
     private void awaitSides(PlannedFault cycle) throws InterruptedException {
-        if (!cycle.fault().isCut()) {
+        if (!cycle.fault().isPartition()) {
             awaitSide(active.stream().map(Member::name).collect(Collectors.toSet()));
             return;
         }
         history.await(
                 () -> cycle.across().stream()
                         .noneMatch(way -> history.sees(testbed.name(way.from()), testbed.name(way.to()))),
-                System.nanoTime() + NOTICE);
+                System.nanoTime() + DETECTION_TIMEOUT);
         for (List<Integer> part : cycle.parts()) {
             awaitSide(part.stream().map(testbed::name).collect(Collectors.toSet()));
         }
     }
 
     private void awaitSide(Set<String> side) throws InterruptedException {
-        history.await(() -> hasAll(side).isPresent(), System.nanoTime() + TAKE_OVER);
+        history.await(() -> hasAll(side).isPresent(), System.nanoTime() + FAILOVER_TIMEOUT);
         Optional<Agreement> all = hasAll(side);
         if (all.isEmpty()) {
             faults.add(String.join(", ", side.stream().sorted().toList()) + " do not run all " + before.size()
-                    + " children within " + TAKE_OVER / Testbed.seconds(1) + " s");
+                    + " children within " + FAILOVER_TIMEOUT / Testbed.seconds(1) + " s");
         }
         all.ifPresent(since -> {
             long noticed = history.since(from).stream()
@@ -193,7 +193,7 @@ final class ChildRequests implements Testbed.Attendant {
         return Set.copyOf(ended);
     }
 
-    /// What was carried out of one kind, by ids.
+    /// The successful orders of one kind, by id.
     Map<String, Order> carriedOut(Map<String, ChildrenSnapshot> nodes, What what) {
         Map<String, Order> done = new HashMap<>();
         nodes.values().stream()
@@ -203,7 +203,7 @@ final class ChildRequests implements Testbed.Attendant {
         return done;
     }
 
-    /// Of what nobody knows whether it was carried out.
+    /// The ids whose start or termination has an unknown outcome.
     Set<String> unsure(Map<String, ChildrenSnapshot> nodes) {
         Set<String> unsure = new HashSet<>(started);
         unsure.addAll(ended);
@@ -212,7 +212,7 @@ final class ChildRequests implements Testbed.Attendant {
         return unsure;
     }
 
-    /// What has to be now. A process goes on unless it was ended, or its node killed.
+    /// The expected state. A process must survive unless it was terminated or its node was killed.
     ///
     /// @param unsure see [Expectation]
     Expectation owed(PlannedFault cycle, Map<String, ChildrenSnapshot> nodes, Set<String> unsure) {

@@ -20,11 +20,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What has to hold of the children when all nodes have sessions with all others, and nobody
-/// starts or ends any. Each check says what does not, in words for people.
+/// The invariants of the children in a merged cluster at rest. Each check returns its violations.
 final class ChildrenChecks {
 
-    /// What is not as it should be at the moment.
+    /// Checks the current state.
     static List<String> now(Map<String, ChildrenSnapshot> nodes, Expectation owed) {
         Map<String, List<Life>> living = living(nodes);
         List<String> faults = new ArrayList<>(places(nodes, owed, living));
@@ -79,7 +78,7 @@ final class ChildrenChecks {
         return SingleOwner.check(new TreeSet<>(owed.living()), pids, known).violations();
     }
 
-    /// What the nodes list as theirs, and only that, has to live there.
+    /// Exactly the children that a node lists as its own must run there.
     private static List<String> listed(String node, List<Child> listed, Map<String, List<Life>> living) {
         List<String> faults = new ArrayList<>();
         Map<String, Child> once = new HashMap<>();
@@ -92,7 +91,7 @@ final class ChildrenChecks {
                 .forEach(id -> only(living, id).ifPresent(life -> {
                     Optional<Child> child = Optional.ofNullable(once.get(id));
                     if (child.filter(one -> isOf(one, life)).isEmpty()) {
-                        faults.add(node + " was told of "
+                        faults.add(node + " was sent "
                                 + child.map(Object::toString).orElse("no owner") + " for " + id + "; it lives as "
                                 + life.pid());
                     }
@@ -100,7 +99,7 @@ final class ChildrenChecks {
         once.values().stream()
                 .filter(child -> !living.containsKey(child.id()))
                 .sorted(Comparator.comparing(Child::id))
-                .forEach(child -> faults.add(node + " was told of " + child + "; it does not live"));
+                .forEach(child -> faults.add(node + " was sent " + child + "; it does not live"));
         return faults;
     }
 
@@ -171,7 +170,7 @@ final class ChildrenChecks {
         return life.counts().orElse(List.of()).stream().collect(Collectors.toMap(Count::pid, Count::calls));
     }
 
-    /// What the nodes have written down that should not have been.
+    /// Checks what the nodes have recorded.
     ///
     /// @param ended ids that were to be terminated, whether they were or not
     static List<String> logged(Map<String, ChildrenSnapshot> nodes, Set<String> ended) {

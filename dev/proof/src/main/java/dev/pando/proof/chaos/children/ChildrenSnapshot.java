@@ -8,15 +8,14 @@ import dev.pando.proof.chaos.testbed.Request;
 import java.util.List;
 import java.util.Optional;
 
-/// What a node in a namespace knows of the children, and has seen of them since it was last told
-/// to forget that.
+/// A node's view of the children, and its observations in the current cycle.
 ///
 /// @param lives processes that were born here: those that live, and those that have ended
 /// @param found where each child is found here
 /// @param listed what all nodes listed as theirs when this one asked them
-/// @param status how the node's supervisor stands, when it answers
+/// @param status of the node's supervisor, if it replied
 /// @param answered how many calls of this node each process has answered
-/// @param orders what the node was told to do
+/// @param orders the starts and terminations that the node was asked for
 /// @param done how many calls were answered, starts and ends included
 /// @param failed how many were not
 public record ChildrenSnapshot(
@@ -34,10 +33,10 @@ public record ChildrenSnapshot(
     /// A process of a child.
     ///
     /// @param token of the claim that it was started under
-    /// @param over it has heard all that it will
-    /// @param counts its state, when it tells it: how many calls each process of the child has counted
-    /// @param winners to whom it was told to have lost its id, each time that it was
-    /// @param stopped it was told to end for good
+    /// @param over it has handled its last signal
+    /// @param counts its state, if it replied: the calls that each process of the child has counted
+    /// @param winners the winner in each `NameConflict` that it received
+    /// @param stopped it was terminated
     public record Life(
             String id,
             Pid pid,
@@ -48,7 +47,7 @@ public record ChildrenSnapshot(
             List<Pid> winners,
             boolean stopped) {
 
-        /// Whether it runs, and nobody has told it to end.
+        /// Whether it runs and has received no exit signal.
         public boolean isLiving() {
             return alive && winners.isEmpty() && !stopped;
         }

@@ -49,26 +49,26 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/// Runs its share of the children of a [DistributedSupervisor], calls any of them, and starts and
-/// terminates those that it is told to; and writes down what came of that.
+/// Runs a share of the children of a [DistributedSupervisor], calls random ones, starts and terminates children on
+/// request, and records the results.
 ///
-/// Ids are of a range that is a quarter larger than the number of children there are to be.
+/// There are a quarter more ids than children.
 public final class ChildrenWorkload implements Workload {
 
     private static final int CALLERS = 4;
     private static final int PAUSE_MILLIS = 20;
     private static final int PAUSE_MILLIS_SPREAD = 40;
-    private static final Duration CALL = Duration.ofSeconds(2);
-    private static final Duration ORDER = Node.CALL;
-    private static final Duration ORDERS = Duration.ofSeconds(30);
-    private static final Duration LOOK = Duration.ofSeconds(5);
-    private static final int PLANT_EVERY = 10;
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration ORDER_TIMEOUT = Node.CALL;
+    private static final Duration ALL_ORDERS_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(5);
+    private static final int BUG_EVERY = 10;
 
     private final Node node;
     private final Cluster cluster;
     private final DistributedSupervisor supervisor;
     private final ChildLog childLog;
-    private final InjectedBug plant;
+    private final InjectedBug bug;
     private final int ids;
     private final Sampler sampler;
     private final CallLog calls = new CallLog();
@@ -83,7 +83,7 @@ public final class ChildrenWorkload implements Workload {
     public ChildrenWorkload(Node node, Cluster cluster, NodeSettings settings, Consumer<NodeLine> say) {
         this.node = node;
         this.cluster = cluster;
-        this.plant = settings.plant();
+        this.bug = settings.bug();
         this.childLog = node.resources().get(ChildLog.class);
         this.ids = ids(settings.names());
         this.sampler = new Sampler(before -> Optional.of(sample(before)), say);
@@ -91,11 +91,10 @@ public final class ChildrenWorkload implements Workload {
                 cluster,
                 "chaos",
                 SupervisorOptions.of(Placement.consistentHash())
-                        .takeOvers((_, _, _) -> plant != InjectedBug.FORGET_ORPHANS));
-        node.speak(Protocols.of(Worker.class));
+                        .takeOvers((_, _, _) -> bug != InjectedBug.FORGET_ORPHANS));
+        node.addProtocols(Protocols.of(Worker.class));
     }
 
-    /// How many ids there are for so many children.
     static int ids(int children) {
         return children * 5 / 4;
     }
@@ -122,18 +121,18 @@ public final class ChildrenWorkload implements Workload {
     // ---- what is done
 
     private void callOften() {
-        RandomGenerator chance = RandomGenerator.getDefault();
+        RandomGenerator random = RandomGenerator.getDefault();
         while (true) {
             if (calling) {
-                String id = Worker.id(chance.nextInt(ids));
+                String id = Worker.id(random.nextInt(ids));
                 call(id, supervisor.via(id));
             }
-            Self.sleep(Duration.ofMillis(PAUSE_MILLIS + chance.nextInt(PAUSE_MILLIS_SPREAD)));
+            Self.sleep(Duration.ofMillis(PAUSE_MILLIS + random.nextInt(PAUSE_MILLIS_SPREAD)));
         }
     }
 
     private void call(String id, Dest child) {
-        calls.make("a call to " + id, CALL, () -> Self.call(child, new Worker.Add(), CALL), added -> {
+        calls.make("a call to " + id, CALL_TIMEOUT, () -> Self.call(child, new Worker.Add(), CALL_TIMEOUT), added -> {
             if (!added.id().equals(id)) {
                 calls.fault("a call to " + id + " was answered by " + added);
             }
@@ -166,13 +165,13 @@ public final class ChildrenWorkload implements Workload {
     private Optional<String> start(String id) {
         return calls.make(
                 "the start of " + id,
-                ORDER,
-                () -> supervisor.startOrGet(Worker.spec(id), ORDER).pid(),
+                ORDER_TIMEOUT,
+                () -> supervisor.startOrGet(Worker.spec(id), ORDER_TIMEOUT).pid(),
                 pid -> call(id, pid));
     }
 
     private Optional<String> end(String id) {
-        return calls.make("the end of " + id, ORDER, () -> supervisor.terminate(id, ORDER), found -> {
+        return calls.make("the end of " + id, ORDER_TIMEOUT, () -> supervisor.terminate(id, ORDER_TIMEOUT), found -> {
             if (!found) {
                 calls.fault(id + " was to be terminated, and was not found");
             }
@@ -182,7 +181,7 @@ public final class ChildrenWorkload implements Workload {
     private void awaitOrders() {
         try {
             CompletableFuture.allOf(pending.values().toArray(CompletableFuture[]::new))
-                    .get(ORDERS.toNanos(), TimeUnit.NANOSECONDS);
+                    .get(ALL_ORDERS_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException | ExecutionException e) {
             calls.fault(pending.size() + " starts and ends do not come to an end");
         } catch (InterruptedException e) {
@@ -216,7 +215,7 @@ public final class ChildrenWorkload implements Workload {
     private Sum listedHere() {
         Sum listed = Sum.NONE;
         try {
-            for (Child child : supervisor.childrenOn(node.name(), LOOK)) {
+            for (Child child : supervisor.childrenOn(node.name(), SNAPSHOT_TIMEOUT)) {
                 listed = plus(listed, child);
             }
         } catch (ExitException e) {
@@ -235,7 +234,7 @@ public final class ChildrenWorkload implements Workload {
         for (int i = 0; i < ids; i++) {
             String id = Worker.id(i);
             Optional<Pid> pid = supervisor.lookup(id);
-            if (plant == InjectedBug.LIE && i % PLANT_EVERY == 0) {
+            if (bug == InjectedBug.LIE && i % BUG_EVERY == 0) {
                 pid = pid.map(one -> new Pid(one.node(), one.incarnation(), one.serial() + 1));
             }
             pid.ifPresent(one -> found.add(new Found(id, one)));
@@ -255,7 +254,7 @@ public final class ChildrenWorkload implements Workload {
             case START, TERMINATE -> order(request);
             case WAIT -> awaitOrders();
             case COMPUTE -> compute(Duration.ofMillis(request.count()));
-            case LOOK -> {
+            case SNAPSHOT -> {
                 return look();
             }
             default -> throw request.unsupported();
@@ -320,7 +319,7 @@ public final class ChildrenWorkload implements Workload {
         List<Pid> lasting =
                 all.stream().filter(ChildProcess::lasts).map(life -> life.pid).toList();
         Map<Dest, Worker.Counts> counts =
-                node.multiCall(lasting, new Worker.Read(), CALL).replies();
+                node.multiCall(lasting, new Worker.Read(), CALL_TIMEOUT).replies();
         return all.stream()
                 .map(life -> life.told(alive.contains(life.pid), Optional.ofNullable(counts.get(life.pid))))
                 .toList();
@@ -332,7 +331,7 @@ public final class ChildrenWorkload implements Workload {
         List<Child> listed = new ArrayList<>();
         for (NodeName owner : nodes) {
             try {
-                listed.addAll(supervisor.childrenOn(owner, LOOK));
+                listed.addAll(supervisor.childrenOn(owner, SNAPSHOT_TIMEOUT));
             } catch (ExitException e) {
                 faults.add(owner + " does not list its children: " + e.reason());
             }
@@ -342,7 +341,7 @@ public final class ChildrenWorkload implements Workload {
 
     private Optional<SupervisorStatus> status(List<String> faults) {
         try {
-            return Optional.of(supervisor.statusOf(node.name(), LOOK));
+            return Optional.of(supervisor.statusOf(node.name(), SNAPSHOT_TIMEOUT));
         } catch (ExitException e) {
             faults.add("the supervisor does not say how it stands: " + e.reason());
             return Optional.empty();

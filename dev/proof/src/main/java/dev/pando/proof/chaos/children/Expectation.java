@@ -9,13 +9,13 @@ import java.util.Set;
 /// The children that have to live after a fault.
 ///
 /// @param kept processes that must go on, with what they had counted
-/// @param moved those of them that go on as another process, since their node has stopped in order
+/// @param moved those of them that go on as another process, since their node has shut down gracefully
 /// @param killed incarnations of nodes that were killed or replaced: what their processes had counted may be lost
-/// @param living ids that must be lived by someone
+/// @param living ids that must have a process
 /// @param contested those of them that were started on several sides: the oldest must stay
 /// @param ended ids that were terminated
 /// @param certain nobody may have claimed these ids since; else only older claims must be gone
-/// @param unsure ids of starts and ends of which nobody knows whether they were carried out
+/// @param unsure ids of starts and ends with an unknown outcome
 record Expectation(
         Map<String, Life> kept,
         Set<Pid> moved,

@@ -48,15 +48,15 @@ import picocli.CommandLine.Option;
         })
 public final class HordeScenario extends PlannedScenario<HordeScenario.Figures> {
 
-    private static final long AGREE = Testbed.seconds(30);
-    /// With a fault that is built in they never do.
-    private static final long AGREE_PLANTED = Testbed.seconds(10);
+    private static final long AGREEMENT_TIMEOUT = Testbed.seconds(30);
+    /// With an injected bug the nodes never agree.
+    private static final long AGREEMENT_TIMEOUT_WITH_BUG = Testbed.seconds(10);
     /// How long the states of copies may take after that.
-    private static final long MERGED = Testbed.seconds(5);
-    /// Until the news of the last start are everywhere.
-    private static final long NEWS = Testbed.seconds(1) / 4;
-    /// Nodes that are too late to be one cluster again have so much longer: the run goes on with them.
-    private static final Duration LATE = Duration.ofSeconds(50);
+    private static final long STATE_MERGE_TIMEOUT = Testbed.seconds(5);
+    /// Until the last start is replicated to all nodes.
+    private static final long REPLICATION_DELAY = Testbed.seconds(1) / 4;
+    /// Extra time for a merge that is already too late, so that the run can go on.
+    private static final Duration MERGE_GRACE = Duration.ofSeconds(50);
     private static final int FILL_TURNS = 10;
 
     @Option(
@@ -80,9 +80,9 @@ public final class HordeScenario extends PlannedScenario<HordeScenario.Figures> 
 
     private final Random random = new Random();
 
-    /// Of these nobody knows whether they were started or ended.
+    /// The ids whose start or termination has an unknown outcome.
     private final Set<String> unsure = new HashSet<>();
-    /// What the last cycle was to end.
+    /// The ids that the last cycle terminated.
     private Set<String> ended = Set.of();
 
     private record Found(Optional<Agreement> agreement, Map<String, ChildrenSnapshot> nodes) {}
@@ -145,7 +145,7 @@ public final class HordeScenario extends PlannedScenario<HordeScenario.Figures> 
     protected void run(Report report) throws IOException, InterruptedException {
         random.setSeed(seed());
         openTestbed(nodeCount, NodeSettings.Work.CHILDREN, children);
-        testbed.mergeTimeout(LATE.plusSeconds(withinSeconds));
+        testbed.mergeTimeout(MERGE_GRACE.plusSeconds(withinSeconds));
         summarize(play(report, Figures.NONE), report.put("children", children));
     }
 
@@ -203,13 +203,13 @@ public final class HordeScenario extends PlannedScenario<HordeScenario.Figures> 
                 requests.takenOver());
     }
 
-    /// What nodes still run though another one has their name.
+    /// Checks that replaced nodes stop their children.
     private List<String> replaced(long healed, NoticeChecks noticeChecks) throws InterruptedException {
         List<String> faults = new ArrayList<>();
         for (Member old : testbed.replaced()) {
             long running = running(old);
             while (running > 0 && !noticeChecks.isLate(System.nanoTime() - healed)) {
-                testbed.pass(NEWS);
+                testbed.pass(REPLICATION_DELAY);
                 running = running(old);
             }
             if (running > 0) {
@@ -224,7 +224,7 @@ public final class HordeScenario extends PlannedScenario<HordeScenario.Figures> 
         if (!member.program().handle().isAlive()) {
             return 0;
         }
-        return member.ask(Request.of(What.LOOK), ChildrenSnapshot.class).lives().stream()
+        return member.ask(Request.of(What.SNAPSHOT), ChildrenSnapshot.class).lives().stream()
                 .filter(Life::isLiving)
                 .count();
     }
@@ -241,7 +241,7 @@ public final class HordeScenario extends PlannedScenario<HordeScenario.Figures> 
         Map<String, ChildrenSnapshot> nodes = ask();
         for (int turn = 0; turn < FILL_TURNS && living(nodes).size() < children; turn++) {
             start(living(nodes));
-            testbed.pass(NEWS);
+            testbed.pass(REPLICATION_DELAY);
             nodes = ask();
         }
         Map<String, Life> living = living(nodes);
@@ -257,7 +257,7 @@ public final class HordeScenario extends PlannedScenario<HordeScenario.Figures> 
         return living;
     }
 
-    /// Has each node start its share of what is missing.
+    /// Divides the missing children among the nodes, and starts them.
     private void start(Map<String, Life> living) {
         List<String> free = ChildRequests.free(living, children, random);
         List<Member> members = List.copyOf(all());
@@ -272,7 +272,7 @@ public final class HordeScenario extends PlannedScenario<HordeScenario.Figures> 
     }
 
     private Map<String, ChildrenSnapshot> ask() {
-        return testbed.askAll(Request.of(What.LOOK), ChildrenSnapshot.class);
+        return testbed.askAll(Request.of(What.SNAPSHOT), ChildrenSnapshot.class);
     }
 
     private static Map<String, Life> living(Map<String, ChildrenSnapshot> nodes) {
@@ -288,14 +288,14 @@ public final class HordeScenario extends PlannedScenario<HordeScenario.Figures> 
     /// Waits until all agree, or a node notices something, and asks each.
     private Found look(ChildRequests requests, PlannedFault cycle) throws InterruptedException {
         int size = history.size();
-        testbed.awaitAgreement(bug() == InjectedBug.NONE ? AGREE : AGREE_PLANTED);
+        testbed.awaitAgreement(bug() == InjectedBug.NONE ? AGREEMENT_TIMEOUT : AGREEMENT_TIMEOUT_WITH_BUG);
         Map<String, ChildrenSnapshot> nodes = ask();
         // The states of copies that have ended may still be on their way.
-        long until = System.nanoTime() + MERGED;
+        long until = System.nanoTime() + STATE_MERGE_TIMEOUT;
         while (!lostCalls(nodes, requests, cycle).isEmpty()
                 && history.size() == size
                 && System.nanoTime() - until < 0) {
-            testbed.pass(NEWS);
+            testbed.pass(REPLICATION_DELAY);
             nodes = ask();
         }
         return new Found(testbed.agreement(), nodes);

@@ -14,7 +14,7 @@ import java.util.function.IntFunction;
 /// Checks that nodes notice in time which nodes they have lost, and that all are back.
 record NoticeChecks(Duration within) {
 
-    /// Who did not notice in time whom it had lost. A fault that ends earlier need not be noticed.
+    /// Reports each node that detected a loss too late. A fault that ends before the deadline need not be detected.
     ///
     /// @param name of a node, by its number
     List<String> unnoticed(PlannedFault cycle, Testbed.Span span, List<Event> events, IntFunction<String> name) {

@@ -27,7 +27,7 @@ record Worker(String id) implements GenServer<Worker.Message, Worker.State>, Han
     /// Tells how many there were.
     record Read() implements Message, Call<Counts> {}
 
-    /// Who has counted.
+    /// The process that counted a call.
     record Added(String id, Pid pid) {}
 
     /// How many calls each process of the child has counted.
@@ -50,7 +50,7 @@ record Worker(String id) implements GenServer<Worker.Message, Worker.State>, Han
         }
     }
 
-    /// What it was called.
+    /// The state of one process.
     ///
     /// @param turn see [ChildLog#turn]
     record State(ChildProcess life, Counts counts, int turn) {

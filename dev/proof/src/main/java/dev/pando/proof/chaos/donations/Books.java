@@ -23,7 +23,7 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// What the clients have sent and were answered, to be compared with what the ledger holds.
+/// The clients' requests and responses, to be compared with the ledger. Thread-safe.
 final class Books {
 
     private static final int CREATED = 201;
@@ -60,7 +60,7 @@ final class Books {
         DOUBLED,
         /// Is in the ledger with another amount than was sent.
         ALTERED,
-        /// Is in the ledger though it was refused, or though nobody has sent it.
+        /// Is in the ledger though it was refused or never sent.
         INTRUDED,
         /// Was answered with 201 more than once.
         CREATED_TWICE,
@@ -104,7 +104,7 @@ final class Books {
     /// Empty books.
     ///
     /// @param count how many donations there are to be
-    /// @param nodes how many nodes are to tell their totals
+    /// @param nodes how many nodes have to report their totals
     Books(int count, int nodes, IntFunction<Gift> gifts) {
         this.count = count;
         this.nodes = nodes;
@@ -195,7 +195,7 @@ final class Books {
                 .toList();
     }
 
-    /// What the ledger has to hold, by currency.
+    /// The expected totals of the ledger, by currency.
     synchronized Map<String, Total> expected() {
         Map<String, Total> expected = new TreeMap<>();
         tries.keySet().stream()
@@ -205,7 +205,7 @@ final class Books {
         return expected;
     }
 
-    /// All that was asked of a donation, for people.
+    /// Describes all requests for one donation.
     synchronized List<String> story(int number, long begun) {
         return tries.getOrDefault(number, List.of()).stream()
                 .map(tried -> "%s on node%d after %.3f s, for %.0f ms: %s"
@@ -228,7 +228,7 @@ final class Books {
 
     // ---- the checks
 
-    /// Compares the books with all rows of the ledger, and with the totals that nodes have told.
+    /// Compares the books with all rows of the ledger, and with the totals that the nodes reported.
     synchronized List<Finding> compare(List<Row> ledger) {
         List<Finding> findings = new ArrayList<>();
         Map<Integer, List<Row>> rows = new TreeMap<>();
@@ -331,7 +331,7 @@ final class Books {
                     findings.add(new Finding(
                             Wrong.MISCOUNTED,
                             0,
-                            "node" + told.node() + " tells of " + total + " " + currency + " instead of " + right));
+                            "node" + told.node() + " reports " + total + " " + currency + " instead of " + right));
                 }
             }
         });

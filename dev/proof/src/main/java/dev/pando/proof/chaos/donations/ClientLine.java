@@ -53,7 +53,7 @@ sealed interface ClientLine {
         }
     }
 
-    /// What a node says that the ledger holds, once all donations were answered.
+    /// The totals that a node reports after the last donation.
     ///
     /// @param totals by currency
     record Totals(int node, Map<String, Total> totals) implements ClientLine {}

@@ -39,7 +39,7 @@ public final class ClientsProgram implements Subcommand, Callable<Integer> {
     /// How many donations are under way at once.
     private static final int CLIENTS = 96;
     /// For how long a client sends a donation again and again.
-    private static final long GIVE_UP = Duration.ofMinutes(2).toNanos();
+    private static final long RETRY_TIMEOUT = Duration.ofMinutes(2).toNanos();
 
     private static final int PAUSE_MILLIS = 50;
     private static final int OK = 200;
@@ -57,7 +57,7 @@ public final class ClientsProgram implements Subcommand, Callable<Integer> {
         BufferedReader parent = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         ClientsSettings settings = mapper.readValue(parent.readLine(), ClientsSettings.class);
         Thread.ofPlatform().daemon().start(() -> endWith(parent));
-        ServiceClient http = new ServiceClient(settings.plant());
+        ServiceClient http = new ServiceClient(settings.bug());
         Pace pace = new Pace(settings.perSecond());
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<?>> all = new ArrayList<>();
@@ -148,7 +148,7 @@ public final class ClientsProgram implements Subcommand, Callable<Integer> {
         /// @return [Answer#NONE] if there was none in time
         private Answer settle(Gift gift, Errand errand, Request request) throws InterruptedException {
             long begun = System.nanoTime();
-            while (System.nanoTime() - begun < GIVE_UP) {
+            while (System.nanoTime() - begun < RETRY_TIMEOUT) {
                 int node = ThreadLocalRandom.current().nextInt(settings.nodes().size());
                 long sent = System.nanoTime();
                 Answer answer = request.to(settings.nodes().get(node));
@@ -182,7 +182,7 @@ public final class ClientsProgram implements Subcommand, Callable<Integer> {
             long begun = System.nanoTime();
             for (int node = 0; node < settings.nodes().size(); node++) {
                 Answer answer = http.get(settings.nodes().get(node), token, "/totals");
-                while (answer.status() != OK && System.nanoTime() - begun < GIVE_UP) {
+                while (answer.status() != OK && System.nanoTime() - begun < RETRY_TIMEOUT) {
                     pause(answer);
                     answer = http.get(settings.nodes().get(node), token, "/totals");
                 }
@@ -192,7 +192,7 @@ public final class ClientsProgram implements Subcommand, Callable<Integer> {
             }
         }
 
-        /// The service tells them by currency, region and source.
+        /// The service reports totals by currency, region and source.
         private static Map<String, Total> totals(JsonNode answer) {
             Map<String, Total> totals = new TreeMap<>();
             for (JsonNode group : answer.get("totals")) {

@@ -2,13 +2,13 @@ package dev.pando.proof.chaos.donations;
 
 import dev.pando.proof.chaos.testbed.Choice;
 
-/// What can happen to a service that takes donations.
+/// The faults of `pando chaos donations`.
 enum DonationsFault implements Choice {
     /// A node is killed, and started again.
     KILL,
-    /// A node stops in order, and is started again.
+    /// A node shuts down gracefully, and restarts.
     STOP,
-    /// All nodes stop in order and are started again, one by one.
+    /// A rolling restart of all nodes.
     ROLL,
     /// A node is cut off from the other nodes; clients and database reach it.
     CUT,
@@ -18,6 +18,6 @@ enum DonationsFault implements Choice {
     CUT_CLIENTS,
     /// The database is killed, and started again.
     KILL_LEDGER,
-    /// The database stops in order, and is started again.
+    /// The database shuts down gracefully, and restarts.
     STOP_LEDGER
 }

@@ -52,7 +52,8 @@ final class DonationsFaults {
         site.start(number);
         return stopped
                 ? List.of()
-                : List.of((number == site.database() ? "the database" : "node" + number) + " does not stop in order");
+                : List.of((number == site.database() ? "the database" : "node" + number)
+                        + " does not shut down gracefully");
     }
 
     private List<String> roll() throws InterruptedException {

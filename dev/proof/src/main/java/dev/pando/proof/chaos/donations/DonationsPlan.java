@@ -8,8 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 
-/// What happens to the service, drawn from a seed without an end: the same seed and kinds give the same faults.
-/// Kinds are drawn in turns, each turn with all of them.
+/// An endless sequence of faults, determined by a seed. Each round has every kind once.
 final class DonationsPlan {
 
     private static final int CUT_MILLIS_MIN = 8_000;

@@ -30,12 +30,12 @@ import picocli.CommandLine.Option;
 public final class DonationsScenario extends Scenario {
 
     /// How long all goes well before a fault.
-    private static final Duration CALM = Duration.ofSeconds(1);
+    private static final Duration TIME_BEFORE_FAULT = Duration.ofSeconds(1);
     /// How long the clients may take to finish without a fault; each gives up after two minutes.
-    private static final Duration END = Duration.ofMinutes(5);
-    /// A database that is planted to be lazy writes down what it has committed after so long.
+    private static final Duration FINISH_TIMEOUT = Duration.ofMinutes(5);
+    /// How long the database delays its writes with the injected bug `commit-late`.
     private static final int LAZY_MILLIS = 3_000;
-    /// Of so many wrong donations all requests are told.
+    /// For how many wrong donations all requests are printed.
     private static final int TOLD = 5;
 
     @Option(names = "--count", paramLabel = "N", description = "How many donations. Default: ${DEFAULT-VALUE}.")
@@ -96,8 +96,8 @@ public final class DonationsScenario extends Scenario {
             cycles.getLast().faults().forEach(fault -> progress("  " + fault));
             works = cycles.getLast().figures().again().isPresent();
         }
-        if (works && !site.program(site.clients()).awaitEnd(END)) {
-            report.violations(List.of("the clients do not finish within " + END.toMinutes() + " minutes"));
+        if (works && !site.program(site.clients()).awaitEnd(FINISH_TIMEOUT)) {
+            report.violations(List.of("the clients do not finish within " + FINISH_TIMEOUT.toMinutes() + " minutes"));
         }
         report.put("nodes", nodes).put("donations", count).put("seconds", Times.secondsSince(begun));
         for (int node : site.nodes()) {
@@ -132,7 +132,7 @@ public final class DonationsScenario extends Scenario {
 
     private Outcome<Figures> cycle(DonationsPlan.Cycle cycle, Site site, DonationsFaults injector, Books books)
             throws InterruptedException {
-        Thread.sleep(CALM);
+        Thread.sleep(TIME_BEFORE_FAULT);
         progress("fault %d: %s, after %,d of %,d donations"
                 .formatted(cycle.number(), cycle.what(), books.settled(), count));
         long begun = System.nanoTime();

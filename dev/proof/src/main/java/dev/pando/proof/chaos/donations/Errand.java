@@ -2,7 +2,7 @@ package dev.pando.proof.chaos.donations;
 
 import java.util.Locale;
 
-/// What a client wants with a request.
+/// The purpose of a request.
 enum Errand {
     /// Have the donation recorded.
     GIVE,

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /// A donation that the clients send: the same for the same seed and number, in each process.
 record Gift(int number, Kind kind, String currency, BigDecimal amount) {
 
-    /// What the client does with it, besides sending it until it is answered.
+    /// How the client treats it, besides retrying until it has a response.
     enum Kind {
         PLAIN,
         /// Sends it once more after it was recorded, and reads it.
@@ -56,7 +56,7 @@ record Gift(int number, Kind kind, String currency, BigDecimal amount) {
         return ours.matches() ? OptionalInt.of(Integer.parseInt(ours.group(1))) : OptionalInt.empty();
     }
 
-    /// What the client sends in this errand.
+    /// The amount that the client sends for this purpose.
     BigDecimal sent(Errand errand) {
         if (errand == Errand.REUSE) {
             return amount.add(BigDecimal.ONE);

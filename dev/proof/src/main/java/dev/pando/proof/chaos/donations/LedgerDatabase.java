@@ -16,7 +16,7 @@ import java.util.List;
 record LedgerDatabase(Path folder, String address, String password) {
 
     static final String USER = "PANDO";
-    /// What the server says when it can be reached.
+    /// The server prints this when it accepts connections.
     static final String SIGN = "TCP server running";
 
     private static final int PORT = 9092;
@@ -52,7 +52,7 @@ record LedgerDatabase(Path folder, String address, String password) {
 
     /// Where the nodes find it, with the settings that a ledger on an H2 server needs. Each URL has to have them,
     /// since H2 forgets them when it is started again. Without them it writes a commit to its file up to half a
-    /// second later, and when it is told to stop, it opens the database again for clients that come back.
+    /// second later, and during a shutdown, it opens the database again for clients that come back.
     ///
     /// @param delayMillis how long after a commit it is in the file, at most
     String url(int delayMillis) {
@@ -60,7 +60,7 @@ record LedgerDatabase(Path folder, String address, String password) {
                 + delayMillis;
     }
 
-    /// What the files hold once the server has ended.
+    /// Reads the files after the server has ended.
     List<Books.Row> rows() {
         List<Books.Row> rows = new ArrayList<>();
         try (Connection connection = open();

@@ -2,7 +2,7 @@ package dev.pando.proof.chaos.donations;
 
 import java.time.Duration;
 
-/// Lets so many pass in a second, evenly. What could not pass in time is not made up for.
+/// A rate limiter with even spacing. It does not catch up on missed slots.
 final class Pace {
 
     private final long interval;

@@ -14,26 +14,26 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 
-/// The requests of the clients. Each one ends within [#PATIENCE].
+/// The requests of the clients. Each one ends within [#TIMEOUT].
 final class ServiceClient {
 
     /// Shorter than the service's own limit, so that a client sometimes sends a donation again that is still being
     /// recorded.
-    static final Duration PATIENCE = Duration.ofSeconds(5);
+    static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    private static final Duration CONNECT = Duration.ofSeconds(2);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     private static final int CREATED = 201;
 
     private final ObjectMapper mapper = Json.mapper();
     private final HttpClient client = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(CONNECT)
+            .connectTimeout(CONNECT_TIMEOUT)
             .build();
-    private final InjectedBug plant;
+    private final InjectedBug bug;
 
-    /// @param plant a fault of the service that this stands in for
-    ServiceClient(InjectedBug plant) {
-        this.plant = plant;
+    /// @param bug a bug of the service, which this client emulates
+    ServiceClient(InjectedBug bug) {
+        this.bug = bug;
     }
 
     /// An answer, or none.
@@ -60,13 +60,13 @@ final class ServiceClient {
                 .put("currency", gift.currency())
                 .put("region", "chaos")
                 .toString();
-        String key = "gift-" + gift.number() + (plant == InjectedBug.FORGET_KEY ? "-" + UUID.randomUUID() : "");
+        String key = "gift-" + gift.number() + (bug == InjectedBug.FORGET_KEY ? "-" + UUID.randomUUID() : "");
         HttpRequest request = request(node, "/donations", token)
                 .header("Idempotency-Key", key)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body))
                 .build();
-        if (plant == InjectedBug.ANSWER_EARLY && gift.kind() == Gift.Kind.PLAIN) {
+        if (bug == InjectedBug.ANSWER_EARLY && gift.kind() == Gift.Kind.PLAIN) {
             var _ = client.sendAsync(request, HttpResponse.BodyHandlers.discarding());
             return new Answer(
                     CREATED,
@@ -85,7 +85,7 @@ final class ServiceClient {
 
     private static HttpRequest.Builder request(String node, String path, String token) {
         return HttpRequest.newBuilder(URI.create("http://" + node + path))
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .header("Authorization", "Bearer " + token);
     }
 

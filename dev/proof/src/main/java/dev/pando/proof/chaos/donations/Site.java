@@ -128,7 +128,7 @@ final class Site implements AutoCloseable {
         }
     }
 
-    /// What a user would type, but for the JVM's flags.
+    /// The command that a user would type, apart from the JVM's flags.
     private List<String> node(int node) {
         List<String> options = new ArrayList<>(List.of(
                 "serve",
@@ -153,9 +153,8 @@ final class Site implements AutoCloseable {
         return NodeJvm.command("node" + node, logLevel, options.toArray(String[]::new));
     }
 
-    /// Starts the clients, who send so many donations.
-    void startClients(long seed, int count, int perSecond, InjectedBug plant, Consumer<String> lines)
-            throws IOException {
+    /// Starts the clients' process.
+    void startClients(long seed, int count, int perSecond, InjectedBug bug, Consumer<String> lines) throws IOException {
         launch(
                 clients(),
                 "the clients' process",
@@ -169,14 +168,14 @@ final class Site implements AutoCloseable {
         program(clients())
                 .send(Json.mapper()
                         .writeValueAsString(
-                                new ClientsSettings(addresses, seed, count, perSecond, givers, reader, plant)));
+                                new ClientsSettings(addresses, seed, count, perSecond, givers, reader, bug)));
     }
 
     Program program(int number) {
         return Objects.requireNonNull(programs.get(number), "never started");
     }
 
-    /// What has ended by itself.
+    /// Describes the programs that have failed by themselves.
     List<String> failures() {
         return programs.values().stream()
                 .flatMap(program -> program.failure().stream())

@@ -343,7 +343,7 @@ public final class DurableScenario extends Scenario {
                                 .filter(node -> !accounts.isAnsweredSince(node, mark))));
     }
 
-    /// A liveness check: records how long it takes until nobody is silent, or a violation at the timeout.
+    /// A liveness check: records how long it takes until all have answered, or a violation at the timeout.
     private boolean await(String check, long begun, Duration timeout, Supplier<Stream<String>> silent)
             throws InterruptedException {
         for (List<String> left = silent.get().toList();

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// A planted fault: confirms each change at once, and stores it up to a second later.
+/// An injected bug: acknowledges each change at once, and stores it up to a second later.
 record LateStore(StateStore store, Map<String, Runnable> late) implements StateStore {
 
     private static final long LATE_MILLIS = 1_000;

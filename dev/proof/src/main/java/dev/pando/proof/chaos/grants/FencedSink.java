@@ -8,16 +8,14 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/// What holders write to: a table with a [TokenFence], in this process, which outlives all nodes.
+/// The table that holders write to, guarded by a [TokenFence]. It lives in this process, which outlives all nodes.
 final class FencedSink implements AutoCloseable {
 
     private final TokenFence fence = TokenFence.in("fence");
     private final Connection connection;
     private final boolean isOpen;
 
-    /// An empty one.
-    ///
-    /// @param isOpen plants a fault: it lets everybody in
+    /// @param isOpen injects a bug: the fence admits every token
     FencedSink(boolean isOpen) {
         this.isOpen = isOpen;
         try {

@@ -42,11 +42,11 @@ public final class GlobalScenario extends Scenario {
     private static final int NODES = 5;
 
     /// Until each node has been granted a name, before and after a fault.
-    private static final long WORKS = Testbed.seconds(30);
+    private static final long RECOVERY_TIMEOUT = Testbed.seconds(30);
     /// Until all nodes find the same.
-    private static final long SETTLES = Testbed.seconds(20);
+    private static final long SETTLE_TIMEOUT = Testbed.seconds(20);
     /// How long all goes on before a fault.
-    private static final long CALM = Testbed.seconds(1);
+    private static final long TIME_BEFORE_FAULT = Testbed.seconds(1);
 
     private static final int CYCLES_MAX = 100_000;
 
@@ -110,17 +110,17 @@ public final class GlobalScenario extends Scenario {
             throws IOException, InterruptedException {
         long begun = System.nanoTime();
         askAll(What.WORK, cycle.number());
-        if (!testbed.poll(() -> idle(log, begun).isEmpty(), WORKS)) {
+        if (!testbed.poll(() -> idle(log, begun).isEmpty(), RECOVERY_TIMEOUT)) {
             throw new IllegalStateException("not all nodes are granted names, even without a fault");
         }
-        testbed.pass(CALM);
-        agreed = Math.max(agreed, index(askAll(What.LOOK, 0)));
+        testbed.pass(TIME_BEFORE_FAULT);
+        agreed = Math.max(agreed, index(askAll(What.SNAPSHOT, 0)));
         GrantsFaults.Span span = injector.by(cycle);
         List<String> faults = new ArrayList<>(span.faults());
-        boolean works = testbed.poll(() -> idle(log, span.healed()).isEmpty(), WORKS);
+        boolean works = testbed.poll(() -> idle(log, span.healed()).isEmpty(), RECOVERY_TIMEOUT);
         if (!works) {
-            faults.add("no name is granted on " + idle(log, span.healed()) + " within " + WORKS / Testbed.seconds(1)
-                    + " s");
+            faults.add("no name is granted on " + idle(log, span.healed()) + " within "
+                    + RECOVERY_TIMEOUT / Testbed.seconds(1) + " s");
         }
         faults.addAll(rest(cycle));
         Page page = log.take();
@@ -176,13 +176,13 @@ public final class GlobalScenario extends Scenario {
 
     // ---- what is looked at
 
-    /// Has nobody ask any more, and then all holders end; says what the nodes do not agree on.
+    /// Pauses the workload, then ends all holders, and checks that the nodes agree after each step.
     private List<String> rest(GrantsCycle cycle) throws InterruptedException {
         askAll(What.REST, 0);
         List<String> faults = new ArrayList<>(settle(GrantsChecks::now));
         askAll(What.TERMINATE, cycle.number());
         faults.addAll(settle(GrantsChecks::left));
-        Map<String, GrantsSnapshot> all = askAll(What.LOOK, 0);
+        Map<String, GrantsSnapshot> all = askAll(What.SNAPSHOT, 0);
         all.forEach((node, snapshot) -> snapshot.faults().forEach(fault -> faults.add(node + ": " + fault)));
         long index = index(all);
         if (index < agreed) {
@@ -203,10 +203,10 @@ public final class GlobalScenario extends Scenario {
 
     /// Repeats a check until it passes or the time is up, and returns its last violations.
     private List<String> settle(Function<Map<String, GrantsSnapshot>, List<String>> check) throws InterruptedException {
-        if (testbed.poll(() -> check.apply(askAll(What.LOOK, 0)).isEmpty(), SETTLES)) {
+        if (testbed.poll(() -> check.apply(askAll(What.SNAPSHOT, 0)).isEmpty(), SETTLE_TIMEOUT)) {
             return List.of();
         }
-        Map<String, GrantsSnapshot> all = askAll(What.LOOK, 0);
+        Map<String, GrantsSnapshot> all = askAll(What.SNAPSHOT, 0);
         all.forEach((node, snapshot) -> progress("  " + node + ": " + snapshot.told()));
         return check.apply(all);
     }

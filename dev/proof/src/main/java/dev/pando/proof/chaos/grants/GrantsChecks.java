@@ -24,8 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// What has to hold of names that a majority grants, whatever happens to their nodes. Each check says what does
-/// not, in words for people.
+/// The invariants of a global registry under any fault. Each check returns its violations.
 final class GrantsChecks {
 
     // ---- what was answered
@@ -116,7 +115,7 @@ final class GrantsChecks {
                 .or(() -> other);
     }
 
-    /// What was answered on a side without a majority, so without asking one.
+    /// Finds operations that were answered on the minority side.
     ///
     /// @param alone the nodes of that side
     static List<String> alone(List<RegistryOperation> operations, Collection<String> alone, long from, long until) {
@@ -127,7 +126,7 @@ final class GrantsChecks {
                 .toList();
     }
 
-    /// What some nodes have asked in a span of time, and given up or been answered in it.
+    /// The operations of some nodes that began and ended within a period.
     static List<RegistryOperation> within(
             List<RegistryOperation> operations, Collection<String> nodes, long from, long until) {
         return operations.stream()
@@ -138,7 +137,8 @@ final class GrantsChecks {
                 .toList();
     }
 
-    /// Who lives on and has lost a key that nobody has freed or taken: it should have ended with the lease.
+    /// Finds living processes that lost a key which no operation freed or took. They should have ended with the
+    /// lease.
     static List<String> losses(Page page) {
         return page.losses().stream()
                 .filter(lost ->
@@ -169,7 +169,7 @@ final class GrantsChecks {
 
     // ---- what was written
 
-    /// Whether the sink has let nobody in behind a later holder.
+    /// Checks that the fence admitted no former holder after a later one.
     static List<String> fence(List<Write> writes) {
         return TokenOrder.check(writes.stream()
                         .map(write -> new TokenOrder.Effect<>(write.key(), write.token(), write.admitted()))
@@ -177,7 +177,7 @@ final class GrantsChecks {
                 .violations();
     }
 
-    /// What came from former holders after the next one had been granted the key.
+    /// The writes of former holders that came after the next grant.
     static List<Write> late(Page page) {
         Map<String, List<RegistryOperation>> grants = new HashMap<>();
         page.operations().stream()
@@ -193,7 +193,7 @@ final class GrantsChecks {
 
     // ---- how the nodes stand
 
-    /// Whether each node finds who holds what, and nobody else, when nobody asks for anything.
+    /// Checks that each node finds exactly the current holders, at rest.
     static List<String> now(Map<String, GrantsSnapshot> nodes) {
         Map<String, List<Pid>> living = new TreeMap<>();
         Map<String, Map<String, Pid>> known = new TreeMap<>();
@@ -213,7 +213,7 @@ final class GrantsChecks {
         return faults;
     }
 
-    /// What is left when all holders have been told to end.
+    /// Checks that nothing is left after all holders were ended.
     static List<String> left(Map<String, GrantsSnapshot> nodes) {
         List<String> left = new ArrayList<>();
         nodes.forEach((node, snapshot) -> {

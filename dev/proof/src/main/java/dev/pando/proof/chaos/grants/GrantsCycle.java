@@ -16,7 +16,7 @@ record GrantsCycle(int number, GrantsFault fault, List<Integer> order, long hold
         order = List.copyOf(order);
     }
 
-    /// Whom it hits; a voter that is replaced comes before its successor.
+    /// The affected nodes. A voter that is replaced comes before its successor.
     List<Integer> hit(List<Integer> voters, int leader) {
         return switch (fault) {
             case KILL_LEADER, CUT_LEADER, STOP_LEADER -> List.of(leader);

@@ -2,7 +2,7 @@ package dev.pando.proof.chaos.grants;
 
 import dev.pando.proof.chaos.testbed.Choice;
 
-/// What can happen to a registry whose names a majority of voters grants.
+/// The faults of `pando chaos global`.
 enum GrantsFault implements Choice {
     /// The voter that leads is killed, and started again.
     KILL_LEADER,

@@ -19,13 +19,13 @@ import java.util.stream.Collectors;
 /// Lets faults happen to those who vote, lead or hold names at the time.
 final class GrantsFaults {
 
-    private static final long LEADS = Testbed.seconds(30);
-    private static final long LOOK_AGAIN = Testbed.seconds(1) / 10;
+    private static final long ELECTION_TIMEOUT = Testbed.seconds(30);
+    private static final long POLL_INTERVAL = Testbed.seconds(1) / 10;
     /// How long the others go on without a leader that was killed, once they have another one.
-    private static final long WITHOUT = Testbed.seconds(1);
+    private static final long DOWNTIME = Testbed.seconds(1);
 
     /// How long there is no voter when all were killed, at least.
-    private static final long VOTERLESS = Testbed.seconds(4);
+    private static final long VOTER_DOWNTIME = Testbed.seconds(4);
 
     private static final int SKEW_MINUTES = 30;
     private static final int FORGETFUL = 2;
@@ -33,14 +33,12 @@ final class GrantsFaults {
     private final Testbed testbed;
     private final OperationLog operationLog;
     private final TemporaryFolder journals;
-    private final InjectedBug plant;
+    private final InjectedBug bug;
 
-    /// What happened, and when.
+    /// A fault and its times.
     ///
-    /// @param begun since when it has lasted
-    /// @param ending until when it did
-    /// @param healed when all nodes were there again, and could hear each other
-    /// @param alone who could reach no majority of the voters while it lasted
+    /// @param healed when all nodes were running and connected again
+    /// @param alone the nodes that could reach no majority of the voters while it lasted
     /// @param leaderless it began with the end of the leader's process
     record Span(
             String what,
@@ -51,7 +49,7 @@ final class GrantsFaults {
             boolean leaderless,
             List<String> faults) {}
 
-    /// Who votes now, and who leads.
+    /// The current voters and their leader.
     private record Council(List<Integer> voters, int leader) {}
 
     /// See [Span].
@@ -63,11 +61,11 @@ final class GrantsFaults {
         }
     }
 
-    GrantsFaults(Testbed testbed, OperationLog operationLog, TemporaryFolder journals, InjectedBug plant) {
+    GrantsFaults(Testbed testbed, OperationLog operationLog, TemporaryFolder journals, InjectedBug bug) {
         this.testbed = testbed;
         this.operationLog = operationLog;
         this.journals = journals;
-        this.plant = plant;
+        this.bug = bug;
     }
 
     /// Lets a fault happen, to its end.
@@ -116,16 +114,16 @@ final class GrantsFaults {
 
     /// Asks until a voter says of itself that it leads.
     private Council council() throws InterruptedException {
-        long until = System.nanoTime() + LEADS;
+        long until = System.nanoTime() + ELECTION_TIMEOUT;
         while (System.nanoTime() - until < 0) {
             for (Map.Entry<String, Member> member : testbed.members().entrySet()) {
-                GrantsSnapshot snapshot = member.getValue().ask(Request.of(What.LOOK), GrantsSnapshot.class);
+                GrantsSnapshot snapshot = member.getValue().ask(Request.of(What.SNAPSHOT), GrantsSnapshot.class);
                 if (snapshot.leader().equals(Optional.of(member.getKey()))) {
                     return new Council(
                             snapshot.voters().stream().map(this::number).toList(), number(member.getKey()));
                 }
             }
-            testbed.pass(LOOK_AGAIN);
+            testbed.pass(POLL_INTERVAL);
         }
         throw new IllegalStateException("no voter leads, though nothing happens to them");
     }
@@ -140,17 +138,19 @@ final class GrantsFaults {
         List<String> others =
                 cycle.others(List.of(leader)).stream().map(testbed::name).toList();
         boolean granted = awaitGrant(others, killed);
-        testbed.pass(WITHOUT);
+        testbed.pass(DOWNTIME);
         List<String> faults = granted
                 ? List.of()
-                : List.of("no name was granted within " + LEADS / Testbed.seconds(1) + " s without the leader");
+                : List.of("no name was granted within " + ELECTION_TIMEOUT / Testbed.seconds(1)
+                        + " s without the leader");
         long ending = System.nanoTime();
         return new Period(killed, ending, start(cycle, List.of(leader)), faults);
     }
 
     /// Waits until one of these nodes was granted a name that it has asked for since a moment.
     private boolean awaitGrant(List<String> nodes, long since) throws InterruptedException {
-        return testbed.poll(() -> nodes.stream().anyMatch(node -> operationLog.hasGranted(node, since)), LEADS);
+        return testbed.poll(
+                () -> nodes.stream().anyMatch(node -> operationLog.hasGranted(node, since)), ELECTION_TIMEOUT);
     }
 
     private void kill(List<Integer> nodes) {
@@ -172,20 +172,21 @@ final class GrantsFaults {
     private Period restart(GrantsCycle cycle, List<Integer> voters) throws IOException, InterruptedException {
         kill(voters);
         long killed = System.nanoTime();
-        if (plant == InjectedBug.FORGET_LOG) {
+        if (bug == InjectedBug.FORGET_LOG) {
             forget(cycle, voters.subList(0, FORGETFUL));
             return new Period(killed, killed, start(cycle, voters.subList(FORGETFUL, voters.size())), List.of());
         }
-        testbed.pass(VOTERLESS);
+        testbed.pass(VOTER_DOWNTIME);
         List<String> others = cycle.others(voters).stream().map(testbed::name).toList();
         boolean heard = testbed.poll(
-                () -> others.stream().allMatch(node -> operationLog.hasHeard(node, killed)), LEADS - VOTERLESS);
+                () -> others.stream().allMatch(node -> operationLog.hasHeard(node, killed)),
+                ELECTION_TIMEOUT - VOTER_DOWNTIME);
         List<String> faults = heard ? List.of() : List.of("who asked without a voter was left waiting");
         long ending = System.nanoTime();
         return new Period(killed, ending, start(cycle, voters), faults);
     }
 
-    /// Has some voters start without their logs, and grant names before the others are back.
+    /// Starts some voters without their logs, and lets them grant names before the others are back.
     private void forget(GrantsCycle cycle, List<Integer> voters) throws IOException, InterruptedException {
         for (int voter : voters) {
             journals.remove(testbed.name(voter));

@@ -46,7 +46,7 @@ record GrantsFigures(
         }
     }
 
-    /// What was written to the sink.
+    /// The writes to the fenced table.
     ///
     /// @param late how many came from a former holder after the next one had been granted the key
     /// @param refused how many of these were refused: all that came after the next holder had written

@@ -37,7 +37,7 @@ final class GrantsModel implements Linearizability.Model<Optional<Pid>, Registry
         };
     }
 
-    /// What it has to answer. The token of a grant can be any.
+    /// The required answer. A grant may have any token.
     private static Answer answer(Optional<Pid> holder, RegistryOperation operation, Answer given) {
         return switch (operation.kind()) {
             case REGISTER -> holder.map(Answer::held).orElseGet(() -> granted(given));

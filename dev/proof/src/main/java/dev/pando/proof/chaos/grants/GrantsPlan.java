@@ -8,10 +8,9 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/// What a run does to names that a majority grants, drawn from a seed without an end: the same seed and kinds give
-/// the same faults.
+/// An endless sequence of faults, determined by a seed.
 ///
-/// Kinds are drawn in turns, each turn with all of them and one more kill of the leader, for the times after it.
+/// Each round has every kind once, and one more kill of the leader, to get more samples of the election time.
 final class GrantsPlan {
 
     /// Longer than a lease, so that the names of those who are cut off or stopped are granted to others meanwhile.

@@ -23,7 +23,6 @@ public record GrantsSnapshot(
         List<Found> found,
         List<String> faults) {
 
-    /// In words for people.
     public String told() {
         return "voters " + String.join(", ", voters) + ", leader " + leader.orElse("unknown") + ", term " + term + ", "
                 + index + " entries, " + found.size() + " names found, " + held.size() + " held here";

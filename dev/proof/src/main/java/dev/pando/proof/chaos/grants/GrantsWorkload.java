@@ -42,11 +42,10 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Asks for names of a [GlobalRegistry], reads and frees them, and has processes hold them, which write to a sink
-/// all the time.
+/// Registers, reads and frees names of a [GlobalRegistry]. Their holders write to a fenced table continuously.
 ///
-/// Each operation is reported before it is begun and after it has ended, and each write as it happens: so all is
-/// known of a node that is killed. What is told goes through a pipe, which no fault of the network cuts.
+/// The node reports each operation before it begins and after it ends, so the history of a killed node is complete.
+/// The reports go through a pipe, which no network fault affects.
 public final class GrantsWorkload implements Workload {
 
     static final Duration LEASE = Duration.ofSeconds(3);
@@ -55,10 +54,10 @@ public final class GrantsWorkload implements Workload {
     /// How many keys there are at a time. Few, so that they are contended; each turn has keys of its own.
     static final int KEYS = 20;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
     /// An operation that waits for another node's server may take so much longer.
     private static final Duration GRACE = Duration.ofSeconds(1);
-    private static final Duration REGROUPING = Duration.ofSeconds(20);
+    private static final Duration VOTER_CHANGE_TIMEOUT = Duration.ofSeconds(20);
 
     private static final int CALLERS = 3;
     private static final int PAUSE_MILLIS = 20;
@@ -68,16 +67,16 @@ public final class GrantsWorkload implements Workload {
     private static final int LONG_LIFE_MILLIS_MAX = 10_000;
 
     private static final int LONG_LIVES_EVERY = 4;
-    private static final Duration BEAT = Duration.ofMillis(50);
+    private static final Duration INTERVAL = Duration.ofMillis(50);
     /// For how long code that a holder has left behind goes on writing.
-    private static final Duration STRAGGLES = Duration.ofMillis(1_500);
+    private static final Duration STRAGGLER_LIFETIME = Duration.ofMillis(1_500);
     private static final int STRAGGLERS_EVERY = 4;
 
     private static final String REGISTRY = "chaos";
 
     private final Node node;
     private final GlobalRegistry registry;
-    private final InjectedBug plant;
+    private final InjectedBug bug;
     private final SkewedClock clock;
     private final Consumer<NodeLine> say;
     private final CallLog calls = new CallLog();
@@ -89,7 +88,7 @@ public final class GrantsWorkload implements Workload {
     private final List<Optional<Pid>> servers = new ArrayList<>();
     /// How often the voters had forgotten this node when the turn began.
     private int forgotten;
-    /// Whose keys are asked for; 0 at rest.
+    /// The cycle whose keys are in use; 0 at rest.
     private volatile int turn;
     /// The last turn whose holders are to end.
     private volatile int over;
@@ -100,13 +99,13 @@ public final class GrantsWorkload implements Workload {
     public GrantsWorkload(
             Node node, Cluster cluster, NodeSettings settings, SkewedClock clock, Consumer<NodeLine> say) {
         this.node = node;
-        this.plant = settings.plant();
+        this.bug = settings.bug();
         this.clock = clock;
         this.say = say;
         GlobalConfig config = GlobalConfig.voters(IntStream.rangeClosed(1, NodeSettings.FOUNDERS)
                         .mapToObj(founder -> NodeName.of("node" + founder))
                         .toArray(NodeName[]::new))
-                .lease(plant == InjectedBug.FORGET_LOG ? LONG_LEASE : LEASE)
+                .lease(bug == InjectedBug.FORGET_LOG ? LONG_LEASE : LEASE)
                 .directory(Path.of(settings.journals()));
         this.registry = GlobalRegistry.of(cluster, REGISTRY, config);
     }
@@ -136,47 +135,47 @@ public final class GrantsWorkload implements Workload {
     }
 
     private void askOften() {
-        RandomGenerator chance = RandomGenerator.getDefault();
+        RandomGenerator random = RandomGenerator.getDefault();
         while (true) {
             if (turn > 0) {
                 asking.incrementAndGet();
                 int now = turn;
                 if (now > 0) {
-                    askFor(new Key(now, chance.nextInt(KEYS)), chance);
+                    askFor(new Key(now, random.nextInt(KEYS)), random);
                 }
                 asking.decrementAndGet();
             }
-            Self.sleep(Duration.ofMillis(PAUSE_MILLIS + chance.nextInt(PAUSE_MILLIS_SPREAD)));
+            Self.sleep(Duration.ofMillis(PAUSE_MILLIS + random.nextInt(PAUSE_MILLIS_SPREAD)));
         }
     }
 
-    private void askFor(Key key, RandomGenerator chance) {
-        int drawn = chance.nextInt(100);
+    private void askFor(Key key, RandomGenerator random) {
+        int drawn = random.nextInt(100);
         if (drawn < 45) {
-            claim(key, Kind.REGISTER, chance);
+            claim(key, Kind.REGISTER, random);
         } else if (drawn < 88 || !key.isContested()) {
             read(key);
         } else if (drawn < 92) {
-            claim(key, Kind.REREGISTER, chance);
+            claim(key, Kind.REREGISTER, random);
         } else if (drawn < 95) {
-            tell(Kind.FREE, key, Optional.empty(), GlobalRegistry.PATIENCE, () -> free(key));
+            tell(Kind.FREE, key, Optional.empty(), GlobalRegistry.DEFAULT_TIMEOUT, () -> free(key));
         } else {
             read(key).pid().ifPresent(pid -> unregister(key, pid));
         }
     }
 
-    private void claim(Key key, Kind kind, RandomGenerator chance) {
-        boolean quits = chance.nextBoolean();
-        boolean straggles = chance.nextInt(STRAGGLERS_EVERY) == 0;
+    private void claim(Key key, Kind kind, RandomGenerator random) {
+        boolean quits = random.nextBoolean();
+        boolean straggles = random.nextInt(STRAGGLERS_EVERY) == 0;
         Pid holder = node.spawn(() -> hold(key, quits, straggles));
         Supplier<Answer> operation = kind == Kind.REGISTER
-                ? () -> Answer.of(registry.register(key.toString(), holder, 0, PATIENCE))
+                ? () -> Answer.of(registry.register(key.toString(), holder, 0, TIMEOUT))
                 : () -> Answer.granted(registry.reregister(key.toString(), holder, 0));
-        Duration timeout = kind == Kind.REGISTER ? PATIENCE : GlobalRegistry.PATIENCE;
+        Duration timeout = kind == Kind.REGISTER ? TIMEOUT : GlobalRegistry.DEFAULT_TIMEOUT;
         Answer answer = tell(kind, key, Optional.of(holder), timeout, operation);
         if (answer.outcome() == Outcome.GRANTED) {
-            int longest = chance.nextInt(LONG_LIVES_EVERY) == 0 ? LONG_LIFE_MILLIS_MAX : LIFE_MILLIS_MAX;
-            node.send(holder, new Granted(Duration.ofMillis(chance.nextInt(longest))));
+            int longest = random.nextInt(LONG_LIVES_EVERY) == 0 ? LONG_LIFE_MILLIS_MAX : LIFE_MILLIS_MAX;
+            node.send(holder, new Granted(Duration.ofMillis(random.nextInt(longest))));
         } else {
             node.exit(holder, ExitReason.shutdown());
         }
@@ -184,7 +183,7 @@ public final class GrantsWorkload implements Workload {
 
     private void unregister(Key key, Pid holder) {
         // The server of the holder's node is asked.
-        tell(Kind.UNREGISTER, key, Optional.of(holder), GlobalRegistry.PATIENCE.plus(GRACE), () -> {
+        tell(Kind.UNREGISTER, key, Optional.of(holder), GlobalRegistry.DEFAULT_TIMEOUT.plus(GRACE), () -> {
             registry.unregister(key.toString(), holder);
             return Answer.of(Outcome.DONE);
         });
@@ -199,13 +198,13 @@ public final class GrantsWorkload implements Workload {
                 Kind.READ,
                 key,
                 Optional.empty(),
-                PATIENCE,
-                () -> plant == InjectedBug.STALE_READ
+                TIMEOUT,
+                () -> bug == InjectedBug.STALE_READ
                         ? registry.lookup(key.toString()).map(Answer::held).orElseGet(() -> Answer.of(Outcome.NOBODY))
-                        : Answer.of(registry.read(key.toString(), PATIENCE)));
+                        : Answer.of(registry.read(key.toString(), TIMEOUT)));
     }
 
-    /// Does an operation, and tells of it before and afterwards.
+    /// Runs an operation, and reports its invocation and its result.
     private Answer tell(Kind kind, Key key, Optional<Pid> pid, Duration limit, Supplier<Answer> operation) {
         long number = numbers.incrementAndGet();
         say.accept(new NodeLine.Asked(number, kind, key.toString(), pid, System.nanoTime()));
@@ -218,7 +217,7 @@ public final class GrantsWorkload implements Workload {
 
     // ---- who holds a key
 
-    /// Writes to the sink as long as this process holds the key, and for as long as it was told to.
+    /// Writes to the fenced table until this process loses the key or its lifetime is over.
     ///
     /// @param quits it gives the key up before it ends
     /// @param straggles it leaves code behind that goes on writing
@@ -234,13 +233,13 @@ public final class GrantsWorkload implements Workload {
                 stragglers.incrementAndGet();
                 node.spawn(() -> straggle(key, me, own));
             }
-            if (plant == InjectedBug.IGNORE_LEASE && token.isPresent()) {
+            if (bug == InjectedBug.IGNORE_LEASE && token.isPresent()) {
                 Token own = token.get();
                 Self.spawnMonitor(() -> ignoreLease(key, own));
                 Self.receive(Down.class);
             }
             while (token.isPresent() && !isOver(key, System.nanoTime() - begun > life)) {
-                Self.sleep(BEAT);
+                Self.sleep(INTERVAL);
                 token = write(key);
             }
             if (quits && token.isPresent()) {
@@ -255,11 +254,11 @@ public final class GrantsWorkload implements Workload {
     private void ignoreLease(Key key, Token token) {
         while (!isOver(key, false)) {
             say.accept(new NodeLine.Wrote(key.toString(), token, true, System.nanoTime()));
-            Self.sleep(BEAT);
+            Self.sleep(INTERVAL);
         }
     }
 
-    /// At rest all hold on, until they are told to end.
+    /// At rest, holders keep their keys until they are terminated.
     private boolean isOver(Key key, boolean aged) {
         return over >= key.turn() || (aged && turn > 0);
     }
@@ -280,12 +279,12 @@ public final class GrantsWorkload implements Workload {
     /// Writes when the holder has ended, as code does that heeds no interrupt.
     private void straggle(Key key, Pid holder, Token token) {
         while (node.isAlive(holder)) {
-            Self.sleep(BEAT);
+            Self.sleep(INTERVAL);
         }
         long ended = System.nanoTime();
-        while (System.nanoTime() - ended < STRAGGLES.toNanos()) {
+        while (System.nanoTime() - ended < STRAGGLER_LIFETIME.toNanos()) {
             say.accept(new NodeLine.Wrote(key.toString(), token, false, System.nanoTime()));
-            Self.sleep(BEAT);
+            Self.sleep(INTERVAL);
         }
         stragglers.decrementAndGet();
     }
@@ -296,7 +295,7 @@ public final class GrantsWorkload implements Workload {
     public Object answer(Request ask) {
         List<String> faults = new ArrayList<>();
         switch (ask.what()) {
-            case LOOK -> {}
+            case SNAPSHOT -> {}
             case WORK -> {
                 calls.forget();
                 forgotten = registry.status().forgotten();
@@ -317,7 +316,7 @@ public final class GrantsWorkload implements Workload {
 
     private static Optional<String> regroup(Request ask, BiFunction<NodeName, Duration, List<NodeName>> change) {
         try {
-            var _ = change.apply(NodeName.of(ask.peer()), REGROUPING);
+            var _ = change.apply(NodeName.of(ask.peer()), VOTER_CHANGE_TIMEOUT);
             return Optional.empty();
         } catch (ExitException e) {
             return Optional.of("the voters could not " + ask.what() + " " + ask.peer() + ": " + e.reason());

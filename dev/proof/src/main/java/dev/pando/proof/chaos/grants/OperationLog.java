@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// All operations and all writes of all nodes, as they tell them, and what the sink said to each write.
+/// The history of all nodes' operations and writes, with the fence's decision on each write.
 final class OperationLog {
 
     /// A write, in the order in which the sink decided.
@@ -20,7 +20,7 @@ final class OperationLog {
     /// @param came when the sink saw it
     record Write(String key, Token token, boolean holds, long begun, long came, boolean admitted) {}
 
-    /// What was noted in one turn.
+    /// The history of one cycle.
     record Page(List<RegistryOperation> operations, List<Write> writes, List<NodeLine.Lost> losses) {
         Page {
             operations = List.copyOf(operations);
@@ -65,7 +65,7 @@ final class OperationLog {
         }
     }
 
-    /// What was noted since this was last asked.
+    /// Removes and returns the history so far.
     synchronized Page take() {
         Page taken = new Page(List.copyOf(operations.values()), writes, losses);
         operations.clear();

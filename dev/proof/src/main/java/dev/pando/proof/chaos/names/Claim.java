@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// A process and the one key that it was made to hold, as its node knows it. The process itself writes down what it
-/// is granted and told; from then on one worker at a time changes it.
+/// A process and the key that it claims, as its node knows it. The process records its grant and its exit signals.
+/// After the grant, one worker at a time may change the claim.
 final class Claim {
 
     final String key;
@@ -46,7 +46,7 @@ final class Claim {
         return granted;
     }
 
-    /// Whether nobody here has ended it; it may not have been granted yet.
+    /// Whether it has been neither released nor lost. It may not have been granted yet.
     boolean lasts() {
         return state == Held.State.LASTS && winners.isEmpty();
     }
@@ -80,7 +80,7 @@ final class Claim {
         return !winners.isEmpty();
     }
 
-    /// What has become of it.
+    /// Its snapshot.
     ///
     /// @param alive whether the process lived before this was asked for
     Held held(boolean alive) {

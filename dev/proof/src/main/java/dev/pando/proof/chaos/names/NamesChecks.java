@@ -14,11 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What has to hold of the names when all nodes have sessions with all others, and nobody claims any. Each check says
-/// what does not, and on which node, in words for people.
+/// The invariants of the names in a merged cluster at rest. Each check returns its violations.
 final class NamesChecks {
 
-    /// What is not as it should be at the moment.
+    /// Checks the current state.
     static List<String> now(Map<String, NamesSnapshot> nodes) {
         Map<String, List<Pid>> living = new TreeMap<>();
         Map<String, Integer> values = new HashMap<>();
@@ -77,7 +76,7 @@ final class NamesChecks {
         return pid == null ? "nobody" : pid.toString();
     }
 
-    /// What one node has written down that should not have been, since its start.
+    /// Checks what one node has recorded since its start.
     static List<String> logged(String node, NamesSnapshot snapshot) {
         List<String> faults = new ArrayList<>();
         snapshot.faults().forEach(fault -> faults.add(node + ": " + fault));
@@ -88,7 +87,7 @@ final class NamesChecks {
             }
             if (held.state() == Held.State.LASTS && held.winners().isEmpty() && !held.alive()) {
                 faults.add(node + ": " + held.pid() + ", which held " + held.key()
-                        + ", has ended; it was not told of a loss, and nobody ended it");
+                        + ", has ended; it lost no conflict and was not killed");
             }
         }
         return faults;

@@ -5,12 +5,12 @@ import dev.pando.core.Token;
 import java.util.List;
 import java.util.Optional;
 
-/// What a node in a namespace has seen of the names since it was started.
+/// A node's view of the names, and its observations since its start.
 ///
-/// @param held claims that were granted here: those that last, and all whose process was told of a loss
+/// @param held claims that were granted here: those that last, and all whose process lost a conflict
 /// @param found what can be found here now
 /// @param count how many names the registry says there are
-/// @param heard what a process that listens here takes to be there
+/// @param heard the copy that a local listener keeps
 /// @param granted how many claims there were
 public record NamesSnapshot(
         long incarnation,
@@ -26,12 +26,12 @@ public record NamesSnapshot(
     /// @param value as it was set last
     /// @param state what has become of it, as its holder has it
     /// @param alive the process lives
-    /// @param winners whom its process was told to have lost to, each time that it was told
+    /// @param winners the winner in each `NameConflict` that its process received
     public record Held(
             String key, Pid pid, Optional<Token> token, int value, State state, boolean alive, List<Pid> winners) {
 
         public enum State {
-            /// It was granted, and nobody here has ended it.
+            /// It was granted and has not been released.
             LASTS,
             GIVEN_UP,
             /// The process was ended.

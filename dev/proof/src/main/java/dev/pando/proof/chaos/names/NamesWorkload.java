@@ -34,32 +34,31 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/// Holds names of a [HordeRegistry]: processes claim them, change their values, give them up and die, while some
-/// workers have been told to; and writes down what each of them was granted and told.
+/// Runs processes that register, update and release names of a [HordeRegistry] or die, and records their grants and
+/// exit signals.
 ///
-/// A key is drawn from as many as all nodes are to hold and a quarter more: so most are held, though maybe on a side
-/// that is out of reach.
+/// There are a quarter more keys than names, so most keys are taken, possibly on the other side of a partition.
 public final class NamesWorkload implements Workload {
 
     private static final int WORKERS = 4;
     private static final int PAUSE_MILLIS = 20;
     private static final int PAUSE_MILLIS_SPREAD = 40;
-    /// How long a process that was told of a loss lives, to hear whether it is told again.
-    private static final Duration HEARS_AGAIN = Duration.ofSeconds(1);
-    private static final int PLANT_EVERY = 10;
+    /// How long a conflict's loser stays alive, to detect a second exit signal.
+    private static final Duration DUPLICATE_EXIT_WINDOW = Duration.ofSeconds(1);
+    private static final int BUG_EVERY = 10;
 
     private final Node node;
     private final HordeRegistry names;
-    private final InjectedBug plant;
+    private final InjectedBug bug;
     private final int keys;
     private final Consumer<NodeLine> say;
     private final Map<Pid, Claim> claims = new ConcurrentHashMap<>();
-    /// Those whose process was told of a loss, and has ended.
+    /// The claims whose process lost a conflict and has ended.
     private final List<Claim> lost = new CopyOnWriteArrayList<>();
     private final Map<String, Pid> heard = new ConcurrentHashMap<>();
     private final List<String> faults = new ArrayList<>();
     private final AtomicLong granted = new AtomicLong();
-    private final AtomicLong planted = new AtomicLong();
+    private final AtomicLong opportunities = new AtomicLong();
     private Optional<Pid> server = Optional.empty();
     /// How many names to hold; 0 at rest.
     private volatile int share;
@@ -67,7 +66,7 @@ public final class NamesWorkload implements Workload {
     public NamesWorkload(Node node, Cluster cluster, NodeSettings settings, Consumer<NodeLine> say) {
         this.node = node;
         this.names = HordeRegistry.of(cluster, "chaos");
-        this.plant = settings.plant();
+        this.bug = settings.bug();
         this.keys = settings.names() * 5 / 4;
         this.say = say;
     }
@@ -86,35 +85,35 @@ public final class NamesWorkload implements Workload {
         faults.add(what);
     }
 
-    private boolean isPlanted(InjectedBug what) {
-        return plant == what && planted.incrementAndGet() % PLANT_EVERY == 0;
+    private boolean isInjected(InjectedBug what) {
+        return bug == what && opportunities.incrementAndGet() % BUG_EVERY == 0;
     }
 
     // ---- what happens to names
 
     private void work() {
-        RandomGenerator chance = RandomGenerator.getDefault();
+        RandomGenerator random = RandomGenerator.getDefault();
         while (true) {
             int wanted = share;
             long own = claims.values().stream().filter(Claim::lasts).count();
             boolean few = own * 100 < wanted * 95L;
             if (wanted > 0) {
-                turn(chance, few, own * 100 > wanted * 110L);
+                turn(random, few, own * 100 > wanted * 110L);
             }
-            Self.sleep(Duration.ofMillis(few ? 1 : PAUSE_MILLIS + chance.nextInt(PAUSE_MILLIS_SPREAD)));
+            Self.sleep(Duration.ofMillis(few ? 1 : PAUSE_MILLIS + random.nextInt(PAUSE_MILLIS_SPREAD)));
         }
     }
 
-    private void turn(RandomGenerator chance, boolean few, boolean many) {
-        int drawn = chance.nextInt(100);
+    private void turn(RandomGenerator random, boolean few, boolean many) {
+        int drawn = random.nextInt(100);
         if (few || (drawn < 45 && !many)) {
-            String key = "key-" + chance.nextInt(keys);
-            int value = chance.nextInt(1_000);
+            String key = "key-" + random.nextInt(keys);
+            int value = random.nextInt(1_000);
             Self.spawn(() -> hold(key, value));
         } else {
             List<Claim> all = List.copyOf(claims.values());
             if (!all.isEmpty()) {
-                Claim one = all.get(chance.nextInt(all.size()));
+                Claim one = all.get(random.nextInt(all.size()));
                 if (one.take()) {
                     change(one, drawn);
                     one.leave();
@@ -132,7 +131,7 @@ public final class NamesWorkload implements Workload {
                 claim.givenUp();
             } else {
                 int value = claim.value() + 1;
-                if (isPlanted(InjectedBug.SKIP_UPDATE)
+                if (isInjected(InjectedBug.SKIP_UPDATE)
                         || names.update(claim.key, claim.pid, _ -> value).isPresent()) {
                     claim.value(value);
                 }
@@ -151,7 +150,7 @@ public final class NamesWorkload implements Workload {
         }
     }
 
-    /// Claims a name and holds it; ends when it is told that it has lost it.
+    /// Claims a name, and holds it until it loses a conflict.
     private void hold(String key, int value) {
         Self.trapExits(true);
         Claim claim = new Claim(key, Self.pid(), value);
@@ -170,13 +169,13 @@ public final class NamesWorkload implements Workload {
                 case Registration.Registered(var token) -> {
                     granted.incrementAndGet();
                     claim.granted(Optional.of(token));
-                    if (isPlanted(InjectedBug.FORGET_GRANT)) {
+                    if (isInjected(InjectedBug.FORGET_GRANT)) {
                         claims.remove(claim.pid);
                     }
                     yield true;
                 }
                 case Registration.Taken _ -> {
-                    boolean holds = isPlanted(InjectedBug.HOLD_UNGRANTED);
+                    boolean holds = isInjected(InjectedBug.HOLD_UNGRANTED);
                     if (holds) {
                         claim.granted(Optional.empty());
                     }
@@ -191,17 +190,17 @@ public final class NamesWorkload implements Workload {
 
     private void lose(Claim claim) {
         Exit first = Self.receive(Exit.class);
-        while (plant == InjectedBug.SWALLOW_CONFLICT) {
+        while (bug == InjectedBug.SWALLOW_CONFLICT) {
             first = Self.receive(Exit.class);
         }
         told(claim, first);
-        if (plant == InjectedBug.TELL_TWICE) {
+        if (bug == InjectedBug.TELL_TWICE) {
             Self.exit(claim.pid, first.reason());
         }
-        Optional<Exit> again = Self.receive(Exit.class, HEARS_AGAIN);
+        Optional<Exit> again = Self.receive(Exit.class, DUPLICATE_EXIT_WINDOW);
         while (again.isPresent()) {
             told(claim, again.get());
-            again = Self.receive(Exit.class, HEARS_AGAIN);
+            again = Self.receive(Exit.class, DUPLICATE_EXIT_WINDOW);
         }
     }
 
@@ -213,13 +212,13 @@ public final class NamesWorkload implements Workload {
         }
     }
 
-    /// Keeps a copy of the registry by what a listener is told.
+    /// Keeps a copy of the registry from a listener's notifications.
     private void listen() {
         names.listen(Self.pid());
         names.select(_ -> true).forEach(entry -> heard.put((String) entry.key(), entry.pid()));
         while (true) {
             RegistryNotice notice = Self.receive(RegistryNotice.class);
-            if (!isPlanted(InjectedBug.MISS_NOTICES)) {
+            if (!isInjected(InjectedBug.MISS_NOTICES)) {
                 switch (notice) {
                     case RegistryNotice.Registered(var _, RegistryEntry entry) ->
                         heard.put((String) entry.key(), entry.pid());
@@ -269,7 +268,7 @@ public final class NamesWorkload implements Workload {
                 server = server.or(() -> node.whereis(new Name(names.toString())));
             }
             case REST -> share = 0;
-            case LOOK -> {
+            case SNAPSHOT -> {
                 return look();
             }
             default -> throw request.unsupported();

@@ -37,12 +37,12 @@ import picocli.CommandLine.Option;
                         + " Needs Linux and root.")
 public final class RegistryScenario extends PlannedScenario<RegistryScenario.Figures> {
 
-    private static final long FILL = Testbed.seconds(30);
-    private static final long AGREE = Testbed.seconds(60);
-    /// With a fault that is built in they never do.
-    private static final long AGREE_PLANTED = Testbed.seconds(10);
+    private static final long FILL_TIMEOUT = Testbed.seconds(30);
+    private static final long AGREEMENT_TIMEOUT = Testbed.seconds(60);
+    /// With an injected bug the nodes never agree.
+    private static final long AGREEMENT_TIMEOUT_WITH_BUG = Testbed.seconds(10);
     /// How long the others go on without a node that was killed.
-    private static final long WITHOUT = Testbed.seconds(3);
+    private static final long DOWNTIME = Testbed.seconds(3);
 
     private static final int NAMES_MAX = 20_000;
 
@@ -58,7 +58,7 @@ public final class RegistryScenario extends PlannedScenario<RegistryScenario.Fig
             description = "How many nodes the last cycles have, 3 to 5. Default: ${DEFAULT-VALUE}.")
     private int nodes = Plan.NODES_MAX;
 
-    /// What the last look found in the nodes' logs, and counted, by the nodes and their starts.
+    /// The violations and counts of the last check, by node and incarnation.
     private Map<String, List<String>> known = Map.of();
     private Map<String, Counts> counted = Map.of();
 
@@ -112,7 +112,7 @@ public final class RegistryScenario extends PlannedScenario<RegistryScenario.Fig
             @Override
             public void ending(PlannedFault of) throws InterruptedException {
                 if (of.fault() == Fault.KILL) {
-                    testbed.pass(WITHOUT);
+                    testbed.pass(DOWNTIME);
                 }
                 if (!busy) {
                     testbed.sendAll(Request.of(What.REST));
@@ -138,18 +138,18 @@ public final class RegistryScenario extends PlannedScenario<RegistryScenario.Fig
         return new Figures(held(found.nodes()), counts.granted(), counts.conflicts(), convergence);
     }
 
-    /// Has all nodes claim names until there are about as many as there are to be.
+    /// Runs the workload until every node finds 90 % of the wanted names.
     private void fill() throws InterruptedException {
         Request work = Request.of(What.WORK, names / testbed.names().size());
         if (!testbed.poll(
-                () -> Collections.min(testbed.askAll(work, Integer.class).values()) * 10 >= names * 9, FILL)) {
+                () -> Collections.min(testbed.askAll(work, Integer.class).values()) * 10 >= names * 9, FILL_TIMEOUT)) {
             throw new IllegalStateException("the nodes do not come to hold " + names + " names");
         }
     }
 
     private Found look() throws InterruptedException {
-        testbed.awaitAgreement(bug() == InjectedBug.NONE ? AGREE : AGREE_PLANTED);
-        Map<String, NamesSnapshot> snapshots = testbed.askAll(Request.of(What.LOOK), NamesSnapshot.class);
+        testbed.awaitAgreement(bug() == InjectedBug.NONE ? AGREEMENT_TIMEOUT : AGREEMENT_TIMEOUT_WITH_BUG);
+        Map<String, NamesSnapshot> snapshots = testbed.askAll(Request.of(What.SNAPSHOT), NamesSnapshot.class);
         return new Found(testbed.agreement(), snapshots);
     }
 

@@ -22,8 +22,8 @@ import java.util.Optional;
 /// Keeps a link and a monitor to the probe of one other node, and counts how often each fires.
 record LinkWatcher(NodeName peer, TalkLog log) implements GenServer<LinkWatcher.Message, LinkWatcher.Watching> {
 
-    private static final Duration CALL = Duration.ofSeconds(2);
-    private static final Duration AGAIN = Duration.ofMillis(500);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
     sealed interface Message extends Cast permits Settled, Answered, Again {}
 
@@ -81,7 +81,7 @@ record LinkWatcher(NodeName peer, TalkLog log) implements GenServer<LinkWatcher.
                     arm.certain = !arm.doubtful;
                     write(arm);
                 });
-            // What has not fired by now had no other session between the link and the answer.
+            // If the link has not fired by now, the answer came in the same session.
             case Answered(int place) ->
                 state.all.stream()
                         .filter(arm -> arm.place == place && arm.downs == 0 && arm.exits == 0)
@@ -127,7 +127,7 @@ record LinkWatcher(NodeName peer, TalkLog log) implements GenServer<LinkWatcher.
 
     private void link(Watching state) {
         try {
-            Pid target = Self.call(Probe.NAME.on(peer), new Probe.Where(), CALL);
+            Pid target = Self.call(Probe.NAME.on(peer), new Probe.Where(), CALL_TIMEOUT);
             Self.link(target);
             Armed arm = new Armed(log.arm(none()), target, Self.monitor(target));
             state.all.add(arm);
@@ -135,7 +135,7 @@ record LinkWatcher(NodeName peer, TalkLog log) implements GenServer<LinkWatcher.
             Self.cast(Self.pid(), new Settled(arm.place));
             confirm(arm);
         } catch (ExitException e) {
-            Self.sendAfter(AGAIN, new Again());
+            Self.sendAfter(RETRY_INTERVAL, new Again());
         }
     }
 
@@ -145,11 +145,11 @@ record LinkWatcher(NodeName peer, TalkLog log) implements GenServer<LinkWatcher.
             return;
         }
         try {
-            if (Self.call(arm.target, new Probe.Where(), CALL).equals(arm.target)) {
+            if (Self.call(arm.target, new Probe.Where(), CALL_TIMEOUT).equals(arm.target)) {
                 Self.cast(Self.pid(), new Answered(arm.place));
             }
         } catch (ExitException e) {
-            Self.sendAfter(AGAIN, new Again());
+            Self.sendAfter(RETRY_INTERVAL, new Again());
         }
     }
 

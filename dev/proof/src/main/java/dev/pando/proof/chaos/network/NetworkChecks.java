@@ -12,13 +12,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// What has to hold of what the nodes saw. Each check says what does not, in words for people.
+/// The invariants of what the nodes observed. Each check returns its violations.
 ///
-/// What a node has seen stays in its log, so a fault is found again at each later look, in the same words whatever
-/// else has come: [#added] leaves what is new.
+/// A node keeps its whole log, so each later check finds an old violation again, with the same text. [#added]
+/// selects the new ones.
 public final class NetworkChecks {
 
-    /// What was found that was not found before. What is twice in it must have been there twice.
+    /// The multiset difference: a violation that occurs once more than before is new.
     public static List<String> added(List<String> found, List<String> before) {
         List<String> added = new ArrayList<>(found);
         before.forEach(added::remove);
@@ -69,7 +69,7 @@ public final class NetworkChecks {
         return "message " + number + " of epoch " + of.epoch();
     }
 
-    /// Whether all that was told in the present session has come.
+    /// Whether all messages of the current session have arrived.
     ///
     /// @param told taken before `at`
     static boolean isHeard(String sender, Told told, TalkSnapshot at) {

@@ -34,7 +34,7 @@ import picocli.CommandLine.Command;
                         + " other. Needs Linux and root.")
 public final class NetworkScenario extends PlannedScenario<NetworkScenario.Figures> {
 
-    private static final long FLOW = Testbed.seconds(15);
+    private static final long DELIVERY_TIMEOUT = Testbed.seconds(15);
 
     // The limits, in milliseconds.
     private static final double REMERGE_MEDIAN = 3_000;
@@ -43,7 +43,7 @@ public final class NetworkScenario extends PlannedScenario<NetworkScenario.Figur
     private static final double SILENCE_MAX = 7_000;
     static final double ROUND_TRIP_MAX = 50;
 
-    /// What the last look found in the nodes' logs, by whose they are and their starts.
+    /// The violations that the last check found in the logs, by node and incarnation.
     private Map<String, List<String>> known = Map.of();
 
     /// How those fared that nothing happened to.
@@ -66,10 +66,10 @@ public final class NetworkScenario extends PlannedScenario<NetworkScenario.Figur
         }
     }
 
-    /// What a look finds.
+    /// The result of one check.
     ///
-    /// @param now what is not as it should be at the moment
-    /// @param logged what the logs have of all cycles so far, by whose they are
+    /// @param now violations of the current state
+    /// @param logged violations in the logs of all cycles so far, by node or pair
     private record Found(List<String> now, Map<String, List<String>> logged, int pairs) {}
 
     /// @param noticed the detection time of each node that had to detect a loss
@@ -210,7 +210,7 @@ public final class NetworkScenario extends PlannedScenario<NetworkScenario.Figur
     /// How those fare that nothing happens to.
     private static Beside beside(List<Member> others) {
         Map<String, TalkSnapshot> all = new TreeMap<>();
-        others.forEach(member -> all.put(member.name(), member.ask(Request.of(What.LOOK), TalkSnapshot.class)));
+        others.forEach(member -> all.put(member.name(), member.ask(Request.of(What.SNAPSHOT), TalkSnapshot.class)));
         List<Trips> trips = new ArrayList<>();
         List<String> unanswered = new ArrayList<>();
         List<String> unmeasured = new ArrayList<>();
@@ -243,7 +243,7 @@ public final class NetworkScenario extends PlannedScenario<NetworkScenario.Figur
     /// Messages, calls, links and monitors between all pairs.
     private Found look() throws InterruptedException {
 
-        Map<String, TalkSnapshot> told = testbed.askAll(Request.of(What.LOOK), TalkSnapshot.class);
+        Map<String, TalkSnapshot> told = testbed.askAll(Request.of(What.SNAPSHOT), TalkSnapshot.class);
         Map<String, TalkSnapshot> heard = awaitHeard(told);
         List<String> now = new ArrayList<>(missing(told, heard));
         Map<String, List<String>> logged = new TreeMap<>();
@@ -294,12 +294,12 @@ public final class NetworkScenario extends PlannedScenario<NetworkScenario.Figur
         return NetworkChecks.added(faults, known.getOrDefault(whose, List.of()));
     }
 
-    /// Asks until all that was told has been heard, every link is back, and its end is known on both sides.
+    /// Polls until all messages have arrived, every link is back, and both sides have seen the old links end.
     private Map<String, TalkSnapshot> awaitHeard(Map<String, TalkSnapshot> told) throws InterruptedException {
-        long until = System.nanoTime() + FLOW;
+        long until = System.nanoTime() + DELIVERY_TIMEOUT;
         int size = history.size();
         while (true) {
-            Map<String, TalkSnapshot> heard = testbed.askAll(Request.of(What.LOOK), TalkSnapshot.class);
+            Map<String, TalkSnapshot> heard = testbed.askAll(Request.of(What.SNAPSHOT), TalkSnapshot.class);
             boolean sound = missing(told, heard).isEmpty()
                     && pairs(heard).stream()
                             .allMatch(pair -> added(starts(pair, heard), links(pair, heard))

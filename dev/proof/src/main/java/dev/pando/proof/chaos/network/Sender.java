@@ -25,9 +25,7 @@ final class Sender implements ProcessBody {
     private long sent;
     private long certain;
 
-    /// Tells one peer.
-    ///
-    /// @param silentOnceLost plants a fault: it sends nothing any more, and says that it did
+    /// @param silentOnceLost injects a bug: after a lost session it only pretends to send
     Sender(NodeName peer, TalkLog log, boolean silentOnceLost) {
         this.peer = peer;
         this.log = log;

@@ -3,7 +3,7 @@ package dev.pando.proof.chaos.network;
 import java.util.List;
 import java.util.Optional;
 
-/// What a node in a namespace has seen since it was started.
+/// A node's observations since its start.
 ///
 /// @param heard the sessions as their receiver saw them, per peer in order
 /// @param told the sessions as their sender saw them, per peer in order
@@ -26,7 +26,7 @@ public record TalkSnapshot(
 
     public record Heard(String peer, long incarnation, boolean over, List<Run> runs) {}
 
-    /// What was sent in one session.
+    /// The messages that were sent in one session.
     ///
     /// @param epoch counts the sender's sessions with the peer
     /// @param sent messages, numbered from 1
@@ -67,7 +67,7 @@ public record TalkSnapshot(
     /// @param worstMillis the longest of those that were measured, less the time in which this process stood still
     public record Trips(String peer, long measured, long failed, long unmeasurable, double worstMillis) {}
 
-    /// What the peer was last told.
+    /// The last session in which this node sent to the peer.
     public Optional<Told> toldLast(String peer) {
         return told.stream().filter(of -> of.peer().equals(peer)).reduce((_, last) -> last);
     }

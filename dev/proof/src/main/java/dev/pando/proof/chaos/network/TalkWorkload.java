@@ -22,8 +22,8 @@ import java.util.Set;
 /// Sends messages to all other nodes, calls them, links to their processes and monitors them.
 public final class TalkWorkload implements Workload {
 
-    private static final Duration CALL = Duration.ofSeconds(5);
-    private static final Duration CALL_LATE = CALL.plusSeconds(1);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration CALL_LATE = CALL_TIMEOUT.plusSeconds(1);
     private static final Duration PAUSE = Duration.ofMillis(50);
     private static final String JUNK = "x".repeat(1 << 10);
 
@@ -44,19 +44,19 @@ public final class TalkWorkload implements Workload {
         cluster.monitorNodes(node.start(new Probe(log), Probe.NAME));
         node.start(new Sink(), Sink.NAME);
         for (NodeName peer : settings.others()) {
-            boolean silent = settings.plant() == InjectedBug.DROP_SIGNALS;
+            boolean silent = settings.bug() == InjectedBug.DROP_SIGNALS;
             cluster.monitorNodes(node.spawn(new Sender(peer, log, silent)));
             cluster.monitorNodes(node.start(new LinkWatcher(peer, log)));
             node.spawn(() -> callOften(peer));
         }
-        if (settings.plant() == InjectedBug.DROP_SESSIONS) {
+        if (settings.bug() == InjectedBug.DROP_SESSIONS) {
             cluster.monitorNodes(node.spawn(this::dropSessions));
         }
         log.trips().watch();
         return List.of();
     }
 
-    /// The planted fault.
+    /// The injected bug.
     private void dropSessions() {
         Set<NodeName> lost = new HashSet<>();
         while (true) {
@@ -83,7 +83,7 @@ public final class TalkWorkload implements Workload {
 
     private boolean isAnswered(NodeName peer, long value) {
         try {
-            long answer = Self.call(Probe.NAME.on(peer), new Probe.Ask(value), CALL);
+            long answer = Self.call(Probe.NAME.on(peer), new Probe.Ask(value), CALL_TIMEOUT);
             if (answer != value + 1) {
                 log.fault(peer + " answered " + answer + " to " + value);
             }
@@ -97,7 +97,7 @@ public final class TalkWorkload implements Workload {
     public Object answer(Request request) {
         List<String> failed = new ArrayList<>();
         switch (request.what()) {
-            case LOOK -> {}
+            case SNAPSHOT -> {}
             case CALLS -> failed.addAll(callAll());
             case REST -> log.trips().clear();
             case FLOOD -> node.spawn(() -> flood(NodeName.of(request.peer())));
@@ -111,7 +111,7 @@ public final class TalkWorkload implements Workload {
         for (NodeName peer : cluster.nodes()) {
             long begun = System.nanoTime();
             try {
-                long answer = node.call(Probe.NAME.on(peer), new Probe.Ask(begun), CALL);
+                long answer = node.call(Probe.NAME.on(peer), new Probe.Ask(begun), CALL_TIMEOUT);
                 if (answer != begun + 1) {
                     failed.add("a call to " + peer + " got a wrong answer");
                 }

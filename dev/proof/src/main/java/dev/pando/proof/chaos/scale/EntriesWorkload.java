@@ -28,12 +28,12 @@ import java.util.concurrent.Executors;
 public final class EntriesWorkload implements Workload {
 
     private static final int GROUPS = 100;
-    private static final int PLANT_EVERY = 10;
+    private static final int BUG_EVERY = 10;
 
     private final Node node;
     private final HordeRegistry names;
     private final Groups groups;
-    private final InjectedBug plant;
+    private final InjectedBug bug;
     private final Map<String, Pid> holders = new ConcurrentHashMap<>();
 
     /// @param held the keys of the node's own living processes
@@ -46,7 +46,7 @@ public final class EntriesWorkload implements Workload {
         this.node = node;
         this.names = HordeRegistry.of(cluster, "scale");
         this.groups = Groups.of(cluster, "scale");
-        this.plant = settings.plant();
+        this.bug = settings.bug();
     }
 
     @Override
@@ -61,7 +61,7 @@ public final class EntriesWorkload implements Workload {
             try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
                 ask.ids().forEach(key -> callers.execute(() -> hold(key)));
             }
-        } else if (ask.what() != Request.What.LOOK) {
+        } else if (ask.what() != Request.What.SNAPSHOT) {
             throw ask.unsupported();
         }
         return look();
@@ -99,7 +99,7 @@ public final class EntriesWorkload implements Workload {
         return "group-" + Math.floorMod(key.hashCode(), GROUPS);
     }
 
-    /// Ends when another process keeps the name, as nobody traps that here.
+    /// The process does not trap exits, so it ends when it loses the name.
     private void live() {
         while (true) {
             Self.receive(Exit.class);
@@ -111,7 +111,7 @@ public final class EntriesWorkload implements Workload {
         Sum joined = Sum.NONE;
         int index = 0;
         for (Map.Entry<String, Pid> entry : holders.entrySet()) {
-            boolean forgotten = plant == InjectedBug.FORGET_GRANT && index++ % PLANT_EVERY == 0;
+            boolean forgotten = bug == InjectedBug.FORGET_GRANT && index++ % BUG_EVERY == 0;
             if (!forgotten && node.isAlive(entry.getValue())) {
                 held = held.plus(entry.getKey(), entry.getValue());
                 joined = joined.plus(group(entry.getKey()), entry.getValue());

@@ -49,11 +49,11 @@ public final class ScaleScenario extends Scenario {
     private static final int PROGRESS = 10;
     private static final int CONTESTED = 100;
     private static final String HEAP = "-Xmx96m";
-    private static final long REST = Testbed.seconds(5);
-    private static final long LOOK_AGAIN = Testbed.seconds(1) / 2;
+    private static final long SETTLE_TIME = Testbed.seconds(5);
+    private static final long POLL_INTERVAL = Testbed.seconds(1) / 2;
     /// How long a step is waited for between two lines of progress.
-    private static final long SILENCE = Testbed.seconds(20);
-    private static final long CUT = Testbed.seconds(10);
+    private static final long PROGRESS_INTERVAL = Testbed.seconds(20);
+    private static final long PARTITION_TIME = Testbed.seconds(10);
 
     private static final int FAILURE_SECONDS = (int) ClusterConfig.FAILURE_TIMEOUT.toSeconds();
     private static final int FAILURE_SECONDS_MAX = 60;
@@ -100,7 +100,7 @@ public final class ScaleScenario extends Scenario {
     private final List<Step> steps = new ArrayList<>();
     private final List<Traffic> traffic = new ArrayList<>();
     private final List<String> faults = new ArrayList<>();
-    /// Which keys each node was told to hold.
+    /// The keys that each node holds.
     private final Map<Integer, List<String>> keys = new TreeMap<>();
     /// Nodes with different numbers are parted, or have been killed.
     private final Map<String, Integer> sides = new TreeMap<>();
@@ -108,7 +108,7 @@ public final class ScaleScenario extends Scenario {
     /// @param lost sessions that ended between nodes that no fault had separated
     record Step(String what, double seconds, long lost) {}
 
-    /// A cut ends half of all sessions at once, and the heal begins them again. That work is shared by the processors.
+    /// A partition ends half of all sessions at once, and the heal restarts them. The processors share that work.
     static int failureSeconds(int nodes, int processors) {
         return Math.min(
                 FAILURE_SECONDS * Math.ceilDiv(nodes * nodes, SESSIONS_PER_PROCESSOR * processors),
@@ -206,7 +206,7 @@ public final class ScaleScenario extends Scenario {
     private boolean measure(String when) throws IOException, InterruptedException {
         long begun = System.nanoTime();
         int place = history.size();
-        testbed.pass(REST);
+        testbed.pass(SETTLE_TIME);
         Traffic measured = Traffic.measure(when, testbed, Duration.ofSeconds(idleSeconds));
         traffic.add(measured);
         progress("each node sends %.0f bytes/s and takes %.1f %% of a processor"
@@ -215,7 +215,7 @@ public final class ScaleScenario extends Scenario {
         return true;
     }
 
-    /// Has these nodes hold their shares of the entries.
+    /// Registers the entries of these nodes.
     private boolean hold(String what, List<Integer> holders) throws InterruptedException {
         long begun = System.nanoTime();
         int place = history.size();
@@ -265,7 +265,7 @@ public final class ScaleScenario extends Scenario {
         long begun = System.nanoTime();
         testbed.network().cut(ways);
         boolean apart = step(
-                "all have noticed a cut into halves",
+                "all have detected a partition into halves",
                 begun,
                 place,
                 () -> parted(ones, others) && parted(others, ones),
@@ -277,12 +277,12 @@ public final class ScaleScenario extends Scenario {
         boolean settled = apart
                 && found("one half finds what it holds", begun, place, one, held(one) + CONTESTED)
                 && found("the other half finds what it holds", begun, place, other, held(other) + CONTESTED);
-        testbed.pass(CUT);
+        testbed.pass(PARTITION_TIME);
         int healing = history.size();
         testbed.network().heal(ways);
         long healed = System.nanoTime();
         boolean together = step(
-                "one cluster, since the cut was healed",
+                "one cluster, since the partition healed",
                 healed,
                 healing,
                 () -> history.isTogether(testbed.names()),
@@ -311,7 +311,8 @@ public final class ScaleScenario extends Scenario {
     private boolean step(String what, long begun, int place, BooleanSupplier holds, Supplier<String> otherwise)
             throws InterruptedException {
         long until = System.nanoTime() + within.toNanos();
-        while (until - System.nanoTime() > SILENCE && !history.await(holds, System.nanoTime() + SILENCE)) {
+        while (until - System.nanoTime() > PROGRESS_INTERVAL
+                && !history.await(holds, System.nanoTime() + PROGRESS_INTERVAL)) {
             progress("not yet after %.0f s: %s; %s".formatted(Times.secondsSince(begun), what, otherwise.get()));
         }
         boolean held = history.await(holds, until);
@@ -338,7 +339,7 @@ public final class ScaleScenario extends Scenario {
             throws InterruptedException {
         long until = System.nanoTime() + within.toNanos();
         while (true) {
-            List<String> wrong = wrong(ask(some, Request.of(What.LOOK)), expected);
+            List<String> wrong = wrong(ask(some, Request.of(What.SNAPSHOT)), expected);
             if (wrong.isEmpty()) {
                 note(what, begun, place);
                 return true;
@@ -349,11 +350,11 @@ public final class ScaleScenario extends Scenario {
                 wrong.stream().limit(10).forEach(faults::add);
                 return false;
             }
-            testbed.pass(LOOK_AGAIN);
+            testbed.pass(POLL_INTERVAL);
         }
     }
 
-    /// What is lost or there twice.
+    /// Finds entries that are lost or doubled.
     static List<String> wrong(Map<Integer, Counted> counts, int expected) {
         Sum held = counts.values().stream().map(Counted::held).reduce(Sum.NONE, Sum::plus);
         Sum joined = counts.values().stream().map(Counted::joined).reduce(Sum.NONE, Sum::plus);

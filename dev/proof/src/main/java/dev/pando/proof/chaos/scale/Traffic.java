@@ -12,7 +12,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 
-/// What nodes send and compute in a while. Frames count with all their headers, and TCP's acknowledgements.
+/// The traffic and resource use of idle nodes. Traffic includes all headers and TCP's acknowledgements.
 ///
 /// @param bytes that a node sent in a second, on average
 /// @param bytesMax the same of the node that sent most

@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Since when all nodes find exactly what all of them hold, and hold what they hold now.
+/// Convergence: since this moment every node has found exactly what all nodes hold now.
 ///
-/// @param held what that is
-/// @param nanos the moment of the look that saw it first
-/// @param errorNanos by how much it may have come earlier: so long before the node had looked before
+/// @param held the checksum of that state
+/// @param nanos the time of the first sample that showed it
+/// @param errorNanos the time since the node's previous sample, by which it may have come earlier
 public record Agreement(Sum held, long nanos, long errorNanos) {
 
     private record Told(String node, Sample sample) {}
 
-    /// Follows what the nodes told, in the order of its times.
+    /// Replays the samples of all nodes in time order.
     ///
     /// @param samples of each node, in order; each is what the node knows until its next one
     /// @return empty when they do not agree now

@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// What becomes of the calls of a node: each has to end within its deadline, with an answer or an
-/// exit reason. A process that stood still meanwhile is excused for as long as it did.
+/// Checks that each call of a node ends by its deadline, with a reply or an exit reason. Pauses of the process
+/// extend the deadline.
 public final class CallLog {
 
     /// By how much later than its deadline a call may end.
     private static final Duration SLACK = Duration.ofSeconds(1);
-    private static final Duration STILL = Duration.ofMillis(50);
+    private static final Duration PAUSE_THRESHOLD = Duration.ofMillis(50);
 
-    private final Pauses pauses = new Pauses(STILL.toNanos());
+    private final Pauses pauses = new Pauses(PAUSE_THRESHOLD.toNanos());
     private final Map<Long, Attempt> open = new LinkedHashMap<>();
     private final List<String> faults = new ArrayList<>();
     private final List<Ended> late = new ArrayList<>();
@@ -94,7 +94,7 @@ public final class CallLog {
         return failed;
     }
 
-    /// What went wrong since it was last forgotten.
+    /// The violations since the last [#forget].
     public synchronized List<String> faults() {
         List<String> all = new ArrayList<>(faults);
         late.stream()

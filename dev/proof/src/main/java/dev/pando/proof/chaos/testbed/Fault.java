@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
-/// What can happen to a network of nodes.
+/// The faults that the planned scenarios share.
 public enum Fault implements Choice {
     /// Three nodes, one of them cut off.
     CUT_2_1(3, 3, Trait.PARTITION, Trait.CLEAN),
@@ -36,7 +36,7 @@ public enum Fault implements Choice {
     CUT_2_1_1(4, 4, Trait.HORDE_ONLY, Trait.PARTITION, Trait.CLEAN),
     /// Two nodes lose the link between them; both reach all others.
     LOST_LINK(3, Plan.NODES_MAX, Trait.HORDE_ONLY),
-    /// Two nodes stop in order at the same time, and are started again.
+    /// Two nodes shut down gracefully at the same time, and restart.
     LEAVE(4, Plan.NODES_MAX, Trait.HORDE_ONLY, Trait.CLEAN, Trait.SILENCES),
     /// One node's process is stopped, another one takes its name, and the first one goes on.
     REPLACE(3, Plan.NODES_MAX, Trait.HORDE_ONLY, Trait.SILENCES),
@@ -65,12 +65,12 @@ public enum Fault implements Choice {
         this.nodesMax = nodesMax;
     }
 
-    /// Those that there can be among so many nodes, and that each command draws.
+    /// The faults that all planned scenarios draw for this number of nodes.
     static List<Fault> among(int nodes) {
         return allAmong(nodes).stream().filter(fault -> !fault.isForChildren()).toList();
     }
 
-    /// What `chaos horde` draws from a seed. Whoever has kept one from release 0.1 gets the same plan again.
+    /// The faults that `chaos horde` draws. A seed from release 0.1 gives the same plan as it did there.
     static List<Fault> ofSeed(long seed, int nodes) {
         return seed < FIRST_SEED_OF_ALL ? among(nodes) : allAmong(nodes);
     }
@@ -90,11 +90,11 @@ public enum Fault implements Choice {
     }
 
     /// Whether it parts nodes that run from each other, once and for as long as it lasts.
-    public boolean isCut() {
+    public boolean isPartition() {
         return traits.contains(Trait.PARTITION);
     }
 
-    /// Whether the nodes of the first part do nothing that they are told while it lasts.
+    /// Whether the nodes of the first part handle no requests while it lasts.
     public boolean silences() {
         return traits.contains(Trait.SILENCES);
     }

@@ -11,10 +11,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
-/// The node events of all nodes, as they tell them. A node that is started again begins anew.
+/// The node events and samples that all nodes report. A restart resets a node's view.
 public final class History {
 
-    /// What a node said of another.
+    /// A `NodeUp` or `NodeDown` that one node received.
     ///
     /// @param start counts the starts of the observer
     /// @param reason empty when the peer is up
@@ -76,7 +76,7 @@ public final class History {
         }
     }
 
-    /// What the present starts of all nodes knew of the names since this was last forgotten.
+    /// The samples of each node's current incarnation since [#forgetSamples].
     public synchronized Map<String, List<Sample>> samples() {
         Map<String, List<Sample>> copy = new TreeMap<>();
         samples.forEach((observer, all) -> copy.put(observer, List.copyOf(all)));
@@ -87,7 +87,7 @@ public final class History {
         samples.clear();
     }
 
-    /// Has somebody told at once what nodes note of names that a majority grants.
+    /// Sets the listener for the operations on a global registry.
     public void listen(BiConsumer<String, NodeLine.Noted> listener) {
         ear = listener;
     }
@@ -101,7 +101,7 @@ public final class History {
         faults.add(what);
     }
 
-    /// What was noted since this was last asked.
+    /// Removes and returns the recorded violations.
     public synchronized List<String> newFaults() {
         List<String> taken = List.copyOf(faults);
         faults.clear();
@@ -116,7 +116,7 @@ public final class History {
         return events.size();
     }
 
-    /// Events from a place on, in the order in which they were told.
+    /// The events from an index on, in order of arrival.
     public synchronized List<Event> since(int place) {
         return List.copyOf(events.subList(place, events.size()));
     }
@@ -146,7 +146,7 @@ public final class History {
                 .allMatch(observer -> nodes.stream().allMatch(peer -> observer.equals(peer) || sees(observer, peer)));
     }
 
-    /// Who does not see whom, as `a→b`.
+    /// The missing sessions, as `a→b`.
     public synchronized List<String> missing(List<String> nodes) {
         List<String> missing = new ArrayList<>();
         for (String observer : nodes) {

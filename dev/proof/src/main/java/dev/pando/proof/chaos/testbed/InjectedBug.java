@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// A known bug that `--plant` injects into one node, to prove that the checks catch it.
+/// A known bug that `--inject` adds to a node, to prove that the checks find it.
 public enum InjectedBug implements Choice {
     NONE,
     /// Once it has lost a node, it ends each session that begins again.
@@ -15,15 +15,15 @@ public enum InjectedBug implements Choice {
     HOLD_UNGRANTED("registry"),
     /// Some processes that were granted a name are not known to hold it.
     FORGET_GRANT("registry", "scale"),
-    /// Processes that are told that they have lost their name go on, and do not write it down.
+    /// Processes ignore the exit signal of a conflict.
     SWALLOW_CONFLICT("registry"),
-    /// Each loser is told twice.
+    /// Each loser gets two exit signals.
     TELL_TWICE("registry", "horde"),
     /// Some values are not changed, though the node says that they are.
     SKIP_UPDATE("registry"),
     /// A listener leaves some notices out.
     MISS_NOTICES("registry"),
-    /// Some children that are told that another copy stays go on.
+    /// Some children keep running after they lost a conflict.
     KEEP_LOSER("horde"),
     /// A node takes over no child of a node that is lost.
     FORGET_ORPHANS("horde"),
@@ -41,7 +41,7 @@ public enum InjectedBug implements Choice {
     IGNORE_LEASE("global"),
     /// Nodes that do not vote answer reads with what they have heard.
     STALE_READ("global"),
-    /// The sink does not look at tokens.
+    /// The fence ignores tokens.
     FORGET_FENCE("global"),
     /// The service answers before it has recorded the donation.
     ANSWER_EARLY("donations"),

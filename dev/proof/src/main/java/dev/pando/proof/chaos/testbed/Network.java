@@ -16,12 +16,12 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A network of namespaces of this machine: one for each node, and one that holds the bridge between them, so that
-/// nothing of it is seen outside. Linux only, and for root.
+/// A network of namespaces on this machine: one for each node, and one for their bridge, so that it is invisible
+/// outside. Needs Linux and root.
 ///
-/// Each node knows the hardware addresses of the others, and never asks for them. To cut a direction, the sender
-/// is told that the receiver has the sender's own address. The bridge drops such frames, and neither side notices.
-/// An unknown address would not do, because the bridge would copy those frames to all nodes.
+/// Each node has static ARP entries for the others. To block a direction, the sender's entry for the receiver gets
+/// the sender's own hardware address. The bridge drops such frames silently. An unknown address would not work,
+/// because the bridge would flood those frames to all nodes.
 public final class Network implements AutoCloseable {
 
     private static final String PREFIX = "pando-";
@@ -158,17 +158,17 @@ public final class Network implements AutoCloseable {
                         batch(namespace(entry.getKey()), entry.getValue().toArray(String[]::new)));
     }
 
-    /// What a node has sent since it was added.
+    /// A node's traffic since it was added.
     public record Sent(long bytes, long packets) {}
 
-    /// What each node has sent, as frames on its link.
+    /// The traffic of each node, counted in frames on its link.
     public Map<Integer, Sent> sent() throws IOException {
         Map<Integer, Sent> sent = new TreeMap<>();
         JsonNode links = new ObjectMapper().readTree(SystemCommand.run("ip", "-n", hub, "-s", "-j", "link"));
         for (JsonNode link : links) {
             String name = link.path("ifname").asText();
             if (name.startsWith(PORT)) {
-                // What a port receives is what the node at its other end has sent.
+                // A port of the bridge receives what its node sends.
                 JsonNode received = link.path("stats64").path("rx");
                 sent.put(
                         Integer.parseInt(name.substring(PORT.length())),

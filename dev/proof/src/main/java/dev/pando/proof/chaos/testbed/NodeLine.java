@@ -10,7 +10,7 @@ import java.util.Optional;
 @JsonTypeInfo(use = JsonTypeInfo.Id.MINIMAL_CLASS)
 public sealed interface NodeLine {
 
-    /// The process runs, and begins to look for the others.
+    /// The process runs, and starts discovery.
     record Ready(long nanos) implements NodeLine {}
 
     /// The node runs, and is in a cluster of its own or with others.
@@ -24,14 +24,14 @@ public sealed interface NodeLine {
     /// The answer to the [Request] with this number.
     record Answer(long number, JsonNode value) implements NodeLine {}
 
-    /// What happens on a node to names that a majority grants.
+    /// An event in the history of a global registry.
     sealed interface Noted extends NodeLine {}
 
     /// A deed begins, see [RegistryOperation].
     record Asked(long operation, RegistryOperation.Kind kind, String key, Optional<Pid> pid, long nanos)
             implements Noted {}
 
-    /// What came of it.
+    /// The result of an operation.
     record Told(long operation, RegistryOperation.Answer answer, long nanos) implements Noted {}
 
     /// Somebody writes to the sink.
@@ -42,6 +42,6 @@ public sealed interface NodeLine {
     /// A holder lives that has not given its key up, and does not hold it any more.
     record Lost(String key, Pid pid, long nanos) implements Noted {}
 
-    /// What a node that rests knows of the names differs from what it said last.
+    /// A node's state has changed since its last sample.
     record Sampled(Sample sample) implements NodeLine {}
 }

@@ -6,7 +6,7 @@ import dev.pando.core.NodeName;
 import java.time.Duration;
 import java.util.List;
 
-/// What a node in a namespace needs to know; handed over on its standard input.
+/// The settings of a node, passed on its standard input.
 ///
 /// @param port where it listens
 /// @param names how many names all nodes are to hold together, or children to run
@@ -22,7 +22,7 @@ public record NodeSettings(
         String cookie,
         Work work,
         int names,
-        InjectedBug plant,
+        InjectedBug bug,
         String journals,
         long failureSeconds) {
 
@@ -33,7 +33,7 @@ public record NodeSettings(
     /// How many nodes vote at first on names that a majority grants: those with the lowest numbers.
     public static final int FOUNDERS = 3;
 
-    /// What the node does.
+    /// The node's [Workload].
     public enum Work {
         /// See `TalkWorkload`.
         TALK,

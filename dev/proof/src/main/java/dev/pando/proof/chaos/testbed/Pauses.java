@@ -10,7 +10,7 @@ import java.util.List;
 /// Safe for use by several threads.
 public final class Pauses {
 
-    private static final Duration BEAT = Duration.ofMillis(5);
+    private static final Duration INTERVAL = Duration.ofMillis(5);
 
     private final long boundNanos;
     private final List<Still> pauses = new ArrayList<>();
@@ -40,11 +40,11 @@ public final class Pauses {
         while (true) {
             long begun = System.nanoTime();
             try {
-                Thread.sleep(BEAT);
+                Thread.sleep(INTERVAL);
             } catch (InterruptedException e) {
                 return;
             }
-            stoodStill(begun + BEAT.toNanos(), System.nanoTime());
+            stoodStill(begun + INTERVAL.toNanos(), System.nanoTime());
         }
     }
 

@@ -7,11 +7,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/// What a run does, drawn from a seed: the same seed, kinds and number give the same plan.
+/// The faults of a run. The same seed, kinds and count give the same plan.
 ///
-/// Kinds are drawn in turns, each turn with all of them, so that none comes more than once more than another. Then
-/// cycles with fewer nodes are put before those with more, so that each node joins once: in the run a kind may come
-/// twice before another comes.
+/// Each round of the draw has every kind once. The cycles are then sorted by their number of nodes, so that each
+/// node joins once. In the run, a kind may therefore come twice before another comes.
 public record Plan(long seed, List<PlannedFault> cycles) {
 
     public static final int NODES_MIN = 3;
@@ -24,9 +23,9 @@ public record Plan(long seed, List<PlannedFault> cycles) {
         cycles = List.copyOf(cycles);
     }
 
-    /// Draws one.
+    /// Draws a plan.
     ///
-    /// @param nodesMax how many nodes there are at most; all kinds can be among so many
+    /// @param nodesMax the largest number of nodes; it must suffice for all kinds
     public static Plan of(long seed, int count, List<Fault> kinds, int nodesMax) {
         Random random = new Random(seed);
         List<Fault> drawn = new ArrayList<>();

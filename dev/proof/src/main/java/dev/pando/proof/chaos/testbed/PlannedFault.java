@@ -62,13 +62,13 @@ public record PlannedFault(int number, Fault fault, int nodes, List<List<Integer
         return across;
     }
 
-    /// Who has to notice the loss of whom.
+    /// The losses that have to be detected, from observer to peer.
     public List<Way> noticed() {
         return switch (fault) {
             case STOP, KILL, REPLACE ->
                 across().stream().filter(way -> way.to() == victim()).toList();
             case CUT_TWICE, LOST_LINK -> across();
-            default -> fault.isCut() ? across() : List.of();
+            default -> fault.isPartition() ? across() : List.of();
         };
     }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 ///
 /// @param node where it was asked
 /// @param pid for whom; empty where it concerns whoever holds the key
-/// @param answer empty when nobody has heard one
+/// @param answer empty when the caller got none
 /// @param returned when the answer was there; without one, as `invoked`
 public record RegistryOperation(
         String node, Kind kind, String key, Optional<Pid> pid, long invoked, Optional<Answer> answer, long returned) {
@@ -24,11 +24,11 @@ public record RegistryOperation(
         /// Frees the key, whoever holds it.
         FREE,
         READ,
-        /// Asked by nobody: the key is free because its holder has ended, or its node has lost its lease.
+        /// An implicit operation: the key becomes free because its holder has ended or its node has lost the lease.
         LAPSE
     }
 
-    /// What came of it.
+    /// The result of an operation.
     ///
     /// @param pid who holds the key, where that was said
     /// @param token of a grant

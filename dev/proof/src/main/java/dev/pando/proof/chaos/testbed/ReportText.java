@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Renders the figures of any [Report] for people. A list of records is a table, and all [Times] share one more.
+/// Renders the figures of any [Report] as text. A list of records is a table, and all [Times] share one more.
 final class ReportText {
 
     /// `what` repeats the fault, and the report ends with the violations.

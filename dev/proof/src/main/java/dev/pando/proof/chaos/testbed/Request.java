@@ -11,7 +11,7 @@ public record Request(What what, String peer, int count, List<String> ids) {
 
     public enum What {
         /// Returns a snapshot of the workload.
-        LOOK,
+        SNAPSHOT,
         /// Starts the workload, with `count` as its size or turn.
         WORK,
         /// Pauses the workload, or resets its measurements.

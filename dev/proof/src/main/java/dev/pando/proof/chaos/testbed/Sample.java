@@ -2,14 +2,14 @@ package dev.pando.proof.chaos.testbed;
 
 import dev.pando.core.Pid;
 
-/// What a node knew of the names at a moment, as sums: so that what all nodes hold can be added up, and compared with
-/// what each of them finds.
+/// Checksums of a node's names at one moment. They are additive, so the sum of what all nodes hold can be compared
+/// with what each finds.
 ///
 /// @param nanos of the machine's monotonic clock, which all processes share
-/// @param before when it was looked at last before; what has changed did so since
-/// @param held by living processes of the node that were granted it, have not given it up and were not told of a loss
-/// @param found what the node finds, wherever its holder is
-/// @param heard what one of its processes has heard of that listens; without values
+/// @param before the time of the previous sample
+/// @param held the names of the node's living processes that were neither released nor lost
+/// @param found the names that the node finds in the whole cluster
+/// @param heard the copy that a local listener keeps, without values
 public record Sample(long nanos, long before, Sum held, Sum found, Sum heard) {
 
     /// Of a set of names, whatever their order.

@@ -10,16 +10,14 @@ public final class Sampler {
 
     private static final long MILLIS = 5;
     private static final long MILLIS_MAX = 50;
-    /// Where a look takes long, this many times as long is none.
+    /// The pause after a sample is this many times its duration, to limit the load.
     private static final int SHARE = 9;
 
     private final LongFunction<Optional<Sample>> look;
     private final Consumer<NodeLine> say;
     private volatile boolean anew;
 
-    /// One that does not look yet.
-    ///
-    /// @param look looks, given when it did last; empty when there is nothing to be told at present
+    /// @param look takes a sample, given the time of the last one; empty when sampling is paused
     public Sampler(LongFunction<Optional<Sample>> look, Consumer<NodeLine> say) {
         this.look = look;
         this.say = say;
@@ -31,7 +29,7 @@ public final class Sampler {
         thread.start();
     }
 
-    /// Has it tell the next time, whether something has changed or not.
+    /// Reports the next sample even if nothing has changed.
     public void anew() {
         anew = true;
     }

@@ -22,16 +22,16 @@ import java.util.function.BooleanSupplier;
 /// nodes do, and what is looked at, is for its user.
 public final class Testbed implements AutoCloseable {
 
-    private static final long START = seconds(90);
-    private static final Duration MERGE = Duration.ofSeconds(20);
-    /// For all looks after one fault.
-    private static final long LOOK = seconds(120);
-    private static final long QUIET = seconds(2);
+    private static final long START_TIMEOUT = seconds(90);
+    private static final Duration MERGE_TIMEOUT = Duration.ofSeconds(20);
+    /// For all checks after one fault.
+    private static final long CHECK_TIMEOUT = seconds(120);
+    private static final long QUIET_PERIOD = seconds(2);
     /// Where a node may notice a loss only after the fault is over.
-    private static final long QUIET_LATE = seconds(7);
-    private static final long NOTICE = seconds(15);
-    private static final long TOGETHER = seconds(1);
-    private static final long TURN = seconds(1);
+    private static final long LONG_QUIET_PERIOD = seconds(7);
+    private static final long DETECTION_TIMEOUT = seconds(15);
+    private static final long OVERLAP = seconds(1);
+    private static final long FLAP_INTERVAL = seconds(1);
     private static final int TURNS = 10;
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(45);
     private static final long POLL_INTERVAL = seconds(1) / 10;
@@ -51,10 +51,10 @@ public final class Testbed implements AutoCloseable {
     private List<String> flags = List.of();
     private Duration failureTimeout = ClusterConfig.FAILURE_TIMEOUT;
     private Duration stopDuration = Duration.ZERO;
-    private long mergeNanos = MERGE.toNanos();
+    private long mergeNanos = MERGE_TIMEOUT.toNanos();
     private String journals = "";
 
-    /// What is done beside a fault.
+    /// Callbacks during a fault.
     public interface Attendant {
         default void before(PlannedFault cycle) {}
 
@@ -73,7 +73,7 @@ public final class Testbed implements AutoCloseable {
         }
     }
 
-    /// What is looked at when all have sessions with all again.
+    /// Takes the snapshots of a merged cluster.
     public interface Look<F> {
         F look() throws InterruptedException;
     }
@@ -99,7 +99,7 @@ public final class Testbed implements AutoCloseable {
         return network;
     }
 
-    /// What this machine cannot do.
+    /// The parts of faults that this machine could not inject.
     public List<String> leftOut() {
         return List.copyOf(leftOut);
     }
@@ -110,7 +110,7 @@ public final class Testbed implements AutoCloseable {
         scenario.progress(what);
     }
 
-    /// Starts nodes until there are so many, and waits until they are one cluster.
+    /// Starts nodes up to the given number, and waits until they are one cluster.
     ///
     /// @throws IllegalStateException when they do not find each other
     public void grow(int nodes) throws IOException, InterruptedException {
@@ -120,13 +120,13 @@ public final class Testbed implements AutoCloseable {
             start(node);
             grown = true;
         }
-        if (grown && !history.await(() -> history.isTogether(names()), System.nanoTime() + START)) {
+        if (grown && !history.await(() -> history.isTogether(names()), System.nanoTime() + START_TIMEOUT)) {
             throw new IllegalStateException(
                     "the nodes do not find each other; missing: " + String.join(", ", history.missing(names())));
         }
         if (grown) {
             say(members.size() + " nodes are one cluster");
-            history.awaitQuiet(System.nanoTime() + mergeNanos, QUIET);
+            history.awaitQuiet(System.nanoTime() + mergeNanos, QUIET_PERIOD);
         }
     }
 
@@ -135,7 +135,6 @@ public final class Testbed implements AutoCloseable {
         members.put(node, new Member(command(node, flags, scenario.logLevel()), settings(node), history));
     }
 
-    /// What a node is told when it starts.
     public NodeSettings settings(int node) {
         List<String> others = new ArrayList<>();
         List<String> hosts = new ArrayList<>();
@@ -342,12 +341,12 @@ public final class Testbed implements AutoCloseable {
         attendant.begun(cycle);
         for (int turn = 1; turn < TURNS; turn++) {
             network.cut(cycle.lost());
-            pass(TURN);
+            pass(FLAP_INTERVAL);
             network.heal(cycle.lost());
-            pass(TURN);
+            pass(FLAP_INTERVAL);
         }
         network.cut(cycle.lost());
-        pass(TURN);
+        pass(FLAP_INTERVAL);
         attendant.ending(cycle);
         long healed = System.nanoTime();
         network.heal(cycle.lost());
@@ -362,7 +361,8 @@ public final class Testbed implements AutoCloseable {
         attendant.begun(cycle);
         List<Member> others = others(cycle);
         history.await(
-                () -> others.stream().noneMatch(other -> history.sees(other.name(), victim.name())), begun + NOTICE);
+                () -> others.stream().noneMatch(other -> history.sees(other.name(), victim.name())),
+                begun + DETECTION_TIMEOUT);
         attendant.ending(cycle);
         long healed = System.nanoTime();
         start(cycle.victim());
@@ -396,7 +396,9 @@ public final class Testbed implements AutoCloseable {
         replaced.add(old);
         attendant.begun(cycle);
         List<Member> others = others(cycle);
-        history.await(() -> others.stream().noneMatch(other -> history.sees(other.name(), old.name())), begun + NOTICE);
+        history.await(
+                () -> others.stream().noneMatch(other -> history.sees(other.name(), old.name())),
+                begun + DETECTION_TIMEOUT);
         // The one that is stopped holds its port.
         ports.put(node, port(node) == NodeSettings.PORT ? NodeSettings.PORT_OF_NEXT : NodeSettings.PORT);
         start(node);
@@ -417,7 +419,7 @@ public final class Testbed implements AutoCloseable {
     /// Lets the nodes go on with their work until a second after all have met again.
     public void passTogether(Span fault) throws InterruptedException {
         awaitSessions(fault.healed());
-        pass(TOGETHER);
+        pass(OVERLAP);
     }
 
     /// Waits until all nodes agree on what they hold, or one of them notices something.
@@ -431,11 +433,11 @@ public final class Testbed implements AutoCloseable {
         return Agreement.since(history.samples(), Set.copyOf(names()));
     }
 
-    /// Waits until all have sessions with all and nothing changes any more, and looks. What a node notices while this
-    /// looks makes it look again.
+    /// Waits until the cluster is merged and quiet, and takes snapshots. A node event during that makes it start
+    /// over.
     public <F> Optional<F> lookWhenQuiet(PlannedFault cycle, long healed, List<String> violations, Look<F> look)
             throws InterruptedException {
-        long quiet = cycle.fault().isClean() ? QUIET : QUIET_LATE;
+        long quiet = cycle.fault().isClean() ? QUIET_PERIOD : LONG_QUIET_PERIOD;
         long until = healed + mergeNanos;
         while (history.awaitMerged(names(), until, quiet)) {
             int seen = history.size();
@@ -443,7 +445,7 @@ public final class Testbed implements AutoCloseable {
             if (history.size() == seen) {
                 return Optional.of(found);
             }
-            until = Math.min(System.nanoTime() + mergeNanos, healed + LOOK);
+            until = Math.min(System.nanoTime() + mergeNanos, healed + CHECK_TIMEOUT);
         }
         List<String> missing = history.missing(names());
         String what = missing.isEmpty() ? "sessions come and go" : "missing: " + String.join(", ", missing);

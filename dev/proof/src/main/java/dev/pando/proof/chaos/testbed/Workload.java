@@ -3,7 +3,7 @@ package dev.pando.proof.chaos.testbed;
 import dev.pando.core.ChildSpec;
 import java.util.List;
 
-/// What a node in a namespace does.
+/// The application that a testbed node runs.
 public interface Workload {
 
     /// Starts what is there before the cluster is.

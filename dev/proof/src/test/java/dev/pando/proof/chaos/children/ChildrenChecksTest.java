@@ -97,7 +97,7 @@ final class ChildrenChecksTest {
     }
 
     @Test
-    void whatIsAsItShouldBeIsNoFault() {
+    void aCorrectStateIsNoViolation() {
         kept = Map.of(ID, life(ONE, 50, 7));
         contested = Set.of(ID);
         answered = List.of(new Answered(ID, ONE, 3));
@@ -167,7 +167,7 @@ final class ChildrenChecksTest {
         node("a", List.of(life(ONE, 50, 7)), ONE);
 
         assertThat(now())
-                .containsExactly("a was told of " + child(ONE, ChildState.CRASHED) + " for w-1; it lives as " + ONE);
+                .containsExactly("a was sent " + child(ONE, ChildState.CRASHED) + " for w-1; it lives as " + ONE);
     }
 
     @Test
@@ -176,7 +176,7 @@ final class ChildrenChecksTest {
         status = new SupervisorStatus(1, 1, 0, 0, 0, true);
         node("a", List.of());
 
-        assertThat(now()).containsExactly("a was told of " + child(ONE, ChildState.RUNNING) + "; it does not live");
+        assertThat(now()).containsExactly("a was sent " + child(ONE, ChildState.RUNNING) + "; it does not live");
     }
 
     @Test
@@ -207,7 +207,7 @@ final class ChildrenChecksTest {
     }
 
     @Test
-    void whoWasHandedOverGoesOnWithWhatItHadCounted() {
+    void aHandoffMustKeepTheState() {
         kept = Map.of(ID, life(OTHER, 40, 7));
         moved = Set.of(OTHER);
         sound();
@@ -264,21 +264,21 @@ final class ChildrenChecksTest {
     }
 
     @Test
-    void whoIsToldTwiceIsAFault() {
+    void aSecondExitSignalIsAViolation() {
         node("b", List.of(lost(OTHER, 60, ONE, ONE)), ONE);
 
         assertThat(logged()).containsExactly(OTHER + " was told 2 times that it has lost w-1");
     }
 
     @Test
-    void whoEndsWithoutAWordIsAFault() {
+    void anExitWithoutASignalIsAViolation() {
         node("b", List.of(lost(OTHER, 60)), ONE);
 
         assertThat(logged()).containsExactly(OTHER + ", which lived w-1, has ended; it was not told why");
     }
 
     @Test
-    void whoIsStoppedThoughNobodyTerminatedItIsAFault() {
+    void aStopWithoutATerminationIsAViolation() {
         node("b", List.of(life(OTHER, 60, Optional.empty(), false, List.of(), true)), ONE);
 
         assertThat(logged()).containsExactly(OTHER + ", which lived w-1, was stopped; nobody has terminated it");

@@ -25,7 +25,7 @@ final class HordeScenarioIT {
     }
 
     @Test
-    void eachChildLivesOnceAfterACut() throws IOException {
+    void eachChildLivesOnceAfterAPartition() throws IOException {
         JsonNode report = horde("--nodes 3 --cycles 1 --only cut-2-1").passed();
 
         assertThat(report.get("cycles")).hasSize(1);

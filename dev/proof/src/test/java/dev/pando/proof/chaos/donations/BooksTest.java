@@ -188,7 +188,7 @@ final class BooksTest {
     }
 
     @Test
-    void whoIsToComeAgainIsToldWhen() {
+    void aRetryableResponseNeedsRetryAfter() {
         given(201);
         rest();
         books.note(new Tried(1, Errand.GIVE, 1, 503, Optional.empty(), false, 0, 0, 1));

@@ -54,8 +54,8 @@ final class ServiceClientTest {
         return "127.0.0.1:" + service.getAddress().getPort();
     }
 
-    private Answer give(InjectedBug plant) throws InterruptedException {
-        return new ServiceClient(plant).give(node(), "token", GIFT, Errand.GIVE);
+    private Answer give(InjectedBug bug) throws InterruptedException {
+        return new ServiceClient(bug).give(node(), "token", GIFT, Errand.GIVE);
     }
 
     @Test

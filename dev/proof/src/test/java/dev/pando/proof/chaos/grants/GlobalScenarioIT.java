@@ -25,7 +25,7 @@ final class GlobalScenarioIT {
     }
 
     @Test
-    void aSingleCopyCouldHaveAnsweredSoWhenTheLeaderIsCutOffAndVotersAreKilled() throws IOException {
+    void theHistoryIsLinearizableWhenTheLeaderIsPartitionedAndVotersAreKilled() throws IOException {
         JsonNode report = global("--cycles 3 --only cut-leader,kill-leader,restart-voters")
                 .passed();
 

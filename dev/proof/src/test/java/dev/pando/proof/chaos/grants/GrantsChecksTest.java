@@ -82,7 +82,7 @@ final class GrantsChecksTest {
     }
 
     @Test
-    void whoWasNeverGrantedAKeyDoesNotHoldIt() {
+    void aReadOfAHolderWithoutAGrantIsNotLinearizable() {
         List<RegistryOperation> operations = List.of(
                 granted(FIRST, 1, 0, 10),
                 operation(Kind.REGISTER, Optional.of(SECOND), 20, 30, Answer.held(FIRST)),
@@ -92,7 +92,7 @@ final class GrantsChecksTest {
     }
 
     @Test
-    void ofSeveralKeysThatAreWrongTheOneWithTheFewestDeedsIsTold() {
+    void theShortestNonLinearizableHistoryIsReported() {
         List<RegistryOperation> operations =
                 new ArrayList<>(List.of(granted(FIRST, 1, 0, 10), read(20, 30, Answer.held(SECOND))));
         for (RegistryOperation operation : List.copyOf(operations)) {
@@ -112,7 +112,7 @@ final class GrantsChecksTest {
     }
 
     @Test
-    void tokensGrowInTheOrderOfTheGrants() {
+    void fencingTokensGrowWithEachGrant() {
         List<RegistryOperation> apart = List.of(granted(FIRST, 2, 0, 10), granted(SECOND, 1, 20, 30));
         List<RegistryOperation> beside = List.of(granted(FIRST, 2, 0, 25), granted(SECOND, 1, 20, 30));
 
@@ -135,7 +135,7 @@ final class GrantsChecksTest {
     }
 
     @Test
-    void whoLosesAKeyThatNobodyHasFreedShouldHaveEnded() {
+    void aHolderMustEndWithItsLease() {
         List<NodeLine.Lost> losses = List.of(new NodeLine.Lost(KEY, FIRST, 50));
         RegistryOperation grant = granted(FIRST, 1, 0, 10);
         RegistryOperation freed = operation(Kind.FREE, Optional.empty(), 20, 30, Answer.of(Outcome.DONE));

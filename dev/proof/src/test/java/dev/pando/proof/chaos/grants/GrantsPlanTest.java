@@ -47,7 +47,7 @@ final class GrantsPlanTest {
 
     @ParameterizedTest
     @EnumSource(GrantsFault.class)
-    void whoIsHitPlaysThePartThatTheKindNames(GrantsFault fault) {
+    void eachFaultHitsTheRoleThatItNames(GrantsFault fault) {
         List<Integer> hit = cycle(fault).hit(VOTERS, LEADER);
 
         assertThat(hit)
@@ -84,7 +84,7 @@ final class GrantsPlanTest {
     }
 
     @Test
-    void onlyCutsLoseFrames() {
+    void onlyPartitionsLoseFrames() {
         assertThat(Arrays.stream(GrantsFault.values())
                         .filter(fault -> !cycle(fault).lost(List.of(1, 2)).isEmpty()))
                 .containsExactly(GrantsFault.CUT_LEADER, GrantsFault.SPLIT, GrantsFault.RING);

@@ -27,7 +27,7 @@ final class OperationLogTest {
     }
 
     @Test
-    void whoHasNoAnswerYetHasHeardNothing() {
+    void anOpenOperationHasNoResult() {
         assertThat(operationLog.hasHeard("node1", 10)).isFalse();
     }
 

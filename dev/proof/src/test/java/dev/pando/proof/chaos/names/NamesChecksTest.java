@@ -54,7 +54,7 @@ final class NamesChecksTest {
     }
 
     @Test
-    void whatIsAsItShouldBeIsNoFault() {
+    void aCorrectStateIsNoViolation() {
         Held lost = held("k", OTHER, 70, ONE);
         Held givenUp = held("gone", OTHER, 60, Held.State.GIVEN_UP, true);
         node("a", List.of(held("k", ONE, 50)), found("k", ONE));
@@ -120,19 +120,18 @@ final class NamesChecksTest {
     }
 
     @Test
-    void whoIsToldTwiceIsAFault() {
+    void aSecondExitSignalIsAViolation() {
         node("b", List.of(held("k", OTHER, 70, ONE, ONE)));
 
         assertThat(logged()).containsExactly("b: " + OTHER + " was told 2 times that it has lost k");
     }
 
     @Test
-    void whoEndsWithoutAWordIsAFault() {
+    void anExitWithoutASignalIsAViolation() {
         node("b", List.of(held("k", OTHER, 70, Held.State.LASTS, false)));
 
         assertThat(logged())
-                .containsExactly(
-                        "b: " + OTHER + ", which held k, has ended; it was not told of a loss, and nobody ended it");
+                .containsExactly("b: " + OTHER + ", which held k, has ended; it lost no conflict and was not killed");
     }
 
     @Test
@@ -143,7 +142,7 @@ final class NamesChecksTest {
     }
 
     @Test
-    void whoLosesToAYoungerClaimIsAFault() {
+    void losingToAYoungerClaimIsAViolation() {
         node("a", List.of(held("k", ONE, 50, OTHER)));
         node("b", List.of(held("k", OTHER, 60)));
 

@@ -24,7 +24,7 @@ final class RegistryScenarioIT {
     }
 
     @Test
-    void allNodesFindWhatIsHeldAfterACutAndAKill() throws IOException {
+    void allNodesFindWhatIsHeldAfterAPartitionAndAKill() throws IOException {
         JsonNode report = registry("--cycles 2 --only cut-2-1,kill").passed();
 
         assertThat(report.get("cycles")).hasSize(2);
@@ -42,7 +42,7 @@ final class RegistryScenarioIT {
         "hold-ungranted, key-[0-9]+ has 2 owners|for the owner of key-",
         "tell-twice, was told 2 times that it has lost key-",
         "forget-grant, 'takes <node2\\S+ for the owner of key-[0-9]+; it does not live'",
-        "swallow-conflict, 'which held key-[0-9]+, has ended; it was not told of a loss'",
+        "swallow-conflict, 'which held key-[0-9]+, has ended; it lost no conflict'",
         "skip-update, for the value of key-",
         "miss-notices, a listener on node2@localhost has "
     })

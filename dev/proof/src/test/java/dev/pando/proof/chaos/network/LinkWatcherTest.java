@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 final class LinkWatcherTest {
 
-    private static final Duration WHILE = Duration.ofSeconds(20);
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(20);
 
     private final List<TalkLog> logs = List.of(new TalkLog(), new TalkLog());
     private final Set<Integer> unanswered = ConcurrentHashMap.newKeySet();
@@ -60,7 +60,7 @@ final class LinkWatcherTest {
     @Test
     void aLinkIsMadeAndConfirmedOnce() {
         try (var nodes = start()) {
-            nodes.runFor(WHILE);
+            nodes.runFor(SETTLE_TIME);
 
             assertThat(arms()).singleElement().matches(arm -> arm.confirmed() && arm.certain() && !arm.isSpent());
         }
@@ -70,7 +70,7 @@ final class LinkWatcherTest {
     void whatGotNoAnswerIsAskedAgain() {
         unanswered.addAll(List.of(1, 3, 4));
         try (var nodes = start()) {
-            nodes.runFor(WHILE);
+            nodes.runFor(SETTLE_TIME);
 
             assertThat(arms()).singleElement().matches(TalkSnapshot.Arm::confirmed);
         }
@@ -79,11 +79,11 @@ final class LinkWatcherTest {
     @Test
     void aLinkThatFiredIsMadeAnewAndConfirmed() {
         try (var nodes = start()) {
-            nodes.runFor(WHILE);
+            nodes.runFor(SETTLE_TIME);
             nodes.partition(List.of("n1"));
-            nodes.runFor(WHILE);
+            nodes.runFor(SETTLE_TIME);
             nodes.heal();
-            nodes.runFor(WHILE);
+            nodes.runFor(SETTLE_TIME);
 
             assertThat(arms()).hasSize(2).allMatch(TalkSnapshot.Arm::confirmed);
             assertThat(arms()).first().matches(TalkSnapshot.Arm::isSpent);

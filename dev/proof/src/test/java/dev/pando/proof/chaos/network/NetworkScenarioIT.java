@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class NetworkScenarioIT {
 
     @Test
-    void theNodesAreOneClusterAgainAfterACutAndAKill() throws IOException {
+    void theNodesAreOneClusterAgainAfterAPartitionAndAKill() throws IOException {
         Invocation outcome = Invocation.chaos("network --json --seed 1 --cycles 2 --only cut-2-1,kill");
 
         JsonNode cycles = outcome.json().get("cycles");

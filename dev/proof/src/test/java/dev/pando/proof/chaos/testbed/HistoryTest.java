@@ -35,7 +35,7 @@ final class HistoryTest {
     }
 
     @Test
-    void whoWentDownIsMissing() {
+    void aPeerThatWentDownIsMissing() {
         history.changed("a", 1, new NodeLine.Changed(12, "b", 2, false, "UNREACHABLE"));
 
         assertThat(history.missing(BOTH)).containsExactly("a→b");

@@ -35,7 +35,8 @@ final class MemberTest {
         List<String> shell = List.of("sh", "-c", "read settings; echo oops; read ask; echo '" + answer + "'; read end");
 
         try (Member member = new Member(shell, SETTINGS, history)) {
-            assertThat(member.ask(Request.of(Request.What.LOOK), Integer.class)).isEqualTo(7);
+            assertThat(member.ask(Request.of(Request.What.SNAPSHOT), Integer.class))
+                    .isEqualTo(7);
             assertThat(history.newFaults()).containsExactly("node1@localhost printed an unreadable line: oops");
         }
     }

@@ -112,7 +112,7 @@ final class PlanTest {
     }
 
     @Test
-    void aCutLosesBothDirectionsAndOneWayLosesOne() {
+    void aPartitionLosesBothDirectionsAndOneWayLosesOne() {
         List<List<Integer>> parts = List.of(List.of(2), List.of(1, 3));
 
         assertThat(new PlannedFault(1, Fault.CUT_2_1, 3, parts, 8_000).lost())
@@ -130,7 +130,7 @@ final class PlanTest {
     }
 
     @Test
-    void ofTwoCutsInARowEachPartsItsNodesFromAllOthers() {
+    void eachOfTwoPartitionsSeparatesItsNodesFromAllOthers() {
         List<List<Integer>> parts = List.of(List.of(1), List.of(1, 3));
         PlannedFault cycle = new PlannedFault(1, Fault.CUT_TWICE, 4, parts, 8_000);
 

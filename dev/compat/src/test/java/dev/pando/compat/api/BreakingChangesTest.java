@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Each kind of break is refused, and named, and each kind of growth passes.
-final class PlantedChangesTest {
+final class BreakingChangesTest {
 
     /// @param types what was released, and what became of it: members of an interface, hence public and static.
     ///     `Config` and `Choice` are listed as types that may grow.
