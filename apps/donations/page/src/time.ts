@@ -56,8 +56,11 @@ export function startOf(of: string, zone: string): Date {
 /** The ledger's months are Gregorian, whatever calendar the locale prefers. */
 const calendar = "gregory";
 
+/** Midnight is how a plain date is stored, so it shows no time of day. */
 export function when(time: string | undefined, timeZone: string): string {
-    return time ? new Date(time).toLocaleString(undefined, { timeZone, calendar, dateStyle: "medium", timeStyle: "short" }) : "No date";
+    if (!time) return "No date";
+    const isMidnight = new Date(time).toLocaleTimeString("en-GB", { timeZone }) === "00:00:00";
+    return new Date(time).toLocaleString(undefined, { timeZone, calendar, dateStyle: "medium", timeStyle: isMidnight ? undefined : "short" });
 }
 
 /** @param period a year such as 2026, or a month such as 2026-03 */

@@ -7,7 +7,7 @@ import { counted, sentence } from "../text";
 import type { ImportStatus } from "../types";
 import type { Flow, Run } from "./flow";
 import { OptionsDialog } from "./options";
-import { Previews } from "./preview";
+import { DateColumn, Previews } from "./preview";
 import { Questions } from "./questions";
 import { Report } from "./report";
 
@@ -56,6 +56,7 @@ export function CurrentImport({ run, flow }: { run: Run; flow: Flow }) {
                 </div>
             )}
             {questions.length > 0 && <Questions questions={questions} options={options} onAnswer={(next) => flow.check(file, next)} />}
+            {isDone && status.previews && <DateColumn previews={status.previews} onChoose={(column) => flow.check(file, { ...options, "time-column": [column] })} />}
             {isDone && <Report status={status} dryRun={dryRun} />}
             {ended && status?.previews && <Previews previews={status.previews} isTentative={questions.length > 0} />}
             {isDone && (dryRun ? <Confirm status={status} onConfirm={() => flow.record(file, options)} /> : <a href={link("")}>See the totals</a>)}

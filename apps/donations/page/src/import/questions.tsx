@@ -8,6 +8,16 @@ const OTHER = "other";
 /** An answer adds to these options, and replaces all others. */
 const RULES = ["where", "skip", "accept", "refund-where", "reversed-where", "debit-where", "ignore"];
 
+/** The service states a problem. For the common ones, the page also says what it wants to know. */
+const HEADINGS: Record<string, string> = {
+    donor: "Which column names the donor?",
+    amount: "Which column has the amount?",
+    currency: "Which currency are the amounts in?",
+    region: "Which region are these donations from?",
+    where: "Which rows are donations?",
+    overlap: "Are these the same donations?",
+};
+
 interface Props {
     questions: Question[];
     options: Options;
@@ -60,7 +70,8 @@ function Field({ question, name, known, showsFile }: { question: Question; name:
     const radio = (value: string) => <input type="radio" name={name} value={value} required checked={chosen === value} onChange={() => setChosen(value)} />;
     return (
         <fieldset>
-            <legend>{sentence(text)}</legend>
+            <legend>{HEADINGS[question.option] ?? sentence(text)}</legend>
+            {question.option in HEADINGS && <p class="quiet">{sentence(text)}</p>}
             {showsFile && file && <Name>{`In ${file}`}</Name>}
             {places.length > 0 && <Name>{`For example: ${places.join(", ")}`}</Name>}
             {choices.map((choice, index) => (
