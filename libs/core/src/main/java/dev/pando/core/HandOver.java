@@ -33,6 +33,8 @@ public final class HandOver {
     /// @hidden
     public record Suspended(Pid server, Ref id, Outcome outcome) implements Notice {}
 
+    /// The result of a handover.
+    ///
     /// @hidden
     public sealed interface Outcome {
 

@@ -68,7 +68,7 @@ final class SqliteDatabaseTest {
         long deadline = System.nanoTime() + LIMIT.toNanos();
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime() - deadline).isNegative();
-            Thread.yield();
+            Thread.onSpinWait();
         }
     }
 

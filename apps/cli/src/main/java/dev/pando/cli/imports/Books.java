@@ -26,6 +26,8 @@ interface Books extends AutoCloseable {
     /// The newest first.
     List<ImportRecord> imports() throws InterruptedException;
 
+    /// Removes what an import recorded.
+    ///
     /// @throws UsageException if there is no such import, or if it has refunds and `withRefunds` is false
     ImportRecord undo(long number, boolean withRefunds) throws InterruptedException;
 

@@ -94,8 +94,9 @@ public record NodeFile(
                 ServiceFile.none());
     }
 
-    /// @throws UsageException when it cannot be read, has something that nobody asks for, or an option that cannot be;
-    ///     the message says where
+    /// Reads a configuration file.
+    ///
+    /// @throws UsageException if it is unreadable, or has an unknown key or an invalid value
     public static NodeFile read(Path file) {
         return from(new Options("", parsed(file)));
     }

@@ -52,6 +52,8 @@ public final class ReadOptions {
         return NONE;
     }
 
+    /// Creates options from their names and values.
+    ///
     /// @throws IllegalArgumentException as [#with] does, or if an option that is not repeatable has several values
     public static ReadOptions of(Map<String, List<String>> values) {
         ReadOptions options = NONE;

@@ -47,11 +47,15 @@ class FlatMemoryTest {
 
     @Test
     void aMillionRowsOfCsv() throws IOException, InterruptedException {
-        Stream<String> lines = Stream.concat(
-                Stream.of("donor,amount,date"),
-                IntStream.range(0, ROWS).mapToObj(number -> donor(number) + ",12.50,2025-01-31"));
+        Path file = folder.resolve("gifts.csv");
+        try (var out = Files.newBufferedWriter(file)) {
+            out.write("donor,amount,date\n");
+            for (int number = 0; number < ROWS; number++) {
+                out.write(donor(number) + ",12.50,2025-01-31\n");
+            }
+        }
 
-        assertReadInSmallHeap(Files.write(folder.resolve("gifts.csv"), (Iterable<String>) lines::iterator));
+        assertReadInSmallHeap(file);
     }
 
     @Test

@@ -33,7 +33,7 @@ public final class BackupReader {
 
         void row(List<@Nullable String> values) throws E;
 
-        /// @param summary that of the rows since [#beginTable]
+        /// Ends a table. The summary covers the rows since [#beginTable].
         void endTable(TableSummary summary) throws E;
     }
 
@@ -57,6 +57,8 @@ public final class BackupReader {
         this.in = in;
     }
 
+    /// Reads a backup, and passes its tables and rows to the visitor.
+    ///
     /// @param schemaMax the latest schema that the caller knows
     public static <E extends Exception> Manifest read(InputStream file, int schemaMax, Visitor<E> visitor)
             throws IOException, E {

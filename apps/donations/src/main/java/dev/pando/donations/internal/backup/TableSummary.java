@@ -35,6 +35,8 @@ public record TableSummary(long rows, SortedMap<String, String> sums, String che
             amount = columns.indexOf("amount");
         }
 
+        /// Includes a row in the summary.
+        ///
         /// @throws NumberFormatException if the amount is no number
         public void add(List<@Nullable String> row) {
             rows++;
