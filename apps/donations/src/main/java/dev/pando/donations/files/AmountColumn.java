@@ -98,6 +98,12 @@ final class AmountColumn {
                 .orElse("");
     }
 
+    /// Whether an amount is so small that its thousands were probably read as decimals.
+    static boolean isTrifling(Money amount) {
+        return WITHOUT_COINS.contains(amount.getCurrencyUnit().getCode())
+                && amount.getAmount().compareTo(BigDecimal.TEN.pow(GROUP)) < 0;
+    }
+
     /// An amount in the units of the file.
     BigDecimal asWritten(Money amount) {
         return minorUnits ? amount.getAmount().movePointRight(amount.getScale()) : amount.getAmount();

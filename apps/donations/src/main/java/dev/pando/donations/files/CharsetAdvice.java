@@ -176,7 +176,8 @@ final class CharsetAdvice {
             }
         }
         boolean symbols = word.codePoints()
-                .anyMatch(c -> !Character.isLetterOrDigit(c)
+                .anyMatch(c -> !Character.isLetter(c)
+                        && (c < '０' || c > '９')
                         && !Character.isSpaceChar(c)
                         && Character.getType(c) != Character.NON_SPACING_MARK
                         && Character.getType(c) != Character.CURRENCY_SYMBOL

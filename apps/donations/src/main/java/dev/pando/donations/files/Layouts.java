@@ -87,9 +87,11 @@ final class Layouts {
         return ALL.stream().filter(layout -> !given.has("layout") || given.is("layout", layout.name()));
     }
 
-    /// The layout that a header has. One that the user names needs only its amount column.
+    /// The layout that a header has. One that the user names needs only its amount column. No provider has a column
+    /// `donor`, and earlier releases read such a file without options.
     static Optional<Layout> of(Header header, ReadOptions given) {
         return allowedBy(given)
+                .filter(layout -> given.has("layout") || layout.required().contains("donor") || !header.has("donor"))
                 .filter(layout -> (given.has("layout") ? layout.options().all("amount") : layout.required())
                         .stream().allMatch(header::has))
                 .findFirst();

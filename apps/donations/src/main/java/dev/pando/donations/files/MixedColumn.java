@@ -42,13 +42,17 @@ final class MixedColumn {
         }
     }
 
-    Optional<Question> question(String file) {
+    /// @param hasRefundRows whether refunds have rows of their own, so that a status `Refunded` must not add another
+    Optional<Question> question(String file, boolean hasRefundRows) {
         boolean named = Vocabulary.STATUS.has(name) || Vocabulary.TYPE.has(name);
-        if (!named && (overflown || Vocabulary.DESCRIPTIVE.has(name))) {
+        if (Vocabulary.DESCRIPTIVE.has(name) || (overflown && !named)) {
             return Optional.empty();
         }
         Map<String, List<String>> byOption = counts.keySet().stream()
-                .collect(Collectors.groupingBy(this::option, LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(
+                        value -> hasRefundRows && option(value).equals("reversed-where") ? "accept" : option(value),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
         boolean suspect = byOption.keySet().stream().anyMatch(option -> !option.equals("accept"));
         boolean mixed =
                 counts.keySet().stream().map(PlainText::folded).distinct().count() > 1;
@@ -68,7 +72,9 @@ final class MixedColumn {
                 .collect(Collectors.joining(", ", "", overflown ? " and more" : ""));
         boolean understood = suspect
                 || !Vocabulary.STATUS.has(name)
-                || counts.keySet().stream().allMatch(value -> value.isEmpty() || Vocabulary.SUCCEEDED.has(value));
+                || counts.keySet().stream()
+                        .allMatch(value ->
+                                value.isEmpty() || Vocabulary.SUCCEEDED.has(value) || Vocabulary.REVERSED.has(value));
         return Optional.of(new Question(
                 file,
                 "where",
@@ -90,7 +96,7 @@ final class MixedColumn {
             return Vocabulary.DEBIT.has(value) ? "skip" : "accept";
         }
         String known = likelyOption(value);
-        if (known.equals("accept") && Vocabulary.TYPE.has(name)) {
+        if (known.equals("accept") && (Vocabulary.TYPE.has(name) || Vocabulary.CATEGORY.has(name))) {
             return Vocabulary.NO_GIFT.has(value) || (value.length() > 1 && Vocabulary.DEBIT.has(value))
                     ? "skip"
                     : known;
@@ -103,7 +109,7 @@ final class MixedColumn {
         return known.equals("accept") && unsuccessful ? "skip" : known;
     }
 
-    private boolean isDirection() {
+    boolean isDirection() {
         return counts.keySet().stream().anyMatch(Vocabulary.CREDIT::has)
                 && counts.keySet().stream()
                         .allMatch(value ->

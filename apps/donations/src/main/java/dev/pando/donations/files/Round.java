@@ -4,11 +4,9 @@ import dev.pando.donations.files.Columns.Doubled;
 import dev.pando.donations.files.LineReader.WrongCharset;
 import dev.pando.donations.files.Question.Answer;
 import dev.pando.donations.files.Unpacked.Source;
-import dev.pando.donations.files.Workbook.Sheet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /// One attempt to read all tables with one set of options. A table is read as far as its questions allow.
 final class Round {
@@ -21,44 +19,17 @@ final class Round {
     Round(List<Source> sources, ReadOptions options) {
         this.options = options;
         for (Source source : sources) {
-            (source.sheets().isEmpty() ? List.of(source.text(options)) : sheets(source)).forEach(this::read);
+            if (source.sheets().isEmpty()) {
+                read(source.text(options), List.of());
+            } else {
+                var choice = new SheetChoice(source, options);
+                choice.question().ifPresent(questions::add);
+                choice.chosen().forEach(sheet -> read(sheet, choice.notes()));
+            }
         }
     }
 
-    private List<TextFile> sheets(Source book) {
-        List<Sheet> all = book.sheets();
-        List<Sheet> visible = all.stream().filter(sheet -> !sheet.hidden()).toList();
-        Optional<String> wanted = options.get("sheet");
-        List<Sheet> chosen = wanted.isEmpty() || wanted.get().equals("*")
-                ? visible
-                : all.stream()
-                        .filter(sheet -> PlainText.folded(sheet.name()).equals(PlainText.folded(wanted.get())))
-                        .toList();
-        if (chosen.size() == 1 || (!chosen.isEmpty() && wanted.isPresent())) {
-            return chosen.stream()
-                    .map(sheet -> sheet.text(all.size() == 1 ? book.name() : book.name() + "[" + sheet.name() + "]"))
-                    .toList();
-        }
-        List<Answer> choices = new ArrayList<>();
-        all.forEach(sheet -> choices.add(Answer.of("only " + sheet.name(), "sheet", sheet.name())));
-        boolean alike = visible.stream()
-                        .map(sheet -> Shape.find(sheet.text(book.name()), options)
-                                .header()
-                                .names())
-                        .distinct()
-                        .count()
-                == 1;
-        choices.add(alike ? 0 : choices.size(), Answer.of("all visible sheets", "sheet", "*"));
-        questions.add(Question.suggesting(
-                book.name(),
-                "sheet",
-                wanted.map(name -> "no sheet '" + name + "'; ").orElse("") + "the workbook has the sheets "
-                        + String.join(", ", all.stream().map(Sheet::name).toList()),
-                choices));
-        return List.of();
-    }
-
-    private void read(TextFile file) {
+    private void read(TextFile file, List<String> notes) {
         try {
             Plan plan = Plan.of(file, options, true);
             if (!plan.columns().missing().isEmpty()) {
@@ -69,7 +40,7 @@ final class Round {
             differing.forEach((doubled, line) -> questions.add(choose(plan, doubled, line)));
             Survey survey = Survey.of(plan);
             questions.addAll(survey.questions());
-            previews.add(survey.preview());
+            previews.add(survey.preview(notes));
             files.add(new DonationFile(plan));
         } catch (WrongCharset e) {
             questions.add(CharsetAdvice.question(file, e.problem(), options.get("currency")));

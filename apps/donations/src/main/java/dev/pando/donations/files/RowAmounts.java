@@ -86,6 +86,13 @@ final class RowAmounts {
                 });
     }
 
+    /// The words of the amount's heading after the first, as in `Amount (USD)`, or its only word.
+    Stream<String> headingMarks() {
+        String[] words =
+                AROUND_MARKS.split(plan.header().name(plan.columns().amounts().getFirst()), -1);
+        return Stream.of(words).skip(words.length > 1 ? 1 : 0);
+    }
+
     /// The choices are a column of currencies, the meanings of the mark, and a currency in the amount's heading.
     private Doubt unknown(String mark) {
         Header header = plan.header();
@@ -97,10 +104,7 @@ final class RowAmounts {
                             "currency-column",
                             header.reference(place))));
         }
-        Stream.concat(
-                        Stream.of(AROUND_MARKS.split(
-                                header.name(plan.columns().amounts().getFirst()), -1)),
-                        Stream.of(mark))
+        Stream.concat(headingMarks(), Stream.of(mark))
                 .flatMap(word -> CurrencyMarks.meanings(word).stream())
                 .distinct()
                 .forEach(unit -> choices.add(Answer.of("it is " + unit, "currency", unit.getCode())));

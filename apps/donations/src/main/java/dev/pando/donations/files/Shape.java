@@ -224,7 +224,10 @@ record Shape(char delimiter, Header header, int width, int titles, List<FileRow>
     /// The columns that have a name of times, and times in them.
     List<Integer> timeColumns() {
         return header.among(Vocabulary.TIME).stream()
-                .filter(place -> mostly(place, TimeColumn::isTime))
+                .filter(place -> mostly(
+                        place,
+                        cell -> TimeColumn.isTime(cell)
+                                || WrittenTime.excel(cell).isPresent()))
                 .toList();
     }
 }

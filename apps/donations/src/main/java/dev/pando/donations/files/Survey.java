@@ -33,6 +33,7 @@ final class Survey {
     private final Header header;
     private final String file;
     private final RowAmounts amounts;
+    private final RowFilter filter;
     private final Findings findings = new Findings();
     private final Accounts accounts = new Accounts();
     private final List<FileItem> first = new ArrayList<>();
@@ -41,6 +42,7 @@ final class Survey {
     /// The columns that no option names; a layout knows those of its files.
     private final List<Integer> unread;
 
+    private final Set<Integer> ignored;
     private final List<MixedColumn> categories;
     private final List<Integer> amountCandidates;
     private final List<Integer> currencyCandidates;
@@ -56,7 +58,8 @@ final class Survey {
         header = plan.header();
         file = plan.file().name();
         amounts = new RowAmounts(plan);
-        Set<Integer> ignored = plan.options().all("ignore").stream()
+        filter = plan.filter();
+        ignored = plan.options().all("ignore").stream()
                 .flatMap(column -> header.places(column).stream())
                 .collect(Collectors.toSet());
         unread = unused().filter(place -> plan.layout().isEmpty() && !ignored.contains(place))
@@ -117,7 +120,8 @@ final class Survey {
         if (counts) {
             categories.forEach(column -> column.see(row));
             allWhole = allWhole && DIGITS.matcher(firstAmount(row)).matches();
-            hasNegative |= item instanceof Refunded refund && !refund.cumulative();
+            hasNegative |= item instanceof Refunded refund
+                    && !filter.judge(refund.row()).refund();
         }
         if (item instanceof Donated donated) {
             see(row, donated.gift().amount());
@@ -133,6 +137,9 @@ final class Survey {
         String currency = amount.getCurrencyUnit().getCode();
         if (plan.given().has("currency") && !plan.given().is("currency", currency)) {
             findings.note(row, "read in the currency that the row names, not in the given one");
+        }
+        if (plan.options().has("decimal") && AmountColumn.isTrifling(amount)) {
+            findings.note(row, "less than 1,000 " + currency + " is worth almost nothing; check the option decimal");
         }
         try {
             plan.columns()
@@ -155,15 +162,19 @@ final class Survey {
                 && !AmountColumn.canBe(cell, BigDecimal.ZERO)
                 && (isRefunded(place)
                         ? !Vocabulary.FLAG.has(header.name(place)) || !Vocabulary.YES.has(cell)
-                        : amounts.sum(row)
-                                .filter(sum ->
-                                        AmountColumn.canBe(cell, plan.amounts().asWritten(sum)))
-                                .isEmpty());
+                        : isAdditional(place)
+                                || amounts.sum(row)
+                                        .filter(sum -> AmountColumn.canBe(
+                                                cell, plan.amounts().asWritten(sum)))
+                                        .isEmpty());
     }
 
     List<Question> questions() {
         List<Question> questions = new ArrayList<>(findings.questions(file));
-        categories.forEach(column -> column.question(file).ifPresent(questions::add));
+        // Debit rows are left out, and refunds with them.
+        boolean hasRefundRows = hasNegative && categories.stream().noneMatch(MixedColumn::isDirection);
+        categories.forEach(column -> column.question(file, hasRefundRows).ifPresent(questions::add));
+        headingCurrency().ifPresent(questions::add);
         currencyCandidates.stream()
                 .filter(differing::contains)
                 .limit(1)
@@ -195,7 +206,7 @@ final class Survey {
             questions.add(Question.suggesting(
                     file,
                     "negative",
-                    "the file looks like a bank statement, whose negative amounts may be expenses or refunds",
+                    "the file looks like an account statement, whose negative amounts may be expenses or refunds",
                     List.of(
                             Answer.of("leave them out as expenses", "negative", "expense"),
                             Answer.of("they are refunds", "negative", "refund"))));
@@ -205,8 +216,8 @@ final class Survey {
 
     private boolean isStatement() {
         return !plan.options().has("negative")
-                && !plan.options().has("refund-where")
-                && !header.among(Vocabulary.BANK_COLUMN).isEmpty();
+                && !(header.among(Vocabulary.BANK_COLUMN).isEmpty()
+                        && header.among(Vocabulary.TYPE).isEmpty());
     }
 
     private boolean mayCountCents() {
@@ -217,6 +228,26 @@ final class Survey {
                         || (plan.layout().isEmpty()
                                 && first.getFirst().row().cells().stream()
                                         .anyMatch(cell -> API_ID.matcher(cell).matches())));
+    }
+
+    /// `Amount (USD)` contradicts a given `EUR`.
+    private Optional<Question> headingCurrency() {
+        int place = plan.columns().amounts().getFirst();
+        if (!plan.options().has("currency") || plan.columns().currency().isPresent() || ignored.contains(place)) {
+            return Optional.empty();
+        }
+        return amounts.headingMarks()
+                .flatMap(mark -> CurrencyMarks.named(mark).stream())
+                .filter(unit -> !accounts.donations().sums().containsKey(unit.getCode())
+                        && !plan.options().is("currency", unit.getCode()))
+                .findFirst()
+                .map(unit -> Question.suggesting(
+                        file,
+                        "currency",
+                        "the heading " + header.name(place) + " contradicts the given currency",
+                        List.of(
+                                Answer.of("the heading is right", "currency", unit.getCode()),
+                                Answer.of("the given currency is right", "ignore", header.reference(place)))));
     }
 
     private Answer ignore(int place) {
@@ -240,29 +271,33 @@ final class Survey {
     }
 
     /// A column with a general name is more often the same money again, converted or in part.
+    private boolean isAdditional(int place) {
+        String name = header.name(place);
+        return !Vocabulary.AMOUNT_ELSE.has(name)
+                || name.toLowerCase(Locale.ROOT).contains("match");
+    }
+
     private Question furtherAmount(int place) {
         var add = new Answer(
                 "each is a further donation",
                 ReadOptions.none()
                         .replacing("amount", plan.options().all("amount"))
                         .with("amount", header.reference(place)));
-        String name = header.name(place);
-        boolean further = !Vocabulary.AMOUNT_ELSE.has(name)
-                || name.toLowerCase(Locale.ROOT).contains("match");
         return Question.suggesting(
                 file,
                 "amount",
-                "the column " + name + " has further amounts",
-                further ? List.of(add, ignore(place)) : List.of(ignore(place), add));
+                "the column " + header.name(place) + " has further amounts",
+                isAdditional(place) ? List.of(add, ignore(place)) : List.of(ignore(place), add));
     }
 
-    Preview preview() {
+    /// @param more notes on the workbook
+    Preview preview(List<String> more) {
         return new Preview(
                 file,
                 plan.layout().map(Layouts.Layout::name),
                 IntStream.range(0, plan.shape().width()).mapToObj(header::name).toList(),
                 unused().map(header::name).toList(),
-                notes(),
+                Stream.concat(more.stream(), notes().stream()).toList(),
                 first,
                 accounts);
     }

@@ -26,7 +26,7 @@ enum Vocabulary {
         """),
     /// These repeat a part of the amount, or are no money of this payment.
     DERIVED_AMOUNT("""
-        *fee*|net|net *|* net|* net *|*(net)|*netto*|*balance*|*saldo*|*tax*|*vat*|*convert*|*facing*|*settle*|\
+        *fee*|net*|* net|* net *|*(net)|*netto*|*balance*|*saldo*|*tax*|*vat*|*convert*|*facing*|*settle*|\
         *original*|*ursprüng*|*shipping*|*insurance*|*total*|*to date*|*ytd*|*aggregate*|* id|* no|*number*|*count|\
         *date*|*year*|*captured*|*debit*|*payout*|*goal*|*pledge*|*deductible*|*ref|*reference*\
         """),
@@ -46,18 +46,19 @@ enum Vocabulary {
     TIME_OF_DAY("time|uhrzeit|zeit|heure|hora|ora|tijd"),
     ZONE("timezone|time zone|tz|zeitzone|fuseau horaire|zona horaria|tijdzone|fuso orario|fuso horário"),
     BANK_COLUMN("""
+        fee|fees|* fee|tariffa|gebühr|\
         *iban*|*balance|*saldo*|solde*|buchungstag|buchungstext|verwendungszweck|wertstellung|valutadatum|\
         value date|posting date|booking date|sort code|tegenrekening|libellé\
         """),
     STATUS("""
-        status|*payment status|*transaction* status|*donation status|*financial status|*charge status|*gift status|\
-        *contribution status|*order status|result|outcome|zahlungsstatus|statut|état|estado|stato|situação|статус|\
-        الحالة|ステータス|状态\
+        *status*|result|outcome|statut*|état|estado|stato|situação|stav|durum|tila|статус*|الحالة|ステータス|状态|상태\
         """),
     TYPE("""
-        type|kind|transaction type|txn type|entry type|record type|typ|art|umsatzart|transaktionstyp|tipo|\
-        type d'opération|тип|النوع\
+        type|kind|*transaction*type|txn type|entry type|record type|event type|activity type|operation type|typ|art|\
+        umsatzart|transaktionstyp|tipo|tipo de *|type d'opération|тип|тип операции|النوع\
         """),
+    /// Unlike a type, these are asked about only if a value suggests that a row is no donation.
+    CATEGORY("*type|*category|kategorie|catégorie|categoría|categoria"),
     /// Yes in such a column means that the row is no donation.
     FLAG("""
         test|is test|test mode|refunded|is refunded|cancelled|canceled|void|voided|failed|deleted|reversed|\
@@ -68,7 +69,7 @@ enum Vocabulary {
     /// Their values say nothing about whether money arrived.
     DESCRIPTIVE("""
         *card*|*funding*|*method*|*address*|*mail*|*receipt*|*subscription*|*recurring*|*thank*|*gift aid*|*cvc*|\
-        *avs*|*note*|*comment*|*message*|*initial*|*grade*\
+        *avs*|*note*|*comment*|*message*|*initial*|*grade*|*marital*|*member*|donor *|*employ*|*filing*\
         """),
     YES("true|yes|y|1|x|ja|oui|sí|si|wahr"),
     SUCCEEDED("""

@@ -43,6 +43,9 @@ final class Zones {
                 names.put(name, ZoneOffset.of(group.group(2)));
             }
         }
+        // As Square's exports name them.
+        Map.of("eastern", "New_York", "central", "Chicago", "mountain", "Denver", "pacific", "Los_Angeles")
+                .forEach((name, city) -> names.put(name + " time (us & canada)", ZoneId.of("America/" + city)));
         return Map.copyOf(names);
     }
 

@@ -60,6 +60,9 @@ class QuestionsTest {
         donor,amount,is_test~A,1,0~B,2,1 | where | A EUR 1.00 ~ out: is_test is 1 EUR 2.00
         donor,amount,Refund amount~A,5,2 | refunded-column | A EUR 5.00 ~ refund EUR 2.00
         donor,amount,Employer match~A,5,2~B,,3 | amount | A EUR 5.00 ~ A EUR 2.00 ~ B EUR 3.00
+        donor,amount,Match Amount~A,5,5 | amount | A EUR 5.00 ~ A EUR 5.00
+        donor,amount,category~A,5,Gift~B,2,Expense | where | A EUR 5.00 ~ out: category is Expense EUR 2.00
+        donor,amount,status~A,5,Refunded~A,-5,Paid | where | A EUR 5.00 ~ refund EUR 5.00
         donor,amount,Devise~A,5,CHF | currency-column | A CHF 5.00
         id,donor,amount~ch_1,A,1999 | units | A EUR 19.99
         donor,amount~A,1.0051 | round | A EUR 1.01
@@ -92,9 +95,15 @@ class QuestionsTest {
 
     @Test
     void anUnknownStatusHasNoSuggestion() {
-        assertThat(file("donor,amount,status~A,1,7~B,2,9").questions(EUR))
+        assertThat(file("donor,amount,Betalningsstatus~A,1,7~B,2,9").questions(EUR))
                 .singleElement()
                 .matches(question -> question.suggested().isEmpty());
+    }
+
+    @Test
+    void theHeadingOfTheAmountsMayContradictTheCurrency() {
+        assertThat(file("donor,Gift (USD)~A,1").answered(EUR + "amount = 2", "currency"))
+                .containsExactly("A USD 1.00");
     }
 
     @Test

@@ -105,6 +105,17 @@ class WorkbookTest {
     }
 
     @Test
+    void aSheetWithoutNumbersGetsOnlyANote() throws IOException {
+        Readings book = new Workbooks()
+                .sheet("Help", "visible", Stream.of(row(text("Read me"))))
+                .sheet(HEADER, row(text("Ada"), number(1, 0)))
+                .write(folder);
+
+        assertThat(book.items(EUR)).containsExactly("Ada EUR 1.00");
+        assertThat(book.preview(EUR).notes()).containsExactly("these sheets are not read: Help");
+    }
+
+    @Test
     void eachFileOfAnArchiveIsATableUntilTheReadingIsClosed() throws IOException {
         Readings zip = new Workbooks()
                 .part("../a.csv", Stream.of("donor,amount\nAda,1\n"))

@@ -1,0 +1,100 @@
+package dev.pando.donations.files;
+
+import dev.pando.donations.files.Question.Answer;
+import dev.pando.donations.files.Unpacked.Source;
+import dev.pando.donations.files.Workbook.Sheet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Chooses the sheets of a workbook: those that the user names, or the only visible one that has numbers.
+final class SheetChoice {
+
+    private static final int ROWS_MAX = 1_000;
+
+    private final Source book;
+    private final ReadOptions options;
+    private final List<Sheet> tables;
+    private final List<Sheet> chosen;
+
+    SheetChoice(Source book, ReadOptions options) {
+        this.book = book;
+        this.options = options;
+        List<Sheet> all = book.sheets();
+        tables = all.size() == 1
+                ? all
+                : all.stream()
+                        .filter(sheet -> !sheet.hidden() && hasNumbers(sheet))
+                        .toList();
+        chosen = options.get("sheet")
+                .map(name -> name.equals("*")
+                        ? tables
+                        : all.stream()
+                                .filter(sheet -> PlainText.folded(sheet.name()).equals(PlainText.folded(name)))
+                                .toList())
+                .orElse(tables.size() == 1 ? tables : List.of());
+    }
+
+    private boolean hasNumbers(Sheet sheet) {
+        try (var records = new CsvRecords(sheet.text(book.name()).lines(), ',')) {
+            return Stream.generate(records::next)
+                    .takeWhile(Optional::isPresent)
+                    .map(item -> item.orElseThrow().row())
+                    .filter(row -> !row.isBlank())
+                    .limit(ROWS_MAX)
+                    .anyMatch(row -> row.cells().stream().anyMatch(AmountColumn::isAmount));
+        }
+    }
+
+    /// None if there is a question.
+    List<TextFile> chosen() {
+        return chosen.stream()
+                .map(sheet ->
+                        sheet.text(book.sheets().size() == 1 ? book.name() : book.name() + "[" + sheet.name() + "]"))
+                .toList();
+    }
+
+    List<String> notes() {
+        List<Sheet> others =
+                book.sheets().stream().filter(sheet -> !chosen.contains(sheet)).toList();
+        return others.isEmpty() ? List.of() : List.of("these sheets are not read: " + names(others));
+    }
+
+    /// Suggests all sheets if they have the same header, else the one that lacks the fewest columns.
+    Optional<Question> question() {
+        if (!chosen.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Answer> choices = new ArrayList<>();
+        Stream.concat(
+                        tables.stream()
+                                .sorted(Comparator.comparingInt(
+                                        sheet -> plan(sheet).columns().missing().size())),
+                        book.sheets().stream())
+                .distinct()
+                .forEach(sheet -> choices.add(Answer.of("only " + sheet.name(), "sheet", sheet.name())));
+        if (tables.size() > 1) {
+            boolean alike = tables.stream()
+                            .map(sheet -> plan(sheet).header().names())
+                            .distinct()
+                            .count()
+                    == 1;
+            choices.add(alike ? 0 : 1, Answer.of("all of " + names(tables), "sheet", "*"));
+        }
+        String missing = options.get("sheet")
+                .map(name -> "no sheet '" + name + "', but ")
+                .orElse("");
+        return Optional.of(Question.suggesting(
+                book.name(), "sheet", missing + "the workbook has the sheets " + names(book.sheets()), choices));
+    }
+
+    private Plan plan(Sheet sheet) {
+        return Plan.of(sheet.text(book.name()), options, true);
+    }
+
+    private static String names(List<Sheet> sheets) {
+        return String.join(", ", sheets.stream().map(Sheet::name).toList());
+    }
+}
