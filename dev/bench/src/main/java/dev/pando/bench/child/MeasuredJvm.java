@@ -29,6 +29,8 @@ public final class MeasuredJvm {
             // For Pando's scheduler; Pekko has none that would use it.
             "--add-opens",
             "java.base/java.lang=ALL-UNNAMED",
+            // For the driver of SQLite.
+            "--enable-native-access=ALL-UNNAMED",
             "-Dstdout.encoding=UTF-8",
             "-Dstderr.encoding=UTF-8",
             // Pekko uses it, and the JDK would warn each time.
