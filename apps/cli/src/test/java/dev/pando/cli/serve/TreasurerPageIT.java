@@ -131,7 +131,15 @@ final class TreasurerPageIT {
     private Terminal serveWithoutTokens() throws IOException {
         String url = deployment.postgres.url(PostgresServer.USER);
         return Terminal.start(
-                folder, "node", "serve", "--http", deployment.address(1), "--ledger", url, "--ledger-user", PostgresServer.USER);
+                folder,
+                "node",
+                "serve",
+                "--http",
+                deployment.address(1),
+                "--ledger",
+                url,
+                "--ledger-user",
+                PostgresServer.USER);
     }
 
     private void refundWithADoubleClickAndALostResponse() {
@@ -254,8 +262,9 @@ final class TreasurerPageIT {
     private void assertTotals(Map<String, String> expected) throws SQLException {
         assertThat(netInSql()).isEqualTo(expected);
         click("nav a", "Totals");
-        expected.forEach((currency, net) -> assertThat(digits(
-                        browser.find("[data-currency=" + currency + "] strong", "").getText()))
+        expected.forEach((currency, net) -> assertThat(
+                        digits(browser.find("[data-currency=" + currency + "] strong", "")
+                                .getText()))
                 .isEqualTo(digits(net)));
         assertThat(browser.all("[data-currency]")).hasSameSizeAs(expected.keySet());
     }

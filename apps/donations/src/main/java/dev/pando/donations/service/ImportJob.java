@@ -95,7 +95,9 @@ final class ImportJob {
         }
         ImportResult result = query.dryRun() ? plan : run.result();
         draft.counts = new Counts(
-                result.recorded().count(), result.known().count(), result.different().count());
+                result.recorded().count(),
+                result.known().count(),
+                result.different().count());
         draft.report = Optional.of(Reply.text(ImportJson.report(files.accounts(), result)));
         return Optional.empty();
     }

@@ -49,7 +49,8 @@ public final class Workbooks {
 
     /// Writes the only file of a folder: a workbook whose cells are texts.
     public static byte[] ofTexts(Path folder, List<List<String>> rows) throws IOException {
-        Stream<String> xml = rows.stream().map(cells -> row(cells.stream().map(Workbooks::text).toArray(String[]::new)));
+        Stream<String> xml = rows.stream()
+                .map(cells -> row(cells.stream().map(Workbooks::text).toArray(String[]::new)));
         new Workbooks().sheet("Gifts", "visible", xml).write(folder);
         try (Stream<Path> files = Files.list(folder)) {
             return Files.readAllBytes(files.findAny().orElseThrow());

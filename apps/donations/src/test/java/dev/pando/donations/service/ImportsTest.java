@@ -98,7 +98,8 @@ class ImportsTest {
         assertThat(dry.at("/ledger/refundsRecorded/sums/EUR").textValue()).isEqualTo("4.00");
         assertThat(dry.at("/accounts/leftOut/0/sums/EUR").textValue()).isEqualTo("5.50");
         assertThat(dry.at("/accounts/rejected/rows").intValue()).isEqualTo(1);
-        assertThat(service.get("/donations?source=report").body().get("donations")).isEmpty();
+        assertThat(service.get("/donations?source=report").body().get("donations"))
+                .isEmpty();
 
         JsonNode real = result(send(query, file));
 
@@ -119,23 +120,31 @@ class ImportsTest {
 
         assertThat(asked.get("state").textValue()).isEqualTo("failed");
         assertThat(asked.get("questions").findValuesAsText("option")).contains("donor", "amount");
-        assertThat(service.get("/donations?source=asked").body().get("donations")).isEmpty();
+        assertThat(service.get("/donations?source=asked").body().get("donations"))
+                .isEmpty();
         for (JsonNode question : asked.get("questions")) {
             question.at("/suggested/options")
-                    .forEachEntry((name, values) -> values.forEach(value -> query.append("&" + name + "=" + value.textValue())));
+                    .forEachEntry((name, values) ->
+                            values.forEach(value -> query.append("&" + name + "=" + value.textValue())));
         }
-        assertThat(result(send(query.toString(), file)).at("/ledger/recorded/sums/EUR").textValue()).isEqualTo("10.50");
+        assertThat(result(send(query.toString(), file))
+                        .at("/ledger/recorded/sums/EUR")
+                        .textValue())
+                .isEqualTo("10.50");
     }
 
     @Test
     void aWorkbookIsRecognisedByItsContentUnderEachMediaType(@TempDir Path folder) throws Exception {
         byte[] workbook = Workbooks.ofTexts(folder, List.of(List.of("donor", "amount"), List.of("Ada", "10.50")));
         for (String type : List.of("application/octet-stream", "application/zip")) {
-            JsonNode dry = result(service.send(service.request("/imports?source=book&currency=EUR&region=x&dry-run=true")
-                    .header("Content-Type", type)
-                    .POST(BodyPublishers.ofByteArray(workbook))));
+            JsonNode dry =
+                    result(service.send(service.request("/imports?source=book&currency=EUR&region=x&dry-run=true")
+                            .header("Content-Type", type)
+                            .POST(BodyPublishers.ofByteArray(workbook))));
 
-            assertThat(dry.at("/previews/0/first/0/amount").textValue()).as(dry.toString()).isEqualTo("10.50");
+            assertThat(dry.at("/previews/0/first/0/amount").textValue())
+                    .as(dry.toString())
+                    .isEqualTo("10.50");
         }
     }
 
