@@ -50,7 +50,8 @@ public final class Program implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder(command);
         this.name = name;
         this.process = (quiet ? builder.redirectErrorStream(true) : builder.redirectError(Redirect.INHERIT)).start();
-        this.reader = Thread.ofVirtual().start(() -> read(lines, readySign));
+        // A read from a pipe would block the carrier of a virtual thread.
+        this.reader = Thread.ofPlatform().daemon().start(() -> read(lines, readySign));
     }
 
     /// For the program's side: prints a line to the parent process.
