@@ -36,7 +36,7 @@ public final class DonationImport {
 
     private final Node node;
     private final Supplier<List<NodeName>> targets;
-    private final Duration patience;
+    private final Duration timeout;
     private final AtomicInteger turn = new AtomicInteger();
     private final AtomicLong recorded = new AtomicLong();
     private final AtomicLong refused = new AtomicLong();
@@ -57,11 +57,11 @@ public final class DonationImport {
     }
 
     /// @param targets the nodes that have a router at present; asked for each donation
-    /// @param patience how long a donation is sent again and again before it is given up
-    public DonationImport(Node node, Supplier<List<NodeName>> targets, Duration patience) {
+    /// @param timeout how long a donation is retried before it counts as failed
+    public DonationImport(Node node, Supplier<List<NodeName>> targets, Duration timeout) {
         this.node = node;
         this.targets = targets;
-        this.patience = patience;
+        this.timeout = patience;
     }
 
     /// Sends all donations and waits until each has met its end.
@@ -101,7 +101,7 @@ public final class DonationImport {
     }
 
     private void send(Donation donation, String source) {
-        long deadline = node.host().clock().nanos() + patience.toNanos();
+        long deadline = node.host().clock().nanos() + timeout.toNanos();
         String why = "no node has a router";
         Optional<NodeName> target = bestTarget(donation);
         while (node.host().clock().nanos() - deadline < 0) {

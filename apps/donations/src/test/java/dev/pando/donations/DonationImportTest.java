@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Imports on a real node, whose workers end at any time.
 class DonationImportTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int ROWS = 1_500;
 
     enum Binding {
@@ -73,7 +73,7 @@ class DonationImportTest {
             Workers workers = binding.start(node);
             AtomicInteger killed = new AtomicInteger();
 
-            Progress done = new DonationImport(node, () -> List.of(node.name()), PATIENCE)
+            Progress done = new DonationImport(node, () -> List.of(node.name()), TIMEOUT)
                     .run(killing(node, SampleDonations.stream(ROWS).iterator(), killed), "test");
 
             assertThat(killed).hasPositiveValue();
@@ -115,7 +115,7 @@ class DonationImportTest {
 
     /// All have ended, since they had nothing more to do.
     private static void awaitNone(Workers workers) throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!workers.here().isEmpty()) {
             assertThat(System.nanoTime())
                     .as("workers live on: %s", workers.here())
@@ -127,7 +127,7 @@ class DonationImportTest {
     @Test
     void aDonationThatIsSentAgainWhileItsWorkerEndsIsAnswered() {
         Donation donation = Samples.donation("d-1", "USD 5.00");
-        var route = new DonationRouter.Route(donation, "test", PATIENCE);
+        var route = new DonationRouter.Route(donation, "test", TIMEOUT);
         try (Ledger ledger = Samples.emptyLedger();
                 Node node = Node.start("alpha", DonationProtocols.all(), Resources.of(ledger))) {
             // About as long as a request takes.
@@ -138,8 +138,8 @@ class DonationImportTest {
 
             List<Boolean> recorded = IntStream.range(0, 1_000)
                     .mapToObj(_ -> {
-                        seen.add(workers.startOrGet("d-1", PATIENCE));
-                        return ((Receipt) node.call(DonationRouter.NAME, route, PATIENCE)).recorded();
+                        seen.add(workers.startOrGet("d-1", TIMEOUT));
+                        return ((Receipt) node.call(DonationRouter.NAME, route, TIMEOUT)).recorded();
                     })
                     .toList();
 
@@ -161,7 +161,7 @@ class DonationImportTest {
                     .peek(_ -> most.accumulateAndGet(read.incrementAndGet() - answered.get(), Math::max))
                     .iterator();
 
-            Progress done = new DonationImport(node, () -> List.of(node.name()), PATIENCE).run(donations, "test");
+            Progress done = new DonationImport(node, () -> List.of(node.name()), TIMEOUT).run(donations, "test");
 
             assertThat(done).isEqualTo(new Progress(rows, 0, 0, 0));
             assertThat(most).hasValue(DonationImport.UNDER_WAY);

@@ -277,7 +277,7 @@ class LedgerTest {
     }
 
     @Test
-    void brokenConnectionIsAnErrorAndMendsByItself() throws IOException {
+    void brokenConnectionIsAnErrorAndRecovers() throws IOException {
         int port =
                 URI.create(server.config().url().substring("jdbc:h2:".length())).getPort();
         try (var wire = new Wire(port);

@@ -8,7 +8,7 @@ import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// A TCP connection to a local port that a test can cut and mend.
+/// A TCP connection to a local port that a test can break and restore.
 final class Wire implements AutoCloseable {
 
     private final int target;

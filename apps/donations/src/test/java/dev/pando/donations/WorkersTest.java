@@ -169,7 +169,7 @@ class WorkersTest {
 
     @ParameterizedTest
     @EnumSource
-    void eachDonationHasOneWorkerAfterACut(Binding binding) {
+    void eachDonationHasOneWorkerAfterAPartition(Binding binding) {
         for (int seed = 1; seed <= 3; seed++) {
             try (SimulatedNodes<Workers> nodes = busy(binding, seed)) {
                 nodes.partition(List.of("n" + (1 + seed % 3)));
