@@ -61,7 +61,7 @@ public final class DonationImport {
     public DonationImport(Node node, Supplier<List<NodeName>> targets, Duration timeout) {
         this.node = node;
         this.targets = targets;
-        this.timeout = patience;
+        this.timeout = timeout;
     }
 
     /// Sends all donations and waits until each has met its end.

@@ -12,7 +12,7 @@
 ///   [ImportResult]. The ledger lists each import as an [ImportRecord], and can undo it ([Undoing]).
 /// - The books: [TotalsQuery] for [PeriodTotals], [Refund]s, and [LedgerExport].
 /// - The files of release 0.1: [DonationCsv], [CsvMapping], [CsvRow]; [SampleDonations] makes some up.
-/// - The nodes: [Workers] decides who starts and names the workers, and [DonationProtocols] lists the messages between them.
+/// - The nodes: [Workers] decides who starts and names the workers. [DonationProtocols] lists the messages.
 @NullMarked
 package dev.pando.donations;
 
