@@ -15,9 +15,9 @@ public enum AnswerRetention {
     RECENT,
 
     /// Also keeps the answer while it is among the server's last 1,000 answers of this kind, which other callers
-    /// do not displace. For a sender that delivers from a durable queue, as `DurableTimers` does, and repeats its
-    /// last requests after a crash. If a durable server ends with such a request open, its next process answers
-    /// `null`.
+    /// do not displace. Use this for a sender that delivers from a durable queue, as `DurableTimers` does, and
+    /// repeats its last requests after a crash. If a durable server ends before it has answered such a request,
+    /// the restarted server answers `null`.
     ///
     /// @hidden
     QUEUED;

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Answers the repeated requests of one server, and keeps its [OpenCall]s.
+/// Answers the retried requests of one server, and keeps its deferred replies ([OpenCall]).
 ///
 /// Only the server's own process uses it.
 final class Answers {
 
-    /// How long callers may ask again for answers that arrived with a move. An [Exported] does not carry their
-    /// deadlines.
+    /// How long a server that has moved keeps the answers of its predecessor for retries. The time is fixed,
+    /// because an [Exported] does not carry the callers' deadlines.
     private static final Duration RETENTION_AFTER_MOVE = Duration.ofMinutes(1);
 
     private final LocalProcess self;
@@ -41,7 +41,7 @@ final class Answers {
         return new Answers(self, false, ReplyCache.WINDOW, _ -> {});
     }
 
-    /// @param forgotten gets each entry that is not needed any more
+    /// @param forgotten is called with each cached answer that is not needed any more
     static Answers durable(LocalProcess self, int recentMax, Consumer<ReplyCache.Entry> forgotten) {
         return new Answers(self, true, recentMax, forgotten);
     }
@@ -142,8 +142,8 @@ final class Answers {
         return cache.entries().stream().anyMatch(entry -> entry.isOpen() && entry.request.mayComeAgain(now));
     }
 
-    /// The successor treats all answers as [AnswerRetention#RECENT], so the answers that have this retention are
-    /// exported last.
+    /// The cached answers, for the server that replaces this one after a move. That server keeps only the last
+    /// ones, as [AnswerRetention#RECENT], so the answers that have this retention now are exported last.
     List<Exported.Answered> export() {
         cache.sweep(now());
         List<ReplyCache.Entry> entries = new ArrayList<>(cache.entries());

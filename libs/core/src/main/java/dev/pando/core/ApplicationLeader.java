@@ -53,7 +53,7 @@ final class ApplicationLeader {
                 case Order.STOP -> {
                     return stop(top, started);
                 }
-                // A closing node sends this.
+                // A node that is closing sends this exit signal.
                 case Exit _ -> {
                     return stop(top, started);
                 }
@@ -83,7 +83,7 @@ final class ApplicationLeader {
         return inTime ? new ApplicationOutcome.Stopped() : kill();
     }
 
-    /// Runs user code in a process of its own; `false` when that took too long and was killed.
+    /// Runs user code in a process of its own. Returns `false` if that process took too long and was killed.
     private boolean phase(String name, ProcessBody body, Duration time) {
         Pid pid;
         try {

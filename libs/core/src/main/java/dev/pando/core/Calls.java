@@ -24,16 +24,17 @@ import org.slf4j.LoggerFactory;
 
 /// Manages the calls of one node: from its threads to servers on any node, and from other nodes to its servers.
 ///
-/// Each call waits in its own slot. For a local server the request itself is the slot, and the server fills it. If
-/// the server is remote, or another process will answer, the answer is addressed to a ref instead. A call has
-/// exactly one outcome: an answer, the exit of the server, a timeout, or the exit of the caller.
+/// Each caller waits on its own [ReplySlot], which is like a future. For a local server, the request object is
+/// that slot, and the server completes it. If the server is remote, or another process will answer, the slot is
+/// looked up by a unique [Ref] that the answer carries. A call has exactly one outcome: an answer, the exit of the
+/// server, a timeout, or the exit of the caller.
 final class Calls {
 
     private static final Logger log = LoggerFactory.getLogger(Node.class);
 
     private final Node node;
     private final Distribution distribution;
-    /// The calls whose answer is addressed to a ref.
+    /// The waiting calls whose answer finds its slot by a [Ref]: remote calls and deferred replies.
     private final ConcurrentHashMap<Ref, ReplySlot> slots = new ConcurrentHashMap<>();
 
     private final OpenCalls open = new OpenCalls();
@@ -55,7 +56,7 @@ final class Calls {
 
     // ---- the caller
 
-    /// @param caller the process that calls; null for a thread that runs none
+    /// @param caller the process that calls; null if the calling thread is not a process
     /// @param repeatable null for a request that is sent once
     <R> R call(
             @Nullable LocalProcess caller,
@@ -115,7 +116,8 @@ final class Calls {
         return answer(outcome);
     }
 
-    /// Whether the message is meant for this very process, and must not follow it when it moves.
+    /// Whether the message is meant only for the addressed process, and so is not redirected when the server moves
+    /// to another node.
     private static boolean isForOneProcess(Call<?> message) {
         return message instanceof StateRequest;
     }
@@ -162,7 +164,7 @@ final class Calls {
         return new MultiReply<>(replies, failures);
     }
 
-    // The compiler has checked the server's step, and only a `Call<Void>` gets null.
+    // The cast is safe: the compiler has checked the type of the reply, and only a `Call<Void>` gets null.
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals", "NullAway"})
     private static <R> R answer(Object outcome) {
         return outcome instanceof NoValue ? null : (R) outcome;
@@ -258,10 +260,10 @@ final class Calls {
                 repeatable == null ? 0 : repeatable.retention().code());
     }
 
-    /// Sends a signal whose answer comes back under its ref, and waits for that answer.
+    /// Sends a signal to another node, and waits for the answer that carries the same [Ref].
     ///
     /// @param unclaimed receives an answer that arrives while the caller is exiting
-    /// @return a [ReplySlot.Failure] when there is none
+    /// @return a [ReplySlot.Failure] if no answer arrives
     Object ask(
             @Nullable LocalProcess caller,
             NodeName there,
@@ -310,7 +312,7 @@ final class Calls {
 
     /// Waits for the outcome of a slot. Abandons the slot on a timeout or when the caller must exit.
     ///
-    /// @return a [ReplySlot.Failure] with `Timeout` when there is none in time
+    /// @return a [ReplySlot.Failure] with `Timeout` if no outcome arrives in time
     Object outcome(@Nullable LocalProcess caller, ReplySlot slot, Duration timeout, long deadline) {
         Object outcome;
         try {
@@ -385,8 +387,8 @@ final class Calls {
 
     /// Gives up waiting for a call, and notifies the server.
     ///
-    /// @return the outcome, if it arrived anyway. The caller must handle it, because it may have created a link or
-    ///     monitor
+    /// @return the outcome, if it arrived anyway. The caller must handle that outcome, because a start that
+    ///     succeeded may have created a link or monitor
     private @Nullable Object abandon(ReplySlot slot) {
         if (!slot.abandon()) {
             return slot.answer();
@@ -428,8 +430,8 @@ final class Calls {
         return first;
     }
 
-    /// Completes a call with an answer from another node. If the server keeps the answer for retries, it is sent a
-    /// receipt.
+    /// Completes a call with an answer from another node. If the server keeps the answer for retries, this node
+    /// acknowledges the answer, so that the server can drop it.
     void answered(Ref ref, Object answer) {
         ReplySlot slot = slots.get(ref);
         if (complete(ref, answer)
@@ -484,7 +486,7 @@ final class Calls {
         }
     }
 
-    /// Answers a call that a server has left open, from anywhere.
+    /// Sends a deferred reply. Any thread or process may call this.
     <R> void reply(From<R> from, R value) {
         answer(from.ref(), NoValue.of(value));
         if (node.isOurs(from.server())) {
@@ -517,7 +519,7 @@ final class Calls {
         return self == null ? node : self;
     }
 
-    /// Ends a call without an answer, unless it has one.
+    /// Fails a call, unless it has been answered already.
     void fail(Request request, ExitReason reason) {
         if (!(request instanceof RemoteRequest remote)) {
             request.complete(new ReplySlot.Failure(reason), node.host().scheduler());
@@ -531,7 +533,7 @@ final class Calls {
     /// Fails a call whose server has ended. The reason `Normal` is replaced: a missing answer is a failure, and
     /// must not look like a normal exit of the caller.
     void failByEnd(Request request, LocalProcess server, ExitReason reason) {
-        // The body of a killed server may still run, so no other thread may read its loop.
+        // A killed server's handler may still be running, so no other thread may read the fields of its loop.
         ExitReason told = !(reason instanceof ExitReason.Killed) && server.loop() instanceof GenServerLoop<?, ?> loop
                 ? loop.unanswered(request, reason)
                 : reason;
@@ -542,7 +544,7 @@ final class Calls {
         failByEnd(request, server, server.endedFor().orElseGet(ExitReason::killed));
     }
 
-    /// Leaves a call open, which is answered later or never.
+    /// Records that the server has deferred its reply to a call. The reply may come later, or never.
     void keep(LocalProcess server, Request request) {
         if (!request.keep(server)) {
             failByEnd(request, server);

@@ -5,13 +5,14 @@ import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.Requires;
 import java.util.Optional;
 
-/// A cast whose sender waits until it is handled, see [Node#castOnce]. The runtime gives the answer.
+/// A cast whose sender waits until it is handled, see [Node#castOnce]. The runtime sends the confirmation, not the
+/// handler.
 ///
 /// The answer is a JDK value, since a server of release 0.2 decodes all stored answers when it starts.
 @Requires(Feature.CONFIRMED_CASTS)
 record ConfirmedCast(Payload message) implements Call<Boolean> {
 
-    /// The handler's step, with the confirmation.
+    /// Turns the handler's step into one that also confirms the cast to its sender.
     <S> Step<S> confirming(Step<S> step) {
         return switch (step) {
             case Step.NoReply<S>(S state) -> Step.reply(this, true, state);

@@ -17,7 +17,7 @@ final class CrashLog {
         try {
             log.error("{} crashed{}{}", process, atMessage(process), ancestry(process), thrown);
         } catch (RuntimeException | Error e) {
-            // An exception that cannot even be printed must not hide the crash.
+            // An exception whose `toString` or `getMessage` throws must not hide the crash.
             log.error("{} crashed of {}", process, thrown.getClass().getName());
         }
     }

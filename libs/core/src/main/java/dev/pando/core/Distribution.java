@@ -36,7 +36,7 @@ final class Distribution implements Transport.Inbound {
     private final AtomicReference<Codec> codec;
     private final AtomicReference<@Nullable Transport> transport = new AtomicReference<>();
     private final Map<NodeName, Session> sessions = new ConcurrentHashMap<>();
-    /// Open calls of other nodes to servers of this one.
+    /// The unanswered calls from other nodes to servers of this node.
     private final Map<Ref, Request> served = new ConcurrentHashMap<>();
 
     /// Answers sent to other nodes whose callers have not confirmed them yet.
@@ -107,7 +107,8 @@ final class Distribution implements Transport.Inbound {
                 if (mine == codec.get()) {
                     throw e;
                 }
-                // The server has started meanwhile, and the node registered its protocol before that.
+                // The receiver has started meanwhile, and its message types were registered before it started. So
+                // decode again.
                 return decode(bytes, from, end);
             }
         }
@@ -188,7 +189,7 @@ final class Distribution implements Transport.Inbound {
         return request != null;
     }
 
-    /// Notes that an answer is about to be sent. A caller that can retry will send a receipt for it.
+    /// Notes that an answer is about to be sent. A caller that can retry will acknowledge it with a receipt.
     void awaitReceipt(Ref ref) {
         Request request = served.get(ref);
         Request.Repeatable repeatable = request == null ? null : request.repeatable();
@@ -266,8 +267,8 @@ final class Distribution implements Transport.Inbound {
     }
 
     /// Sends a signal that carries an exit reason. A reason that is not serializable is sent as text, so that the
-    /// receiver is never left waiting. A shutdown loses its value instead, so that the receiver never takes it for
-    /// a failure.
+    /// receiver is never left waiting. A shutdown with such a value is sent as a plain `Shutdown` instead, so that
+    /// the receiver never takes it for a failure.
     void tell(NodeName to, ExitReason reason, Function<ExitReason, RemoteSignal> signal) {
         boolean plain = reason.isShutdown() && !understands(to, Feature.SHUTDOWN_VALUES);
         try {

@@ -23,7 +23,8 @@ public final class DuplicateRegistry extends LocalEntries {
     private final ConcurrentHashMap<Object, Group> groups = new ConcurrentHashMap<>();
     private final AtomicInteger count = new AtomicInteger();
 
-    /// The grant that a process holds for one entry.
+    /// The key under which a process records one of its entries, so that the entry is removed when the process
+    /// exits.
     private record Membership(DuplicateRegistry registry, Object key, Token token) {}
 
     /// The entries of one key, and the list of them that readers share.

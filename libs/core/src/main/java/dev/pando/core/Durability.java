@@ -50,9 +50,9 @@ public record Durability(String key, Duration castsWithin, int answersMax, Durat
         return new Durability(key, castsWithin, answersMax, timeout, name);
     }
 
-    /// Makes the server claim a registry name before it reads its state. With a `GlobalRegistry` the name's token
-    /// is a fencing token: a process that has lost the name cannot change the state again, not even after a
-    /// restart.
+    /// Makes the server claim a registry name before it reads its state. With a `GlobalRegistry`, each claim of
+    /// the name gets a fencing token: a process that has lost the name cannot change the state again, not even
+    /// after a restart.
     ///
     /// ```java
     /// Durability durability = Durability.of("account/17").name(names.via("17"));

@@ -35,8 +35,8 @@ import java.util.List;
 /// - **A request with an id is handled once**, even if the server crashes and the request is sent again: see
 ///   [Node#callOnce] and `Router`. Its answer is never older than a confirmed change. A plain call that changes
 ///   nothing is answered from memory.
-/// - **One process at a time can change the state.** A server that starts fences its predecessor, wherever that runs.
-///   The predecessor exits at its next change, without an answer.
+/// - **One process at a time can change the state.** When a server starts, the store stops accepting writes from
+///   its predecessor, wherever that runs (fencing). The predecessor exits at its next change, without an answer.
 /// - **While the store is unavailable** the server keeps its state and retries. Calls fail with [StateNotStored],
 ///   which says whether the request was handled.
 ///

@@ -38,7 +38,7 @@ final class DurableState<S> {
 
     /// One transaction.
     ///
-    /// @param entries the cache entries whose answers it stores
+    /// @param entries the entries of the [ReplyCache] whose answers the transaction stores
     private record Write(StateStore.Change change, List<StateStore.Effect> effects, List<ReplyCache.Entry> entries) {}
 
     private final DurableServer<?, S> server;
@@ -48,7 +48,7 @@ final class DurableState<S> {
     private final StateCodec<S> codec;
     private final Answers answers;
 
-    // The result of the callbacks that have returned.
+    // The serialized state after the last callback that has returned.
     private byte[] state = {};
     private final List<StateStore.Effect> effects = new ArrayList<>(0);
     private boolean dirty;
@@ -58,15 +58,16 @@ final class DurableState<S> {
     private final Set<ReplyCache.Entry> touched = new LinkedHashSet<>(2);
     private final List<Runnable> held = new ArrayList<>(0);
 
-    /// Open requests that have not changed the state yet. Any later change may be caused by them, so the next
-    /// write stores them.
+    /// Requests with a deferred reply that have not changed the state yet. They may cause any later change, so the
+    /// next write stores them.
     private final Set<ReplyCache.Entry> openUnstored = new LinkedHashSet<>(2);
 
     /// The ids of stored answers that the next write deletes.
     private final Set<String> forgotten = new LinkedHashSet<>(2);
 
-    /// The calls that a previous process left open, by address. Only callbacks may answer them, because an answer
-    /// from another process may depend on a change that was never stored.
+    /// The deferred replies that the server still owed when its previous process ended, by the refs of their
+    /// [From]s. Only this server's callbacks may send them, because an answer from another process may depend on a
+    /// change that was never stored.
     private final Map<Ref, OpenCall> inherited = new LinkedHashMap<>(2);
 
     private @Nullable Write unconfirmed;
@@ -128,8 +129,8 @@ final class DurableState<S> {
         Object answer = encoded;
         Request.Repeatable request = header.inherited(self.node);
         if (header.address().isPresent() && request.retention() == AnswerRetention.QUEUED) {
-            // The process that should answer may be gone, and a queue only needs to know that the request was
-            // handled.
+            // The process that should have answered may be gone. A sender that delivers from a durable queue only
+            // needs to know that the request was handled.
             answer = NoValue.INSTANCE;
         } else if (header.address().isPresent()) {
             OpenCall call = new OpenCall(self, header.address().get(), header.request(), true);
@@ -219,7 +220,8 @@ final class DurableState<S> {
         if (changes || !toStore.isEmpty() || (dirty && awaited)) {
             persist(write(encoded, added, toStore), request);
         } else if (!touched.isEmpty()) {
-            // A request with an id must never see the stale state of a process that was fenced.
+            // Check the fencing token: a request with an id must never read a stale state after another process
+            // has taken over.
             persist(null, request);
         }
         touched.clear();
@@ -356,13 +358,13 @@ final class DurableState<S> {
         };
     }
 
-    /// Whether the store has, or may have, a record of an earlier try of the request.
+    /// Whether the store has, or may have, recorded an earlier attempt of the request.
     boolean isStored(Request request) {
         ReplyCache.Entry entry = answers.entry(request.id());
         return entry != null && entry.stored;
     }
 
-    /// The reason for which a stored request gets no answer from this process.
+    /// The failure for the caller of a request that is stored, but that this process ends without answering.
     ExitReason unanswered(ExitReason end) {
         return session.reason(Outcome.NOT_CONFIRMED, "its server has ended before the answer: " + end.describe());
     }
@@ -371,7 +373,7 @@ final class DurableState<S> {
 
     /// Stores the remaining changes, in a single attempt.
     ///
-    /// @param orderly whether no callback has failed. Otherwise unsent answers are dropped
+    /// @param orderly `false` if a callback has failed. Answers that were not sent yet are then dropped
     void end(boolean orderly) {
         if (isOver()) {
             return;

@@ -66,10 +66,10 @@ public record DynamicSupervisor(int restarts, Duration period, int childrenMax) 
     /// Send [StartChild] instead to get the outcome as a value.
     ///
     /// @param node the node of the caller; the supervisor may run on another one
-    /// @throws ExitException if the child does not start. The reason is that of its `init`, where `Normal` means
-    ///     that it has nothing to do; `NameConflict` if its [key][ChildSpec#via] is taken; or `Other` if the
-    ///     supervisor is full. If the supervisor does not answer, the reasons are those of
-    ///     [Node#call(Dest, Call, Duration)], and the child may still start
+    /// @throws ExitException if the child does not start. The reason is the exit reason of the child's `init`,
+    ///     where `Normal` means that the child has nothing to do; `NameConflict` if its [key][ChildSpec#via] is
+    ///     taken; or `Other` if the supervisor is full. If the supervisor does not answer, the reasons are those
+    ///     of [Node#call(Dest, Call, Duration)], and the child may still start
     public static Pid startChild(Node node, Dest supervisor, ChildSpec spec) {
         return switch (node.call(supervisor, new StartChild(spec))) {
             case ChildStart.Running(Pid pid) -> pid;

@@ -29,7 +29,8 @@ final class DynamicSupervisorLoop implements Loop {
     private final List<ChildSpec> waiting = new ArrayList<>();
     private final Deque<Long> restarts = new ArrayDeque<>();
 
-    /// Triggers another attempt to restart a child. As a message, it lets other requests run in between.
+    /// Triggers another attempt to restart a child. It is a message, so that the supervisor can handle other
+    /// requests between attempts.
     private record Again(ChildSpec spec) {}
 
     DynamicSupervisorLoop(DynamicSupervisor supervisor, LocalProcess self) {

@@ -96,8 +96,8 @@ public sealed interface ExitReason {
     /// The supervisor stopped the process.
     record Shutdown() implements ExitReason {}
 
-    /// The process was killed. As a direct exit signal this reason cannot be trapped; through a link it is an
-    /// ordinary reason.
+    /// The process was killed. Sent directly as an exit signal, this reason cannot be trapped. A process that is
+    /// linked to the killed one can trap it.
     record Killed() implements ExitReason {}
 
     /// There is no such process.
@@ -134,8 +134,8 @@ public sealed interface ExitReason {
     /// Another process holds the key. This process lost it when a partition healed, or could not claim it.
     record NameConflict(Payload key, Pid winner) implements ExitReason {}
 
-    /// The server continues as another process, with its state. It did not handle the messages that were still
-    /// waiting; calls are redirected automatically.
+    /// The server continues as another process, with its state. The old process did not handle the messages that
+    /// were still waiting; calls are redirected automatically.
     record Moved(Pid successor) implements ExitReason {}
 
     /// A child of the supervisor did not start. In a tree these reasons are nested, down to the child that failed.

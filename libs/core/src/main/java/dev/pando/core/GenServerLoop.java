@@ -31,7 +31,7 @@ final class GenServerLoop<M, S> implements Loop {
     /// The id of the current request. It stays set if that request ends the server.
     private @Nullable Ref currentId;
 
-    /// The reason that the caller of that request gets instead of the server's exit reason.
+    /// The failure that the caller of the current request gets instead of the server's exit reason.
     private @Nullable ExitReason currentFailure;
 
     GenServerLoop(GenServer<M, S> server, Class<M> protocol, LocalProcess self) {
@@ -131,7 +131,8 @@ final class GenServerLoop<M, S> implements Loop {
                 durable.settle(before, null, false);
                 yield null;
             }
-            // This counts as part of `init`, so it must not cancel an `idleAfter` that `init` has set.
+            // Handling `StateLost` counts as part of `init`, so it must not cancel an `idleAfter` that `init` has
+            // set.
             case StateLost lost -> answered(server.handleInfo(lost, before), null);
             case Signal signal -> {
                 self.callbackBegins();
@@ -164,9 +165,9 @@ final class GenServerLoop<M, S> implements Loop {
                 : null;
     }
 
-    /// Runs the handler. A call that fails inside the handler ends the server with that call's reason. The
-    /// request's caller would mistake a `Timeout`, say, for its own and run the handler again. So a caller that
-    /// retries gets a `Crash` instead.
+    /// Runs the handler. A call that fails inside the handler ends the server with that call's reason. If that
+    /// reason is `Timeout`, say, the caller of this server would think that its own call had timed out, and retry
+    /// it. So a caller that retries gets a `Crash` instead.
     private Step<S> handleRequest(Object message, S before) throws Exception {
         try {
             return server.handle(accepted(message), before);
@@ -210,7 +211,7 @@ final class GenServerLoop<M, S> implements Loop {
         return answered(server.handle(accepted(message), before), null);
     }
 
-    /// Casts a message that [#protocol] has accepted.
+    /// Converts a message that [#protocol] has accepted to the server's message type.
     @SuppressWarnings("unchecked")
     private M accepted(Object message) {
         return (M) message;
@@ -219,7 +220,7 @@ final class GenServerLoop<M, S> implements Loop {
     /// Applies a step, and sends its answer if it has one. The answer of a stop is checked here, but sent after
     /// `terminate`.
     ///
-    /// Only a stop escapes this method, so the JVM need not allocate the other steps.
+    /// The method returns only a stop, so escape analysis can avoid allocating the other steps.
     private Step.@Nullable Stop<S> answered(Step<S> step, @Nullable Request request) {
         return switch (step) {
             case Step.Reply<S> reply -> {
@@ -253,7 +254,8 @@ final class GenServerLoop<M, S> implements Loop {
         };
     }
 
-    /// Whether the answer to a request goes by way of [Answers]. Most go straight to their callers.
+    /// Whether the answer to a request has to pass through [Answers], which caches it or holds it back. Most
+    /// answers go straight to their callers.
     private boolean isTracked(Request request) {
         return request.repeatable() != null || durable != null;
     }
@@ -272,7 +274,7 @@ final class GenServerLoop<M, S> implements Loop {
         }
     }
 
-    /// Leaves the current request open; null if its answer can go straight to the caller.
+    /// Defers the reply to the current request. Returns null if the reply can go straight to the caller.
     @Nullable
     OpenCall leaveOpen(Request request) {
         return isTracked(request) ? answers().open(request) : null;
@@ -299,7 +301,7 @@ final class GenServerLoop<M, S> implements Loop {
 
     /// Stores the last changes of a durable server.
     ///
-    /// @param orderly whether no callback has failed
+    /// @param orderly `false` if a callback has failed
     void end(boolean orderly) {
         if (durable != null) {
             durable.end(orderly);

@@ -63,8 +63,8 @@ public final class HandOver {
         Registration taken(Pid child, Via name, Pid holder, Supplier<Registration> claim);
     }
 
-    /// Runs a claim of a cluster-wide registry. If the calling process claims a name for itself while it starts,
-    /// and the name is taken, the [NameArbiter] that supervises the process decides the outcome.
+    /// Registers a name in a cluster-wide registry. If the calling process claims a name for itself while it
+    /// starts, and the name is taken, the [NameArbiter] that supervises the process decides the outcome.
     public static Registration register(Via name, Pid pid, Supplier<Registration> claim) {
         Registration outcome = claim.get();
         if (!(outcome instanceof Registration.Taken(Pid holder)) || holder.equals(pid)) {
@@ -87,8 +87,8 @@ public final class HandOver {
     /// Suspends a server after its current message, and exports its state. The server releases its names in
     /// cluster-wide registries, so that its successor can claim them. [Suspended] follows, unless the server ends.
     ///
-    /// @param id names this suspension, see [Node#newRef]
-    /// @param asking gets the answer
+    /// @param id identifies this suspension, see [Node#newRef]
+    /// @param asking the process that receives [Suspended]
     public static void suspend(Node node, Pid server, Ref id, Pid asking) {
         node.deliverHere(server, new Order.Suspend(id, asking));
     }
@@ -100,8 +100,8 @@ public final class HandOver {
     }
 
     /// Ends a suspended server in favour of its successor, and runs its `terminate`. Messages that arrived
-    /// meanwhile, or arrive within 2 seconds, are forwarded. Calls are redirected through their callers, see
-    /// [ExitReason.Moved].
+    /// meanwhile, or arrive within 2 seconds, are forwarded. A call is not forwarded: its caller learns the
+    /// successor's pid and calls again, see [ExitReason.Moved].
     public static void release(Node node, Pid server, Ref id, Pid successor) {
         node.deliverHere(server, new Order.Release(id, successor));
     }

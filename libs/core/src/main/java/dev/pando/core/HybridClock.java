@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// A hybrid logical clock. It never goes back and never falls behind the stamps seen from other nodes, so an
-/// effect has a higher stamp than its cause (Kulkarni et al., "Logical Physical Clocks", 2014).
+/// A hybrid logical clock. Its timestamps, called stamps, never go back and never fall behind those seen from
+/// other nodes, so an effect has a higher stamp than its cause (Kulkarni et al., "Logical Physical Clocks", 2014).
 ///
 /// A stamp is one `long`: milliseconds since 1970 in the upper 48 bits, a counter in the lower 16. This clock
 /// follows other clocks only up to a maximum skew, see [#tolerate]. Otherwise one wrong clock would push all other
@@ -60,9 +60,9 @@ public final class HybridClock {
         return last.updateAndGet(before -> Math.max(before + 1, wall));
     }
 
-    /// A stamp that is higher than one from another node, however far ahead that is. Use it for the next event in
-    /// the history of one key. Beyond the tolerated skew the clock itself does not advance, so two keys can get
-    /// the same stamp.
+    /// Returns a stamp that is higher than the given stamp of another node, however far ahead that node's clock
+    /// is. Use it for the next event in the history of one key. This clock does not advance beyond the tolerated
+    /// skew, so two keys can get the same stamp.
     public long nextAfter(long stamp) {
         if (observe(stamp)) {
             return next();

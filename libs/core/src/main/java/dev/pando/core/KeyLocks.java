@@ -56,8 +56,8 @@ final class KeyLocks {
         }
     }
 
-    /// Joins the queue, and returns whether other places are ahead. Only the head can belong to this same process,
-    /// because all other processes in the queue are blocked.
+    /// Joins the queue, and returns whether the process has to wait. If this process is in the queue already, it
+    /// must be at the head, because all other processes in the queue are blocked.
     private synchronized boolean enter(Place place) {
         SequencedSet<Place> queue = queues.computeIfAbsent(place.key, _ -> new LinkedHashSet<>());
         if (!queue.isEmpty() && queue.getFirst().pid.equals(place.pid)) {
@@ -71,7 +71,7 @@ final class KeyLocks {
     private void await(Place place, Duration timeout) {
         if (Self.receive(Turn.class, turn -> turn.place == place, timeout).isEmpty()) {
             leave(place);
-            // The turn may have arrived just now. It cannot arrive later.
+            // The process may have been given the lock just now, so remove that notice. None can arrive later.
             Self.receive(Turn.class, turn -> turn.place == place, Duration.ZERO);
             throw new ExitException(new ExitReason.Timeout(timeout), "lock of " + place.key);
         }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param child its id among the children of its supervisor
 /// @param parent linked before the body runs
-/// @param held a key that the process holds from the beginning
+/// @param held a key with its token, which the process holds from its start
 /// @param telling whether the parent is sent [Initialized]
 /// @param restarts how often its supervisor has restarted it
 /// @param root whether the node stops it when it closes

@@ -13,15 +13,16 @@ import java.util.stream.Stream;
 
 /// The base of the local registries: changes, listeners and queries.
 ///
-/// The entries of a key change one at a time, under the lock of the key's stripe. An entry is granted to its
-/// process, then published, then reported to the listeners. A removal is also reported last. This gives three
-/// guarantees:
+/// The entries of a key change one at a time, under a striped lock. A new entry is first recorded in its process,
+/// then made visible to lookups, and then reported to the listeners. A removal is also reported as the last step.
+/// This gives three guarantees:
 /// - No entry outlives its process. An exit needs the same lock, so it frees the entry after it was published.
 /// - Listeners see the changes of a key in order.
 /// - A process that listens first and reads afterwards misses no change.
 ///
-/// A thread that holds a stripe never waits, takes no other stripe, and runs no user code except `equals` and
-/// `hashCode` of keys. It may take the lock of a process, but never in the opposite order.
+/// A thread that holds one of the striped locks never waits, takes no second one, and runs no user code except
+/// `equals` and `hashCode` of keys. It may take the lock of a process, but a thread that holds the lock of a
+/// process never takes a striped lock.
 abstract sealed class LocalEntries permits LocalRegistry, DuplicateRegistry {
 
     private static final int STRIPES = 64;
@@ -128,7 +129,7 @@ abstract sealed class LocalEntries permits LocalRegistry, DuplicateRegistry {
     // ---- listeners
 
     /// Sends a process a [RegistryNotice] for every later change. A name is looked up anew for each notice, so
-    /// that a restarted listener goes on; a pid is forgotten when its process has ended.
+    /// that a restarted listener keeps receiving them; a pid is forgotten when its process has ended.
     ///
     /// To keep a copy of the registry, call this first and then [#select]. Changes in between appear in both.
     ///

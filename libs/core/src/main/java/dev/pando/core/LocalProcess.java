@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
 /// [ProcessExecution] has its thread and its waits. [Relations], [Holdings] and [TimerList] are made when they are
 /// needed, since there may be a million processes.
 ///
-/// An end has two steps. First the process is requested to exit, and its body unwinds. When the body has returned,
-/// `ended` closes the process: from then on links, monitors and calls are answered with the reason. A kill closes
-/// the process at once and does not wait for the body.
+/// A process ends in two steps. First it is requested to exit, and an exception unwinds its code, the *body*. When
+/// the body has returned, the process is *closed*: from then on links, monitors and calls get its exit reason. A
+/// kill closes the process at once and does not wait for the body.
 ///
 /// The lock is the process itself. It guards relations, holdings, timers and the steps of the end. No thread takes
 /// the lock of another process or runs user code while it holds one. An exit signal or [Down] is put into the
@@ -109,7 +109,7 @@ final class LocalProcess extends ProcessExecution {
         return other.equals(parent);
     }
 
-    /// Whether it takes raw messages only, and no calls.
+    /// Whether this is a plain process, which receives messages itself and answers no calls.
     boolean isPlain() {
         return behaviour instanceof ProcessBody;
     }
@@ -173,7 +173,7 @@ final class LocalProcess extends ProcessExecution {
 
     @SuppressWarnings("ReferenceEquality") // a request is itself
     void handling(@Nullable Request request) {
-        // All senders read this cache line, so write only what changes.
+        // All senders read this field's cache line, so write the field only if its value changes.
         if (current != request) {
             current = request;
         }
@@ -216,7 +216,8 @@ final class LocalProcess extends ProcessExecution {
     public void grown(int length) {
         long now = node.host().clock().nanos();
         Warning last = warning;
-        // The mailbox reports each doubling, plus or minus a thousand. Two senders may both log the same one.
+        // The mailbox reports each time its length doubles, give or take a thousand messages. Two senders may both
+        // log the same doubling.
         if (last == null || length > last.length + last.length / 2 || now - last.nanos >= WARNING_INTERVAL_NANOS) {
             warning = new Warning(length, now);
             log.warn("{} has {} messages waiting; is it slower than its senders?", this, length);
@@ -247,7 +248,7 @@ final class LocalProcess extends ProcessExecution {
 
     // ---- exits
 
-    /// An exit signal that is not a kill.
+    /// Delivers an exit signal other than a kill.
     void exitSignal(Pid from, ExitReason reason) {
         if (trapping) {
             deliver(new Exit(from, reason));
@@ -260,10 +261,10 @@ final class LocalProcess extends ProcessExecution {
         return !(reason instanceof ExitReason.Normal) || from.equals(pid);
     }
 
-    /// Closes the process now. Its body is requested to exit, too, and may take its time.
+    /// Closes the process now, and requests its body to exit. The body may keep running for a while.
     ///
-    /// The end begins under the lock under which the body is requested to exit. Otherwise the body might begin it,
-    /// and the caller would find names and keys still held.
+    /// Both happen under one lock. Otherwise the body's thread might start the cleanup first, and this method
+    /// would return while the process still holds its names and keys.
     void kill() {
         node.runner().bodyLeft();
         Optional<List<Runnable>> endings;
@@ -287,8 +288,9 @@ final class LocalProcess extends ProcessExecution {
         }
     }
 
-    /// Begins the end, and returns the actions that free the names and keys; empty if the end has begun already.
-    /// Links and monitors can still be added until [#end]. They are notified after the names and keys are free.
+    /// Starts the cleanup after an exit, and returns the actions that free the names and keys; empty if the
+    /// cleanup has started already. Links and monitors can still be added until [#end]. They are notified after
+    /// the names and keys are free.
     synchronized Optional<List<Runnable>> beginEnd() {
         if (ending) {
             return Optional.empty();
@@ -297,7 +299,7 @@ final class LocalProcess extends ProcessExecution {
         return Optional.of(holdings == null ? List.of() : holdings.endings());
     }
 
-    /// Closes the process, and returns its relations, which do not change any more.
+    /// Closes the process, and returns its links, monitors and unanswered calls, which do not change any more.
     Relations.Snapshot end(ExitReason reason) {
         Relations.Snapshot last;
         List<ProcessTimer> pending;
@@ -353,8 +355,9 @@ final class LocalProcess extends ProcessExecution {
         }
     }
 
-    /// As [#exitByLink], for a caller that can end this process itself. Returns `true` if the process is idle and
-    /// holds nothing that is slow to release. The caller then ends it, so it needs no thread.
+    /// As [#exitByLink], for a caller that can run this process's cleanup itself. Returns `true` if the process is
+    /// idle and holds nothing that is slow to release. The caller then runs the cleanup, so the process needs no
+    /// thread to exit.
     synchronized boolean isEndedByLink(Pid from, ExitReason reason) {
         if (!removeLink(from)) {
             return false;
@@ -482,7 +485,7 @@ final class LocalProcess extends ProcessExecution {
         return made;
     }
 
-    /// A copy of its relations as they are now.
+    /// A snapshot of the process's links, monitors and unanswered calls.
     synchronized Relations.Snapshot relations() {
         return Relations.snapshot(relations, linkedToParent ? parent : null, starter);
     }
@@ -490,7 +493,7 @@ final class LocalProcess extends ProcessExecution {
     // ---- names and keys
 
     /// Records a name, or a key with its token, and the action that frees it. That action runs before links and
-    /// monitors are notified of the exit. Returns `false` if the end has begun.
+    /// monitors are notified of the exit. Returns `false` if the process is exiting already.
     synchronized boolean hold(Object key, @Nullable Token token, @Nullable Lease lease, @Nullable Runnable free) {
         if (!ending) {
             Holdings all = holdings == null ? new Holdings() : holdings;
@@ -509,12 +512,12 @@ final class LocalProcess extends ProcessExecution {
         }
     }
 
-    /// How many names and keys it has to free at its end.
+    /// How many names and keys the process has to free when it exits.
     synchronized int claims() {
         return holdings == null ? 0 : holdings.endings().size();
     }
 
-    /// The keys that it holds, in the order of their claims.
+    /// The keys that the process holds, in the order in which it registered them.
     synchronized List<Object> heldKeys() {
         return holdings == null ? List.of() : holdings.keys();
     }

@@ -43,7 +43,7 @@ public final class LocalRegistry extends LocalEntries implements Registry {
             if (holder != null) {
                 return new Registration.Taken(holder.pid());
             }
-            // The token is made here, so that the claims of one key and their tokens come in the same order.
+            // Create the token under the lock, so that later registrations of a key get higher tokens.
             RegistryEntry entry = new RegistryEntry(key, pid, value, node.nextToken());
             if (!node.grant(pid, via(key), entry.token(), () -> end(entry))) {
                 throw new ExitException(new ExitReason.NoProcess(pid.toString()));

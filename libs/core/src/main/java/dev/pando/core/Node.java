@@ -130,7 +130,7 @@ public final class Node implements AutoCloseable {
         return host;
     }
 
-    /// The clock that stamps the tokens of this node.
+    /// The clock that gives this node's [Token]s their timestamps.
     ///
     /// @hidden
     public HybridClock hybridClock() {
@@ -177,7 +177,8 @@ public final class Node implements AutoCloseable {
     /// process has no parent, and a remote one outlives this node.
     ///
     /// @throws ExitException with the reason if the initialisation fails; with `Timeout` or `NoConnection` if the
-    ///     other node does not confirm the start. That node then ends the process as soon as it notices
+    ///     other node does not confirm the start. That node then ends the process as soon as it learns that the
+    ///     caller no longer waits
     /// @throws dev.pando.core.wire.WireException if the node is remote and the behaviour is not serializable
     public Pid spawn(NodeName on, Behaviour behaviour) {
         return spawn(on, behaviour, CALL);
@@ -202,7 +203,8 @@ public final class Node implements AutoCloseable {
 
     /// Stops a process of any node gracefully and waits for its end; kills it when the time is up. A server stops
     /// between two messages and runs its `terminate` with the reason; a plain process gets an exit signal. For a
-    /// process of this node, an interrupt of the calling thread does not cut the wait short, and is kept.
+    /// process of this node, an interrupt of the calling thread does not end the wait, and the interrupt flag
+    /// stays set.
     ///
     /// A node of a release before 0.3 can only be sent an exit signal, and only for a pid. A server there runs its
     /// `terminate` only if it traps exits and the caller is its parent.
@@ -445,7 +447,7 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    /// Puts an item of the runtime's own into the mailbox of a server of this node, if it lives.
+    /// Puts an internal message of the runtime into the mailbox of a local server, if that server is alive.
     void deliverHere(Pid server, Object item) {
         if (!isOurs(server)) {
             throw new IllegalArgumentException(server + " is not on " + name);
@@ -470,7 +472,7 @@ public final class Node implements AutoCloseable {
         return calls.multiCall(Self.orNull(), List.copyOf(to), request, timeout);
     }
 
-    /// Answers a call that a server has left open, from any thread; see [From#reply].
+    /// Sends a deferred reply from any thread; see [From#reply].
     public <R> void reply(From<R> from, R value) {
         LocalProcess self = Self.orNull();
         if (self == null || !(self.loop() instanceof GenServerLoop<?, ?> server) || !server.holds(from, value)) {
@@ -497,16 +499,16 @@ public final class Node implements AutoCloseable {
         return pid.incarnation() == incarnation && pid.node().equals(name);
     }
 
-    /// A token for a new claim.
+    /// A token for a process that is about to register a key.
     ///
     /// @hidden
     public Token nextToken() {
         return new Token(hybridClock.next(), name, incarnation);
     }
 
-    /// A token for a new claim that must sort after an earlier claim of the same key.
+    /// As [#nextToken], but higher than the token of an earlier holder of the same key.
     ///
-    /// @param stamp the stamp of the earlier claim
+    /// @param stamp the timestamp in the earlier holder's token
     /// @hidden
     public Token nextTokenAfter(long stamp) {
         return new Token(hybridClock.nextAfter(stamp), name, incarnation);
@@ -544,7 +546,7 @@ public final class Node implements AutoCloseable {
         return process != null && process.hold(key, token, lease, ending);
     }
 
-    /// Removes a grant after the process has given up its key.
+    /// Reverts [#grant] after the process has given up its key.
     ///
     /// @hidden
     public void revoke(Pid pid, Object key, Token token) {
@@ -568,8 +570,8 @@ public final class Node implements AutoCloseable {
 
     /// Whether another node supports a feature; `false` if there is no session with it.
     ///
-    /// Ask before each message of a type that [dev.pando.core.wire.Requires] the feature. Send an older node what
-    /// its own release understood.
+    /// Ask before each message of a type that [dev.pando.core.wire.Requires] the feature. Send an older node only
+    /// messages that its release knows.
     ///
     /// @hidden
     public boolean understands(NodeName peer, Feature feature) {
@@ -671,15 +673,16 @@ public final class Node implements AutoCloseable {
         return thrown instanceof ExitException exit ? exit.reason() : ExitReason.Crash.of(thrown);
     }
 
-    /// Ends all links, monitors and calls that crossed a session which has ended, with `NoConnection`.
+    /// Ends all links, monitors and calls between this node and a peer with `NoConnection`, after the session
+    /// between the two has ended.
     void lost(NodeName peer) {
         ExitReason reason = new ExitReason.NoConnection(peer);
         processes.inOrder().forEach(process -> process.lose(peer, reason));
         calls.lost(peer, reason);
     }
 
-    /// Whether the process belongs to any incarnation of this node. Pids of earlier incarnations are dead, and are
-    /// never sent to another node to be resolved.
+    /// Whether the process belongs to any incarnation of this node. The processes of earlier incarnations are
+    /// dead, so no other node is asked about them.
     boolean isOurs(Pid pid) {
         return pid.node().equals(name);
     }
@@ -730,8 +733,8 @@ public final class Node implements AutoCloseable {
         return new Payload(message);
     }
 
-    /// Whether [#close] was called. From then on, only the node's own processes can start processes: plain ones,
-    /// until the shutdown is over.
+    /// Whether [#close] was called. During the shutdown, the node's own processes can still start plain processes.
+    /// All other starts fail.
     public boolean isClosed() {
         return starter.isClosed();
     }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A call that is answered later, and whose answer has to pass its server's node on the way to the caller.
+/// A call with a deferred reply that has to pass through the server's node on its way to the caller.
 ///
 /// Most [From]s address the caller directly. That does not work for a request with an id, whose retries need the
 /// answer too, or for a call to a durable server, whose answer waits for a commit. Their `From` has the address of
@@ -21,7 +21,7 @@ final class OpenCall {
     final LocalProcess server;
     final Ref address;
 
-    /// Null for a request that is sent once.
+    /// The request id; null for a request that is never retried.
     final @Nullable Ref id;
 
     private final boolean durable;
@@ -41,7 +41,8 @@ final class OpenCall {
         return outcome;
     }
 
-    /// Makes an attempt of the request wait for the outcome, or gives it the outcome if there is one.
+    /// Makes a first attempt or a retry of the request wait for the outcome, or answers it at once if the outcome
+    /// is known.
     void join(Request request) {
         Object given;
         synchronized (this) {
@@ -58,7 +59,7 @@ final class OpenCall {
         }
     }
 
-    /// Takes an outcome from any thread.
+    /// Accepts an answer or a failure from any thread.
     void offer(Object given) {
         if (durable && !(given instanceof ReplySlot.Failure)) {
             server.deliver(new Answered(this, given));
@@ -67,7 +68,7 @@ final class OpenCall {
         }
     }
 
-    /// Sets the outcome without sending it; `false` if there is one, since the first counts.
+    /// Sets the outcome without sending it. Returns `false` if an outcome was set before: the first one counts.
     synchronized boolean decide(Object given) {
         boolean first = outcome == null;
         if (first) {

@@ -52,7 +52,8 @@ public final class Passivation {
     ///
     /// @param owesAnswers whether a caller may still retry a request whose answer would be lost
     static boolean decide(LocalProcess server, Order order, boolean owesAnswers) {
-        // The order itself is the only item that the server may have taken since the supervisor's check.
+        // The server is idle only if the request to passivate is the one message that it has taken since the
+        // supervisor's check.
         boolean ends = server.mailbox.takenCount() == order.handled() + 1 && !server.awaitsSomething() && !owesAnswers;
         answer(server, order, ends);
         return ends;

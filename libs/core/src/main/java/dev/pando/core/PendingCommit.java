@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The transaction that will store what the running callback of a [DurableServer] changes. For libraries whose
-/// effects must commit with the state, as `DurableTimers` does.
+/// The transaction that will store the changes of a [DurableServer]'s running callback. Libraries such as
+/// `DurableTimers` use it to commit their own changes, called effects, together with the state.
 ///
 /// The effects of a callback that throws are dropped. Only the server's own process may use the commit, and only until
 /// the callback returns.
@@ -28,7 +28,8 @@ public final class PendingCommit {
                 : Optional.empty();
     }
 
-    /// A check for [StateStore#delete]. A callback that deleted its own state would fence itself, and be retried.
+    /// A check for [StateStore#delete]. If a callback deleted its own state, the store would refuse the callback's
+    /// commit, and the request would be retried.
     ///
     /// @throws IllegalStateException if the calling process has a commit pending for this state
     /// @hidden
@@ -46,7 +47,7 @@ public final class PendingCommit {
         return store;
     }
 
-    /// Adds an effect that [#store] knows.
+    /// Adds an effect to the transaction. The [#store] must support effects of that type.
     public void add(StateStore.Effect effect) {
         effects.add(effect);
     }

@@ -14,21 +14,22 @@ import org.jspecify.annotations.Nullable;
 /// Runs one process: takes its messages, waits for messages, replies and deadlines, and gives it a thread when
 /// there is something to do.
 ///
-/// This is a superclass of [LocalProcess], not a part of it, because there may be a million processes: a part
-/// would cost each of them an object, and each message an indirection.
+/// This is a superclass of [LocalProcess], not a separate object, because there may be a million processes: a
+/// field would cost each of them an object, and each message an indirection.
 ///
 /// Only the thread of the process uses these methods, except for those under "any thread". The lock is the process
 /// itself. It guards `exitRequest` and `thread`.
 abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitTimer.Waiter permits LocalProcess {
 
-    /// This many messages since the last wait indicate that they arrive in batches.
+    /// If a process has taken this many messages since it last waited, its messages are assumed to arrive in
+    /// batches.
     private static final int BATCH = 4;
 
     /// How often a process spins to let a batch gather: a microsecond or two.
     private static final int BATCH_SPINS = 128;
 
-    /// A process yields after this many messages. That many fit into a processor's cache, with the objects they
-    /// refer to.
+    /// A process yields after this many messages. That many messages fit into a processor's cache, together with
+    /// the objects that they refer to.
     private static final int YIELD_EVERY = 1024;
 
     final Node node;
@@ -54,8 +55,8 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
     private long idleNanos = WaitTimer.NEVER;
     private @Nullable WaitTimer timer;
 
-    // States of SpinPolicy, for the mailbox and for replies: whether to yield to others on this carrier, and whether
-    // to spin while they run on another one.
+    // The [SpinPolicy] states for waiting on the mailbox and on replies. They decide whether to yield to processes
+    // on the same carrier thread, and whether to spin while processes run on another one.
     private short mailboxYields = SpinPolicy.AFTER_ONE;
     private short mailboxSpins = SpinPolicy.FRESH;
     private short replyYields = SpinPolicy.FRESH;
@@ -97,7 +98,8 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
 
     // ---- the loop of a server
 
-    /// The next item for a server: its continuation, else the first item of the mailbox, else [Idle].
+    /// The next item for a server: the message set by [#continueWith], else the first item of the mailbox, else
+    /// [Idle].
     ///
     /// `null` when there is nothing now. The process has then given up its thread, and may be running on another
     /// one already: the caller must not touch it any more.
@@ -192,9 +194,8 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         return idle;
     }
 
-    // ---- selective receive. The stack of a waiting process is kept for as long as it waits: few methods may lie
-    // between
-    // the body and the park.
+    // ---- selective receive. A waiting process keeps its stack in memory, so keep the call chain from the
+    // process's code to the park short.
 
     /// Takes the first matching item, and waits if there is none.
     final Object take(Predicate<Object> fits) {
@@ -249,7 +250,7 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
     }
 
     /// Called after each message that this process has sent. A process that only sends yields periodically,
-    /// because the receivers may be waiting for its carrier.
+    /// because the receivers may be waiting for its carrier thread.
     final void sent() {
         sent++;
         if (sent % YIELD_EVERY == 0) {
@@ -278,7 +279,7 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         return outcome;
     }
 
-    /// Whether a message comes from another processor while this one spins.
+    /// Spins briefly, and returns whether a message has arrived from another processor meanwhile.
     private boolean spinForMessage() {
         boolean came = false;
         if (SpinPolicy.tries(mailboxSpins)) {
@@ -307,8 +308,8 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         return deadlineNanos != WaitTimer.NEVER && node.host().clock().nanos() - deadlineNanos >= 0;
     }
 
-    /// Makes parks end at the deadline. Call it before checking the condition of the park. Setting a timer may
-    /// block, which would consume the permit of a concurrent wake-up.
+    /// Sets a timer that unparks the process at the deadline. Call this before checking whether to park: setting a
+    /// timer may block, which would consume the permit of a concurrent unpark.
     final void armTimer(long deadlineNanos) {
         if (deadlineNanos != WaitTimer.NEVER) {
             WaitTimer set = timer;
@@ -387,7 +388,8 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         return Optional.ofNullable(exitRequest);
     }
 
-    /// Sets the reason without waking the process, whatever it was before. Only for callers that hold the lock.
+    /// Sets the exit reason, replacing any earlier one, and does not wake the process. The caller must hold the
+    /// lock.
     final void setExitRequest(ExitReason reason) {
         exitRequest = reason;
     }
@@ -397,7 +399,7 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         leases = held;
     }
 
-    /// Makes the process unwind with this reason, from wherever it is. The first reason counts.
+    /// Makes the process exit with this reason, wherever its code is waiting or running. The first reason counts.
     final void requestExit(ExitReason reason) {
         synchronized (this) {
             if (exitRequest == null) {
@@ -441,8 +443,8 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         }
     }
 
-    /// Gives an idle server a thread. Only the thread that has withdrawn the server's wait announcement from the
-    /// mailbox may call this.
+    /// Gives an idle server a thread. Only the one thread that the mailbox has chosen to wake the server may call
+    /// this.
     private void resume() {
         node.host().scheduler().start(kind(), this);
     }

@@ -34,8 +34,10 @@ final class ProcessRunner {
 
     /// Runs a process on the calling thread: a plain process until it ends, a server until it is idle.
     ///
-    /// @param context of the trace in which it was started; null without a trace, and when an idle server resumes
-    /// @param via the key that it claims first; null without one, and when an idle server resumes
+    /// @param context the trace context in which the process was started; null without a trace, and when an idle
+    ///     server resumes
+    /// @param via the registry key that the process registers before anything else; null without a key, and when
+    ///     an idle server resumes
     void run(LocalProcess process, @Nullable TraceContext context, @Nullable Via via) {
         ExitReason reason;
         try {
@@ -124,7 +126,7 @@ final class ProcessRunner {
         return leftovers.get();
     }
 
-    /// A process is killed while its body may still run.
+    /// Counts a killed process whose code may still be running.
     void bodyLeft() {
         leftovers.incrementAndGet();
     }
@@ -139,15 +141,15 @@ final class ProcessRunner {
     /// Frees the keys of the process, closes it, and notifies its links, monitors and callers; `false` if another
     /// thread is doing so.
     ///
-    /// Also ends, in a loop, the idle servers that its links take down. So a tree of a million processes ends
-    /// without a thread for each, and without deep recursion.
+    /// Also ends, in a loop, the idle servers that exit because they are linked to the process. So a tree of a
+    /// million processes ends without a thread for each, and without deep recursion.
     private boolean end(LocalProcess process, ExitReason reason) {
         Optional<List<Runnable>> endings = process.beginEnd();
         endings.ifPresent(free -> end(process, free, reason));
         return endings.isPresent();
     }
 
-    /// As `end`, for the thread that has begun the end.
+    /// As the other `end`, for a thread that has called [LocalProcess#beginEnd] already.
     ///
     /// @param endings the actions that free its names and keys
     void end(LocalProcess process, List<Runnable> endings, ExitReason reason) {
@@ -165,7 +167,8 @@ final class ProcessRunner {
 
     private void end(LocalProcess process, List<Runnable> endings, ExitReason reason, Deque<LocalProcess> following) {
         endings.forEach(ending -> attempt(process, ending));
-        // Remove it before closing it: a caller that has learned of the exit must not find the process alive.
+        // Remove the process from the table before closing it: a caller that has learned of the exit must not find
+        // the process alive.
         processes.remove(process.pid.serial(), process);
         Relations.Snapshot relations = process.end(reason);
         if (process.isRoot()) {

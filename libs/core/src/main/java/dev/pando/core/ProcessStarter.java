@@ -35,7 +35,7 @@ final class ProcessStarter {
 
     private volatile boolean closed;
 
-    /// Set once the roots have stopped and the remaining processes are being killed.
+    /// Set once the top-level processes have stopped and the remaining processes are being killed.
     private volatile boolean stopped;
 
     ProcessStarter(Node node, ProcessTable<LocalProcess> processes, ConcurrentHashMap<Name, LocalProcess> names) {
@@ -53,7 +53,7 @@ final class ProcessStarter {
         return process.pid;
     }
 
-    /// Starts a process after its pid has been noted.
+    /// Starts a process, and passes its pid to a callback before the process runs.
     ///
     /// @param starter gets the pid once the process is initialised, or a [ReplySlot.Failure]
     void launch(Launch launch, ReplySlot starter, Consumer<Pid> noted) {
@@ -170,8 +170,8 @@ final class ProcessStarter {
         return process;
     }
 
-    /// Publishes a process. The order matters: a message must arrive once the sender has the pid, from the parent
-    /// link or from the name.
+    /// Makes a new process reachable. The order of the steps matters: as soon as a sender can get the pid, as the
+    /// parent or by the name, its messages must arrive.
     private void admit(Launch launch, LocalProcess process) {
         LocalProcess parent = launch.parent();
         if (parent != null) {
@@ -241,7 +241,8 @@ final class ProcessStarter {
         return stopped || !(behaviour instanceof ProcessBody) || caller == null || !node.isHere(caller.pid);
     }
 
-    /// Stops the roots, last started first, and runs `then`. Does nothing when the node is closed already.
+    /// Stops the top-level processes, last started first, and runs `then`. Does nothing when the node is closed
+    /// already.
     ///
     /// If the caller is a process that this stops, it exits at once and the shutdown continues without it.
     void close(Runnable then) {

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Stops processes gracefully, on this node and on others; see [Node#stop(Dest, ExitReason, Duration)].
 ///
-/// The node of the process keeps the deadline and does the kill, so a stop that has arrived is completed even if the
-/// connection is lost.
+/// The node of the process tracks the timeout and kills the process, so a stop request that has arrived is
+/// completed even if the connection is lost.
 final class ProcessStopper {
 
     /// How long after the timeout another node may take to report the end.
@@ -83,7 +83,8 @@ final class ProcessStopper {
         return (Boolean) outcome;
     }
 
-    /// Carries out the request of another node, in a process: the thread that receives must not wait.
+    /// Carries out another node's stop request. It runs in a new process, because the thread that reads from the
+    /// network must not wait.
     void accept(RemoteSignal.Stop stop) {
         Ref ref = stop.ref();
         LocalProcess process = node.here(stop.target());

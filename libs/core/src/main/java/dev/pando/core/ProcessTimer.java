@@ -20,7 +20,7 @@ final class ProcessTimer implements Self.Timer {
     private Scheduler.@Nullable Timer timer;
     private boolean over;
 
-    /// The neighbours in the list of the process, which guards them by its lock.
+    /// The neighbours in the process's [TimerList]. The lock of the process guards them.
     @Nullable
     ProcessTimer next;
 
@@ -55,7 +55,7 @@ final class ProcessTimer implements Self.Timer {
         return new ProcessTimer(process, delivery, false, ONCE, process.node.deadline(delay)).start();
     }
 
-    /// Whether the process has set it itself.
+    /// Whether the receiving process has set this timer itself.
     boolean isOwn() {
         return own;
     }

@@ -56,7 +56,7 @@ public record Protocols(List<Class<?>> types, List<ValueCodec<?>> values) {
                         DynamicSupervisor.Message.class)
                 .union(Behaviour.class)
                 .follow(Call.class, 0);
-        // Listed afterwards, so that all other types keep their numbers on the wire.
+        // These types are listed last, so that all other types keep their numbers on the wire.
         return add(builder)
                 .build()
                 .extended()

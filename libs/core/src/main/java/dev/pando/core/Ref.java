@@ -23,7 +23,7 @@ public record Ref(NodeName node, long incarnation, long serial) {
         if (key.isEmpty()) {
             throw new IllegalArgumentException("the idempotency key is empty: give each request a key of its own");
         }
-        // No charset: it would turn all unpaired surrogates into one character.
+        // Do not encode with a charset: that would turn all unpaired surrogates into the same character.
         ByteBuffer text = ByteBuffer.allocate(2 * key.length());
         text.asCharBuffer().put(key);
         try {

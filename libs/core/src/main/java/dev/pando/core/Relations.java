@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// The links, monitors and open calls of one process, and the threads that wait for its end.
 ///
 /// A [LocalProcess] makes its relations when it needs them, and guards them by its lock. Most processes have none:
-/// the link to the parent is a flag in the process. Each collection here is made when it is needed, too, and
+/// the link to the parent is only a flag in the process. Each collection here is made when it is needed, too, and
 /// begins small: it usually has one element.
 final class Relations {
 
@@ -47,7 +47,7 @@ final class Relations {
 
     /// An immutable copy.
     ///
-    /// @param parent of the process if the two are linked
+    /// @param parent the parent of the process, if the two are linked
     static Snapshot snapshot(@Nullable Relations relations, @Nullable Pid parent, @Nullable ReplySlot starter) {
         Optional<ReplySlot> waiting = Optional.ofNullable(starter);
         if (relations == null) {

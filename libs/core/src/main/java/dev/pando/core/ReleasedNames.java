@@ -15,7 +15,8 @@ final class ReleasedNames {
 
     private static final Logger log = LoggerFactory.getLogger(GenServer.class);
 
-    /// Longer than the default lease of a `GlobalRegistry`, which a successor on a lost node may have left behind.
+    /// Longer than the default lease of a `GlobalRegistry`. If the successor's node was lost, its names are free
+    /// only once that lease has expired.
     private static final Duration RECLAIM_TIMEOUT = Duration.ofSeconds(30);
 
     private static final BackOff RETRY = new BackOff(Duration.ofMillis(5), Duration.ofMillis(500));

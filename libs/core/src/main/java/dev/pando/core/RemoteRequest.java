@@ -4,7 +4,8 @@ import dev.pando.core.spi.Clock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A call from another node. Its answer is sent to its ref, so its slot stays empty.
+/// A call from another node. Its answer is sent to that node with the call's [Ref], so the inherited [ReplySlot]
+/// is never completed.
 final class RemoteRequest extends Request {
 
     private final Ref ref;

@@ -11,13 +11,13 @@ sealed interface RemoteSignal {
 
     record Send(Address to, Payload message) implements RemoteSignal {}
 
-    /// A call. It also acts as a monitor: the reply, the server's exit reason or `NoProcess` comes back under the
-    /// ref.
+    /// A call. It also acts as a monitor: the reply, the server's exit reason or `NoProcess` comes back with the
+    /// same ref.
     ///
     /// @param budgetNanos how long the caller waits
     /// @param chain the processes that are blocked on this call, see [dev.pando.core.Request]
     /// @param id the request id, which is the same for all retries
-    /// @param repeatNanos how long it may be sent again; 0 without an id, or from release 0.1
+    /// @param repeatNanos how long the caller may retry; 0 if the request has no id or comes from release 0.1
     /// @param retention see [AnswerRetention#code]
     record Request(
             Ref ref,
@@ -48,7 +48,7 @@ sealed interface RemoteSignal {
     @Requires(Feature.RECEIPTS)
     record Received(Ref ref) implements RemoteSignal {}
 
-    /// Asks to start a process. [Started] or [Failed] comes back under the ref.
+    /// Asks to start a process. [Started] or [Failed] comes back with the same ref.
     record Start(Ref ref, Behaviour behaviour, Launch.Origin origin) implements RemoteSignal {}
 
     /// The process is initialised.

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 /// Starts processes on other nodes, and starts processes here for other nodes.
 ///
 /// Neither side can miss an exit. The node of the process creates the requester's link and monitor before the
-/// process runs. The requesting node creates its half on the receiver thread, before any message of the process. A
-/// start that is abandoned, or whose session ends, leaves no process behind.
+/// process runs. The requesting node records its side of the link and monitor on the thread that reads from the
+/// network, before it delivers any message from the new process. A start that is abandoned, or whose session ends,
+/// leaves no process behind.
 final class RemoteStarts {
 
     private final Node node;
@@ -30,7 +31,7 @@ final class RemoteStarts {
 
     // ---- the node that asks
 
-    /// @param caller the process that asks; null for a thread that runs none
+    /// @param caller the process that asks; null if the calling thread is not a process
     Pid spawn(@Nullable LocalProcess caller, NodeName on, Behaviour behaviour, Duration timeout) {
         Optional<Pid> from = Optional.ofNullable(caller).map(asks -> asks.pid);
         return on.equals(node.name())
@@ -148,8 +149,8 @@ final class RemoteStarts {
         }
     }
 
-    /// Abandons the starts for a node whose session has ended. Call it before firing that node's links, which a
-    /// process that is still being created would miss.
+    /// Abandons the starts for a node whose session has ended. Call this before the links to that node are broken:
+    /// a process that is still being created would miss the exit signal.
     void lost(NodeName peer) {
         List.copyOf(begun.keySet()).stream()
                 .filter(ref -> ref.node().equals(peer))

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Keeps a server's answers to requests with an id, so that a repeated request is not handled twice.
 ///
-/// Only the server's own process changes it.
+/// An entry expires once its request can no longer be retried, unless it is in a *window*: the last answers of one
+/// [AnswerRetention].
+///
+/// Only the server's own process changes the cache.
 final class ReplyCache {
 
     /*
@@ -26,16 +29,17 @@ final class ReplyCache {
      * Invariant. No entry is removed while its request may come again.
      */
 
-    /// The default size of a window.
+    /// How many recent answers a window keeps by default.
     static final int WINDOW = 1_000;
 
-    /// How many entries outside of the windows make the cache full.
+    /// The cache is full when this many entries are outside the windows and wait to expire.
     static final int EXPIRING_MAX = 100_000;
 
     /// An attempt that was sent just before its caller's deadline may arrive this much later.
     private static final long TRANSIT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /// Up to this many expiring entries, each new entry causes a sweep. Above it, each doubling does.
+    /// Up to this many expiring entries, each new entry causes a sweep for expired ones. Above that, a sweep runs
+    /// each time their number has doubled.
     private static final int SWEEP_ALWAYS_MAX = 16;
 
     private static final long FULL_SWEEP_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -43,13 +47,13 @@ final class ReplyCache {
     /// The cached state of one request.
     static final class Entry {
 
-        /// The last attempt. Its caller confirms the answer.
+        /// The latest attempt of the request. Its caller acknowledges the answer.
         Request.Repeatable request;
 
         /// The answer itself, an [OpenCall], or a [StoredAnswer.Encoded].
         Object answer;
 
-        /// Whether a durable server has given it to its store.
+        /// Whether a durable server has written this entry to its store.
         boolean stored;
 
         private Entry(Request.Repeatable request, Object answer) {
@@ -109,7 +113,7 @@ final class ReplyCache {
         return entry;
     }
 
-    /// Returns the entry that leaves the window, if any.
+    /// Adds an entry to its window of recent answers, and returns the entry that this displaces, if any.
     private @Nullable Entry enterWindow(Entry entry, int max) {
         Map<AnswerRetention, Deque<Entry>> all = windows == null ? new EnumMap<>(AnswerRetention.class) : windows;
         windows = all;

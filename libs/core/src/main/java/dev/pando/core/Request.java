@@ -14,9 +14,9 @@ class Request extends ReplySlot {
     /// The call that the caller was handling when it made this one, if any.
     private final @Nullable Request cause;
     private final @Nullable Repeatable repeatable;
-    /// Assigned when the server keeps the return address.
+    /// The ref of the call's [From]. Assigned when the server defers its reply.
     private volatile @Nullable Ref ref;
-    /// The server that has left it open.
+    /// The server that has deferred its reply to this call.
     private volatile @Nullable LocalProcess keeper;
 
     /// The id of a request, which all its retries share, and whether more retries may come.
@@ -70,7 +70,8 @@ class Request extends ReplySlot {
         return message;
     }
 
-    /// The address of an answer that does not come directly from the server; usually null.
+    /// The ref that a remote or deferred answer carries; null for most calls, which a local server answers
+    /// directly.
     @Nullable
     Ref ref() {
         return ref;
@@ -81,7 +82,7 @@ class Request extends ReplySlot {
         return List.of();
     }
 
-    /// Null when it is sent once.
+    /// The id and retry period of the request; null if it is never retried.
     @Nullable
     Repeatable repeatable() {
         return repeatable;
@@ -103,7 +104,7 @@ class Request extends ReplySlot {
         ref = given;
     }
 
-    /// Notes that the server leaves it open; `false` when the server has ended.
+    /// Notes that the server defers its reply. Returns `false` if the server has ended.
     boolean keep(LocalProcess server) {
         keeper = server;
         return server.addOpen(this);
@@ -117,7 +118,7 @@ class Request extends ReplySlot {
         }
     }
 
-    /// Whether nobody waits for the answer: there is one, or the caller has given up.
+    /// Whether nobody waits for the answer any more: the call was answered, or the caller has given up.
     boolean isOver(Clock clock) {
         return outcome() != null;
     }
@@ -163,7 +164,7 @@ class Request extends ReplySlot {
         return chain;
     }
 
-    /// Why a call that closes a cycle is refused.
+    /// The failure for a call that is refused because it would deadlock.
     ExitReason cycle(Pid server, Clock clock) {
         List<Pid> chain = chain(clock);
         StringBuilder text = new StringBuilder("call cycle: ");

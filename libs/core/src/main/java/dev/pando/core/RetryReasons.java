@@ -21,7 +21,7 @@ final class RetryReasons {
         };
     }
 
-    /// The reason for a request that was waiting when something else ended its server.
+    /// The failure for a request that was still waiting when its server ended for an unrelated cause.
     ///
     /// As in OTP, that is the server's exit reason. But a request with an id must not fail because of another
     /// request, so its caller gets a reason that allows a retry.

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Lets the owner of several tasks wait for whichever finishes next, at a constant cost for each task.
 ///
-/// A task queues itself and then reads the slot; the owner sets the slot and then reads the queue. So one of the two
-/// sees the other, and no wake-up is lost.
+/// A finished task adds itself to a queue, and then checks whether the owner waits. The owner announces that it
+/// waits, and then checks the queue. So one of the two sees the other, and no wake-up is lost.
 final class RunningTasks<T> {
 
     private final Node node;

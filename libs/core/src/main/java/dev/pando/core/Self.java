@@ -161,13 +161,13 @@ public final class Self {
         return process().node.spawn(body);
     }
 
-    /// Starts a plain process, linked before it runs.
+    /// Starts a plain process, and links it to this one before it runs.
     public static Pid spawnLink(ProcessBody body) {
         LocalProcess self = process();
         return self.node.starter().launch(Launch.child(self, body));
     }
 
-    /// Starts a plain process that this one monitors before it runs.
+    /// Starts a plain process, and monitors it from before it runs.
     public static Monitored spawnMonitor(ProcessBody body) {
         LocalProcess self = process();
         return self.node.starter().launchMonitored(self, body);
@@ -178,8 +178,8 @@ public final class Self {
         return process().node.spawn(on, behaviour);
     }
 
-    /// Starts a behaviour on this or another node, and waits at most 5 seconds until it is initialised. This
-    /// process is linked as its parent before it runs.
+    /// Starts a behaviour on this or another node, and waits at most 5 seconds until it is initialised. The
+    /// calling process becomes the parent of the new one, and the two are linked before the new one runs.
     ///
     /// @throws ExitException as [Node#spawn(NodeName, Behaviour)]; there is no link then
     /// @throws dev.pando.core.wire.WireException if the node is remote and the behaviour is not serializable
@@ -208,7 +208,8 @@ public final class Self {
         return self.node.remoteStarts().spawnMonitor(self, on, behaviour, timeout);
     }
 
-    /// Starts a behaviour that is linked and has this process for its parent, and waits until it is initialised.
+    /// Starts a behaviour in a new process, and waits until it is initialised. The calling process becomes its
+    /// parent, and the two are linked.
     ///
     /// @throws ExitException with the reason when its initialisation fails; the link is gone then
     public static Pid startLink(Behaviour behaviour) {
@@ -245,7 +246,7 @@ public final class Self {
         return launch(behaviour, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    /// As [#launch(Behaviour)], under a name, and with a key it already holds.
+    /// As [#launch(Behaviour)], under a name, and with a key that the new process holds from its start.
     ///
     /// @param inheritance the state of its predecessor; only for a server that implements [Handoff]
     /// @hidden
@@ -361,14 +362,16 @@ public final class Self {
         return current == null ? Optional.empty() : Optional.ofNullable(current.id());
     }
 
-    /// The token under which this supervised child holds its id. Each new claim of the id has a higher token.
+    /// The fencing token of this child of a distributed supervisor. A node that starts or takes over a child with
+    /// the same id later gets a higher token.
     ///
     /// @throws java.util.NoSuchElementException if the process was started without a token, or has another id
     public static Token token(Object id) {
         return process().token(requireNonNull(id, "id"));
     }
 
-    /// The token under which this process holds a registry key. Each new claim of the key has a higher token.
+    /// The fencing token that this process got when it registered the key. Each later holder of the key gets a
+    /// higher token.
     ///
     /// @throws java.util.NoSuchElementException when it does not hold the key
     public static Token token(Registry registry, Object key) {

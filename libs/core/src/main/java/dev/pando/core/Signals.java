@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 /// Carries links, monitors and exit signals between the processes of this node, and between them and those of
 /// other nodes.
 ///
-/// The state of links and monitors is in the processes, see [Relations]; each side has its own half.
+/// The state of links and monitors is in the processes, see [Relations]; each of the two processes records its own
+/// side.
 final class Signals {
 
     private final Node node;
@@ -28,14 +29,16 @@ final class Signals {
         } else if (!distribution.send(other.node(), new RemoteSignal.Link(self.pid, other), false)) {
             exitByLink(other, self.pid, new ExitReason.NoConnection(other.node()));
         } else if (self.lacksLink(other)) {
-            // The end of one session broke the link before the link request went out in the next session.
+            // The nodes have reconnected: the disconnect broke the link here, but the link request went out on the
+            // new connection. So undo the request.
             distribution.send(other.node(), new RemoteSignal.Unlink(self.pid, other), false);
         }
         // A concurrent kill has notified only the links that existed at that moment.
         self.endedFor().ifPresent(reason -> exitByLink(self.pid, other, reason));
     }
 
-    /// Adds the local half of a link. If the local process does not exist, the other process gets an exit signal.
+    /// Records a link in the local one of its two processes. If the local process does not exist, the other
+    /// process gets an exit signal.
     void acceptLink(Pid from, Pid to) {
         LocalProcess process = node.here(to);
         if (process == null || !process.addLink(from)) {
@@ -52,7 +55,7 @@ final class Signals {
         }
     }
 
-    /// Removes the local half of a link.
+    /// Removes a link from the local one of its two processes.
     void acceptUnlink(Pid from, Pid to) {
         LocalProcess process = node.here(to);
         if (process != null) {
@@ -62,7 +65,7 @@ final class Signals {
 
     // ---- exit signals
 
-    /// Sends the exit signal of a link; ignored where the link is gone.
+    /// Sends an exit signal through a link. The receiver ignores it if it has removed the link.
     void exitByLink(Pid from, Pid to, ExitReason reason) {
         if (node.isOurs(to)) {
             LocalProcess process = node.here(to);
@@ -120,8 +123,8 @@ final class Signals {
         if (!distribution.send(there, new RemoteSignal.Monitor(ref, watcher.pid, target), false)) {
             down(ref, watcher.pid, new ExitReason.NoConnection(there));
         } else if (!watcher.isWatching(ref)) {
-            // The watcher was killed, or the end of one session fired the monitor before its request went out in
-            // the next session.
+            // Undo the request: the watcher was killed, or a disconnect fired the monitor here before the request
+            // went out on the new connection.
             distribution.send(there, new RemoteSignal.Demonitor(ref, target), false);
         }
     }

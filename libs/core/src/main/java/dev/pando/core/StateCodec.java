@@ -32,7 +32,8 @@ final class StateCodec<S> {
         }
     }
 
-    /// An immutable copy of a first state, as a later start would read it.
+    /// An immutable copy of the state that `init` has returned, exactly as a restarted server would read it from
+    /// the store.
     ///
     /// @throws WireException if the state is not serializable
     @SuppressWarnings("unchecked") // a value is read back as the type that it was written as

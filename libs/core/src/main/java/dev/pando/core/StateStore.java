@@ -34,10 +34,10 @@ public interface StateStore {
         return write(key, token, change, timeout);
     }
 
-    /// Whether the state has not been opened with a higher token, so that its writer has the latest state. A store
-    /// should answer without a write; the default opens the state again.
+    /// Whether this token is still the highest with which the state was opened. If so, its holder has the latest
+    /// state. A store should answer without a write; the default opens the state again.
     ///
-    /// @param token with which the state was opened
+    /// @param token the token that the caller has passed to [#open]
     /// @throws StateStoreException if the store does not answer in time
     default boolean isCurrent(String key, Token token, Duration timeout) {
         return open(key, token, timeout) instanceof Opening.Opened;
@@ -45,7 +45,7 @@ public interface StateStore {
 
     /// One page of the keys that have a state, in the store's order.
     ///
-    /// @param prefix with which the keys begin; empty for all
+    /// @param prefix the text with which the keys begin; empty for all
     /// @param after the last key of the previous page; empty for the first page
     /// @param max how many keys the page has at most. A shorter page is the last one
     /// @throws StateStoreException if the store does not answer in time
@@ -64,23 +64,23 @@ public interface StateStore {
         throw new UnsupportedOperationException(getClass().getName() + " cannot delete states");
     }
 
-    /// The durable timers in the same database, always as the same object. A store that has them commits each
-    /// [TimerStore.Change] as an effect. Empty by default.
+    /// The storage of durable timers in the same database. Each call must return the same object. A store with
+    /// timers commits each [TimerStore.Change] as an effect. Empty by default.
     default Optional<TimerStore> timers() {
         return Optional.empty();
     }
 
-    /// Something that a store commits together with a state, such as a timer that is set. Each store says which
-    /// effects it knows.
+    /// Something that a store commits together with a state, such as a timer that is set. Each store documents
+    /// which effects it supports.
     interface Effect {}
 
     /// The outcome of [#open].
     sealed interface Opening {
 
-        /// The state can be changed under the token.
+        /// The store has accepted the token, so the caller may write with it.
         ///
         /// @param state empty if none is stored
-        /// @param answers in the order in which they were stored
+        /// @param answers the stored answers, oldest first
         record Opened(Optional<byte[]> state, List<byte[]> answers) implements Opening {}
 
         /// The state was opened with a higher token before.

@@ -38,7 +38,7 @@ final class StateTransfer<S> {
             return new HandOver.Outcome.Taken(
                     new Exported(new Payload(handoff.export(state)), handoff.version(), given));
         } catch (Exception | Error e) {
-            // The supervisor that asked for the state logs the consequence.
+            // Debug level is enough: the supervisor that asked for the state logs what follows from the failure.
             log.debug("{} could not export its state", self, e);
             return new HandOver.Outcome.Refused(Node.reasonOf(e));
         }

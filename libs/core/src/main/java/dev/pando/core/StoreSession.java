@@ -9,8 +9,8 @@ import java.util.function.BooleanSupplier;
 
 /// One durable server's access to its [StateStore], under the fencing token with which it has opened its state.
 ///
-/// Each method makes one attempt. It returns why the store is unavailable, or ends the server if a retry cannot
-/// help.
+/// Each method makes one attempt. If the store is unavailable, the method returns the error text. If a retry
+/// cannot help, it ends the server.
 final class StoreSession {
 
     /// A session, and what was stored when it began.
@@ -31,7 +31,8 @@ final class StoreSession {
 
     /// Claims the server's name, if it has one, and reads what is stored.
     ///
-    /// Without a name the last server to start gets the state, however far the clocks of two nodes are apart.
+    /// If the server has no name, the process that starts last becomes the writer, however far the clocks of two
+    /// nodes are apart.
     static Opened open(Durability durability, StateStore store, LocalProcess self) {
         Optional<Token> claimed = durability.name().map(name -> claim(name, self));
         Token token = claimed.orElseGet(self.node::nextToken);
@@ -61,12 +62,13 @@ final class StoreSession {
         };
     }
 
-    /// Commits a change; empty when that is confirmed.
+    /// Commits a change. Returns empty on success, and otherwise why the store is unavailable.
     Optional<String> write(StateStore.Change change, List<StateStore.Effect> effects) {
         return attempt(() -> store.write(durability.key(), token, change, effects, durability.timeout()));
     }
 
-    /// Checks that no other process has opened the state; empty when that is confirmed.
+    /// Checks that no other process has opened the state. Returns empty if so, and otherwise why the store is
+    /// unavailable.
     Optional<String> verify() {
         return attempt(() -> store.isCurrent(durability.key(), token, durability.timeout()));
     }

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 /// The stored form of a [DurableServer]'s answer to a request with an id. Release 0.2 reads and writes the first
 /// three fields.
 ///
-/// @param answer empty while the request is open
-/// @param address of the [From] of an open request
+/// @param answer empty while the reply is deferred
+/// @param address the ref in the [From] of a deferred reply
 /// @param retention see [AnswerRetention#code]
 /// @param repeatMillis how long the caller could still ask again when this was stored
 /// @param storedAtMillis since 1970, by the clock of the node that stored it; 0 from release 0.2
@@ -51,10 +51,10 @@ record StoredAnswer(
     @Requires(Feature.ANSWER_RETENTION)
     record Header(Ref request, Optional<Ref> address, int retention, long repeatMillis, long storedAtMillis) {
 
-        /// The request as the next process of the server knows it.
+        /// Rebuilds the request's id and retry period for a server that has restarted.
         ///
-        /// The caller's retry period restarts now, so no synchronized clocks are needed. The wall clock only
-        /// expires the entry of a server that never runs for a whole period.
+        /// The retry period starts again now, so no synchronized clocks are needed. The wall clock is used only to
+        /// expire the entry if the server keeps restarting before a whole period has passed.
         Request.Repeatable inherited(Node node) {
             long ageMillis = storedAtMillis == 0 ? 0 : node.host().clock().now().toEpochMilli() - storedAtMillis;
             long leftMillis = repeatMillis - Math.max(0, ageMillis - CLOCK_SKEW_MAX.toMillis());

@@ -79,14 +79,14 @@ public record Supervisor(Strategy strategy, List<ChildSpec> children, int restar
 
         record AlreadyStarted(Pid pid) implements ChildStart {}
 
-        /// There is such a child, and it does not run; restart or delete it.
+        /// A child with this id exists, but does not run. Restart or delete it.
         record AlreadyPresent() implements ChildStart {}
 
-        /// It waits to be restarted.
+        /// The child waits to be restarted.
         record Restarting() implements ChildStart {}
 
-        /// Its `init` exited with `Normal`: it has nothing to do. Kept as a child that does not run, unless
-        /// temporary.
+        /// The child's `init` exited with `Normal`, so it has nothing to do. The supervisor keeps its spec, unless
+        /// the child is temporary.
         record Ignored() implements ChildStart {}
 
         record NotFound() implements ChildStart {}
@@ -100,7 +100,7 @@ public record Supervisor(Strategy strategy, List<ChildSpec> children, int restar
         NOT_FOUND,
         /// A running child cannot be deleted; terminate it first.
         RUNNING,
-        /// It waits to be restarted; terminate it first.
+        /// The child waits to be restarted; terminate it first.
         RESTARTING
     }
 

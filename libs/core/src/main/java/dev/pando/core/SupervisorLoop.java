@@ -26,13 +26,13 @@ final class SupervisorLoop implements Loop {
     private final LocalProcess self;
     private final List<Child> children = new ArrayList<>();
     private final Deque<Long> restarts = new ArrayDeque<>();
-    /// Consecutive failures before the last one.
+    /// How many failures in a row came before the last one; -1 before the first failure.
     private int failures = -1;
     private long startedNanos;
 
     private static final class Child {
         final ChildSpec spec;
-        /// Absent while it does not run: terminated, finished, or about to be restarted.
+        /// Absent while the child does not run: it was terminated, has finished, or is about to be restarted.
         @Nullable
         Pid pid;
 
@@ -136,14 +136,15 @@ final class SupervisorLoop implements Loop {
         }
     }
 
-    /// As in OTP, the strategy applies to a child that did not start as it does to one that has crashed. If that child
-    /// was terminated meanwhile, only the children that waited behind it start.
+    /// As in OTP, the strategy applies to a child that did not start as it does to one that has crashed. If that
+    /// child was terminated meanwhile, only the later children, which were waiting for it, start.
     private void retry(Again again) {
         Child failed = again.failed();
         startWaiting(failed != null && failed.restarting ? stopGroup(failed) : again.group());
     }
 
-    /// Stops the children that the strategy restarts together with one, and marks them as waiting for that.
+    /// Stops the children that the strategy restarts together with the failed one, and marks them as waiting for
+    /// their restart.
     private List<Child> stopGroup(Child failed) {
         List<Child> group = switch (supervisor.strategy()) {
             case ONE_FOR_ONE -> List.of(failed);
@@ -179,8 +180,8 @@ final class SupervisorLoop implements Loop {
         Self.sendAfter(delay.plusNanos(jitter), again);
     }
 
-    /// Starts the children of a group that wait for it, in order. When one does not start, it and the later ones
-    /// wait for the next attempt; other groups do not.
+    /// Starts the waiting children of a group, in order. If one does not start, it and the later ones wait for the
+    /// next attempt. Other groups are not delayed.
     private void startWaiting(List<Child> group) {
         for (Child child : group) {
             if (!child.restarting) {

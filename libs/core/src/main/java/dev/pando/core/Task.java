@@ -97,7 +97,8 @@ public final class Task<T> {
         }
         Scheduler.Timer timer = scheduler.at(node.deadline(timeout), () -> {
             if (computation.complete(new ExitReason.Timeout(timeout), scheduler)) {
-                // A kill frees the keys of the task, which may block; the thread of all timers must not.
+                // Kill on another thread: a kill frees the task's registry keys, which may block, and the shared
+                // timer thread must not block.
                 scheduler.start("Task", kill);
             }
         });
@@ -119,7 +120,7 @@ public final class Task<T> {
         try {
             start = Self.call(supervisor, new DynamicSupervisor.StartChild(spec));
         } catch (RuntimeException e) {
-            // The supervisor may still start it.
+            // The supervisor may still start the task, so mark it as abandoned.
             computation.abandon();
             throw e;
         }

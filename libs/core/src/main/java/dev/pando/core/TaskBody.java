@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// The body of a [Task]'s process, and the slot for its outcome: a [Value] or an exit reason. An outcome that
 /// arrives after the owner has given up is dropped.
 ///
-/// The slot is registered with the process before that runs (see [LocalProcess]). So the owner gets the true exit
-/// reason, however early the process ends.
+/// The slot is registered with the process before the process runs (see [LocalProcess]). So the owner gets the
+/// true exit reason, however early the process ends.
 final class TaskBody<T> extends ReplySlot implements ProcessBody {
 
     /// The result of a task.

@@ -68,7 +68,7 @@ final class TaskWindow<A, T> {
         }
     }
 
-    /// Emits the outcomes that are ready, and waits for more while the window has more tasks than given.
+    /// Emits the outcomes that are ready, and waits for more while more than `tasksMax` tasks are left.
     ///
     /// @return whether the stream wants more
     private boolean emit(int tasksMax, Downstream<? super Outcome<T>> downstream) {

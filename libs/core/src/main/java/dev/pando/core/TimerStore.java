@@ -7,12 +7,12 @@ import java.util.SequencedMap;
 
 /// The storage of durable timers, for implementers of a [StateStore]. Applications use `DurableTimers` of `pando-sql`.
 ///
-/// Timers belong to an application, and each receiver of an application has a queue. The queue begins with the timers
-/// that were claimed before, which may have been delivered already. The other due timers follow. Both parts are
-/// ordered by due time, and then by the order in which the timers were set.
+/// Timers belong to an application, and each receiver of an application has a queue. The queue begins with the
+/// timers that a node has leased before ([#claim]), and so may have delivered already. The other due timers
+/// follow. Both parts are ordered by due time, and then by the order in which the timers were set.
 ///
-/// A timer is *available* from its due time on, except during a lease or a back-off. A holder leases timers with
-/// [#claim] and ends the lease with [#settle].
+/// A timer is *available* from its due time on, except during a lease or a back-off. A node that delivers timers,
+/// the *holder*, leases them with [#claim] and ends the lease with [#settle].
 ///
 /// Each method is one transaction and blocks for a bounded time. It throws a [StateStoreException] if the store is
 /// unavailable, and may have committed all the same. Implementations are thread-safe.
@@ -35,8 +35,8 @@ public interface TimerStore {
     /// @param max how many receivers the page has at most
     DuePage due(String application, Instant time, Optional<Position> after, int max);
 
-    /// Leases the first timers in the queues of some receivers. For each receiver it stops at the first timer that is
-    /// neither available nor leased to this holder, so it can be repeated after a failure.
+    /// Leases the first timers in the queues of some receivers. For each receiver it stops at the first timer that
+    /// is neither available nor leased to this holder, so the call can be repeated after a failure.
     ///
     /// @param holder identifies the caller; not 0
     /// @param receivers each with the maximum number of its timers
@@ -44,9 +44,9 @@ public interface TimerStore {
     List<Claimed> claim(
             String application, long holder, SequencedMap<String, Integer> receivers, Instant now, Instant leaseEnd);
 
-    /// Records the outcomes of claimed timers. It ignores a timer that has another request id by now. It also
-    /// ignores one that has another holder, unless that timer is [Settlement.Delivered]. So it can be repeated
-    /// after a failure.
+    /// Records the delivery outcomes of leased timers. It ignores a timer that has another request id by now. It
+    /// also ignores a timer that is leased to another holder, unless the outcome is [Settlement.Delivered]. So the
+    /// call can be repeated after a failure.
     ///
     /// @return the settlements to repeat later, because another transaction has locked their timers
     List<Settlement> settle(String application, long holder, List<Settlement> settlements);
@@ -63,8 +63,8 @@ public interface TimerStore {
     /// A stored timer.
     ///
     /// @param due in whole microseconds
-    /// @param request encoded
-    /// @param requestId encoded; each run of a schedule has its own
+    /// @param request the serialized message
+    /// @param requestId the serialized request id; each run of a schedule has its own
     /// @param schedule empty for a timer that fires once
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
     record Timer(String id, Instant due, String receiver, byte[] request, byte[] requestId, String schedule) {
@@ -75,9 +75,10 @@ public interface TimerStore {
 
     /// The unsuccessful attempts to deliver a timer.
     ///
-    /// @param attempts all of them
+    /// @param attempts the number of all unsuccessful attempts
     /// @param failures the attempts that failed because of the timer or its receiver
-    /// @param unreadableSince since when each attempt has failed because a node did not know the request
+    /// @param unreadableSince the time since which all attempts have failed because a node could not deserialize
+    ///     the request
     record Retries(int attempts, int failures, Optional<Instant> unreadableSince) {
 
         public static final Retries NONE = new Retries(0, 0, Optional.empty());
@@ -99,7 +100,7 @@ public interface TimerStore {
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
     record NextRun(Instant due, byte[] requestId) {}
 
-    /// The outcome of a claimed timer.
+    /// The outcome of the attempt to deliver a timer that [#claim] has leased.
     sealed interface Settlement {
 
         Timer timer();
@@ -107,7 +108,8 @@ public interface TimerStore {
         /// The receiver has answered. The timer moves to its next run, or is deleted.
         record Delivered(Timer timer, Optional<NextRun> next) implements Settlement {}
 
-        /// The timer is given back, and is available again at a time that is not before its due time.
+        /// The holder ends its lease without a delivery. The timer is available again at the given time, which is
+        /// not before its due time.
         record Released(Timer timer, Instant availableAt, Retries retries) implements Settlement {}
 
         /// The store adds a [DeadLetter]. The timer moves to its next run, or is deleted.

@@ -2,13 +2,15 @@ package dev.pando.core;
 
 import java.util.HexFormat;
 
-/// Identifies a claim of a key. Tokens are totally ordered, and later claims have higher tokens. That also holds
-/// across a restart of the whole cluster, unless wall clocks step back behind the last claim.
+/// Identifies a *claim*: one registration of a key by a process. Tokens are totally ordered, and later claims have
+/// higher tokens. That also holds across a restart of the whole cluster, unless wall clocks step back behind the
+/// last claim.
 ///
-/// With an available registry or supervisor, a token orders effects: a sink that keeps the highest token per key
-/// can refuse the effects of a former holder. Only a token granted by a majority is a true fencing token.
+/// With a `HordeRegistry` or a `DistributedSupervisor`, a token only orders effects: a database that keeps the
+/// highest token per key can refuse the effects of a former holder. Only a token granted by a majority is a true
+/// fencing token.
 ///
-/// @param stamp hybrid clock, see [HybridClock]
+/// @param stamp the time of the claim, from a [HybridClock]
 public record Token(long stamp, NodeName node, long incarnation) implements Comparable<Token> {
 
     private static final int STAMP_DIGITS = 16;
@@ -40,7 +42,8 @@ public record Token(long stamp, NodeName node, long incarnation) implements Comp
         return byNode != 0 ? byNode : Long.compare(incarnation, other.incarnation);
     }
 
-    /// The text sorts like the token itself, for tokens of one node with stamps of equal length.
+    /// The token as text. Texts sort like their tokens only if the tokens come from one node and their timestamps
+    /// have the same number of digits.
     @Override
     public String toString() {
         return HexFormat.of().toHexDigits(stamp) + "/" + node + "/" + Long.toString(incarnation, INCARNATION_RADIX);

@@ -18,18 +18,18 @@ record Traced(TraceContext context, Object item) {
     @Requires(Feature.TRACES)
     record Sent(Map<String, String> context, Payload message) {}
 
-    /// The trace context for a message that is sent now.
+    /// The trace context to attach to a message that the calling thread sends now.
     static @Nullable TraceContext contextOf(Object message) {
         TraceContext context = Tracing.here();
         return context == null || isInternal(message) ? null : context;
     }
 
-    /// A message that is sent now.
+    /// Attaches the calling thread's trace context to a message that is sent now.
     static Object now(Object message) {
         return with(contextOf(message), message);
     }
 
-    /// A message that a timer sends, or that the server itself handles next.
+    /// Attaches a trace context to a message that a timer will send, or that the server itself handles next.
     static Object later(Object item) {
         TraceContext context = contextOf(TimerMessage.unwrap(item));
         return context == null ? item : with(context.later(), item);
@@ -46,7 +46,7 @@ record Traced(TraceContext context, Object item) {
         return type.startsWith("dev.pando.") && type.contains(".internal.");
     }
 
-    /// A message that has come from another node.
+    /// Restores the trace context of a message from another node.
     static Object received(Object value) {
         if (!(value instanceof Sent(Map<String, String> fields, Payload message))) {
             return value;
@@ -57,7 +57,7 @@ record Traced(TraceContext context, Object item) {
 
     /// Converts this into its wire form.
     ///
-    /// @param understood whether that node understands traces
+    /// @param understood whether the receiving node supports traces
     Object sent(boolean understood) {
         return understood ? new Sent(context.fields(), Node.payload(item)) : item;
     }

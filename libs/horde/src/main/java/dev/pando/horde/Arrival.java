@@ -4,7 +4,7 @@ import java.time.Instant;
 
 /// How a child of a [DistributedSupervisor] came to the node that owns it.
 ///
-/// @param time when that node claimed it, by its clock
+/// @param time when that node became the owner, by its own clock
 public record Arrival(Instant time, Cause cause) {
 
     /// Why a node owns a child.

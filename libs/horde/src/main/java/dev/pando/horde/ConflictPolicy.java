@@ -5,8 +5,8 @@ import dev.pando.horde.internal.registry.AgePolicy;
 import dev.pando.horde.internal.registry.MergingPolicy;
 import java.util.function.BinaryOperator;
 
-/// Decides which of two processes keeps a name that both were granted, on two nodes at once or on two sides of a
-/// partition.
+/// Decides which of two processes keeps a name that both have registered, on two nodes at once or on two sides of
+/// a partition. Each of the two registrations is a *claim*.
 ///
 /// ```java
 /// HordeRegistry carts = HordeRegistry.of(cluster, "carts", ConflictPolicy.keepNewest());
@@ -24,9 +24,9 @@ public interface ConflictPolicy {
     /// @return one of the two. Anything else, or an exception, is logged, and the older claim stays.
     RegistryEntry keep(RegistryEntry older, RegistryEntry newer);
 
-    /// Combines the values of both claims. It is called on the node of the process that keeps the name. If the two
-    /// claims meet again before the other process was notified, it is called again. So the merge must be
-    /// idempotent.
+    /// Combines the values of both claims. It is called on the node of the process that keeps the name. If that
+    /// node sees the same conflict again before the loser was notified, it calls this method again. So the merge
+    /// must be idempotent.
     ///
     /// @return the new value of the name
     default Object merge(RegistryEntry kept, RegistryEntry lost) {

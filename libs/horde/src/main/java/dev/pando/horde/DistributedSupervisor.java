@@ -67,14 +67,15 @@ import org.slf4j.LoggerFactory;
 /// it finds no children, and refuses with `NoQuorum` to start or terminate any. Then it starts those that no
 /// other node has taken over.
 ///
-/// The majority takes over from a crashed or partitioned node only after the quorum's margin. It takes over at
-/// once from a node that shut down gracefully or was restarted. So two copies of a child run only until the
-/// partition is detected. There is one exception: two nodes that both see the majority, but not each other, may
-/// start the same child. One copy stays when they reconnect.
+/// The majority takes over from a crashed or partitioned node only after the quorum's margin, a delay of 10
+/// seconds by default. It takes over at once from a node that shut down gracefully or was restarted. So two copies
+/// of a child run only until the partition is detected. There is one exception: two nodes that both see the
+/// majority, but not each other, may start the same child. One copy stays when they reconnect.
 ///
-/// **Names.** A child that registers a name while it starts, in a [HordeRegistry] or a `GlobalRegistry`, gets the name
-/// back after a move, a failover or a partition. `register` waits while the holder has exited, is unreachable, or is
-/// another copy of the child. After 2 seconds it throws `NameConflict`, and the start fails with an external cause.
+/// **Names.** A child that registers a name while it starts, in a [HordeRegistry] or a `GlobalRegistry`, gets the
+/// name back after a move, a failover or a partition. `register` waits while the holder has exited, is
+/// unreachable, or is another copy of the child. After 2 seconds it throws `NameConflict`, and the start fails.
+/// That does not count as a crash.
 ///
 /// **Restarts** follow the child's [dev.pando.core.Restart], as with a [Supervisor]:
 ///
@@ -116,7 +117,8 @@ public final class DistributedSupervisor implements Supervisable {
         node.addProtocols(Protocols.of(SupervisorProtocol.class));
     }
 
-    /// With a shorter margin the majority would take over children that still run.
+    /// The margin is the delay before a failover. If it were shorter, the majority would take over children that
+    /// still run.
     private static void requireMargin(Quorum quorum, Duration failureTimeout) {
         Duration needed = quorum.forFailureTimeout(failureTimeout).margin();
         if (!needed.equals(quorum.margin())) {
@@ -215,7 +217,7 @@ public final class DistributedSupervisor implements Supervisable {
     }
 
     /// Encodes the spec, addressed to a dummy pid, so that a spec that cannot be sent fails at the caller. The
-    /// servers have to replicate it.
+    /// spec will be replicated to all nodes.
     private void requireSerializable(ChildSpec spec) {
         spec.behaviour().resources();
         node.cast(NOBODY, new SupervisorProtocol.Place(spec, NOBODY, 0));
@@ -373,7 +375,7 @@ public final class DistributedSupervisor implements Supervisable {
     /// whichever node the child runs on.
     ///
     /// A listener given by name is looked up for each notice, so it can be restarted. A pid is removed when its
-    /// process has ended. When this node's server is restarted, it sends a notice for every child again.
+    /// process has ended. When the supervisor is restarted on this node, it sends a notice for every child again.
     ///
     /// To keep a copy of the children, call this first and read [#children] then. Changes in between are in both.
     ///
@@ -453,10 +455,10 @@ public final class DistributedSupervisor implements Supervisable {
         return casts;
     }
 
-    /// Hands the children over when the node stops, after the casts of its routers.
+    /// When the node stops, waits for the pending casts of its routers, and then hands the children over.
     private record Drain(DistributedSupervisor supervisor) implements GenServer<Drain.Nothing, Drain.State> {
 
-        /// It handles no messages.
+        /// A placeholder for the message type: the drain process handles no messages.
         record Nothing() implements Cast {}
 
         record State() {}

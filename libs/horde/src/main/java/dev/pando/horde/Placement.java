@@ -19,8 +19,8 @@ import java.util.function.Function;
 /// A placement is asked when a child is started and when its node is lost, not while the child runs. It must be a
 /// pure function: all nodes use the same one, and get the same answer for the same arguments.
 ///
-/// Each node asks with what it knows at the moment. If two nodes choose differently, the request is forwarded from
-/// one chosen node to the next, at most 3 times.
+/// Each node calls the placement with its own current view of the cluster. If two nodes choose differently, the
+/// request is forwarded from one chosen node to the next, at most 3 times.
 @FunctionalInterface
 public interface Placement {
 
@@ -49,8 +49,8 @@ public interface Placement {
         return new ConsistentHash();
     }
 
-    /// As [#consistentHash], with an upper bound for each node: the mean number of children plus the slack. A child
-    /// whose node is full goes to the next node in its own order.
+    /// As [#consistentHash], with an upper bound for each node: the mean number of children plus the slack. A
+    /// child whose node is full goes to the next node in the hash order of the child's id.
     ///
     /// Nodes learn of each other's children within milliseconds. If several nodes start many children at once, the
     /// bound can be exceeded by those that they have not learned of yet.
@@ -62,8 +62,9 @@ public interface Placement {
 
     /// Spreads children evenly, and draws a new node for each start, wherever the child was before.
     ///
-    /// All nodes draw the same node, from the child's id and its last claim or end. Otherwise two nodes that are
-    /// asked for the same child at once, or that take over from its node, would start it twice.
+    /// All nodes draw the same node, because the seed comes from the child's id and its replicated history.
+    /// Otherwise two nodes that are asked for the same child at once, or that take over from its node, would start
+    /// it twice.
     static Placement random() {
         return new RandomPlacement();
     }

@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 /// The base of [HordeRegistry] and [HordeDuplicateRegistry]: queries, listeners, and values of the registry
 /// itself.
 ///
-/// Reads use the local replica and never block. The node of a process decides on its entries. When a change
-/// returns to its caller, the caller's node knows it.
+/// Reads use the local replica and never block. The node of a process decides on its entries. When a method that
+/// changes an entry returns, lookups on the caller's node see the change.
 public abstract sealed class ReplicatedEntries implements Supervisable permits HordeRegistry, HordeDuplicateRegistry {
 
     ReplicatedEntries() {}

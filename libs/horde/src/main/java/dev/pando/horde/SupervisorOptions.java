@@ -135,13 +135,14 @@ public record SupervisorOptions(
     /// ```
     ///
     /// **The state ends with the child**, even if it implements [dev.pando.core.Handoff]. Store the state in
-    /// `terminate` at the latest, and load it in `init`. The exit reason is `Normal`. The supervisor does not
-    /// restart the child, whatever its [dev.pando.core.Restart] says.
+    /// `terminate` at the latest, and load it in `init`. Call `Self.trapExits(true)` in `init`, so that
+    /// `terminate` also runs when the child is stopped for a move or a shutdown. The exit reason is `Normal`. The
+    /// supervisor does not restart the child, whatever its [dev.pando.core.Restart] says.
     ///
     /// **Only a [dev.pando.core.GenServer] without pending work is passivated.** Pending work is a message, a
     /// timer, a [dev.pando.core.Self#idleAfter], a deferred reply, a link or monitor of its own, a move or a
     /// merge. The child also stays while a [Router] has not received an answer and may retry. Callers on nodes of
-    /// Pando 0.1 send no receipts, so their requests keep the child alive until they time out.
+    /// Pando 0.1 do not acknowledge answers, so their requests keep the child alive until they time out.
     ///
     /// After passivation, a call to the child's old pid fails with `NoProcess`, and a cast is lost. The child is
     /// removed from registries and groups.

@@ -15,8 +15,8 @@ public final class Holdings {
 
     /// One name or key.
     ///
-    /// @param token of a key; null for a name
-    /// @param lease of a key that is held for a limited time
+    /// @param token the token of a key; null for a name
+    /// @param lease the lease of a key that is held for a limited time
     /// @param free frees it when the process ends
     private record Holding(
             @Nullable Token token,

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 /// `last` one and then links the former last cell to it. Between the two steps the chain has a gap, which the
 /// consumer reads as "empty".
 ///
-/// A consumer that is about to wait appends a [WaitMarker] and announces the waiter to wake. Only the producer
-/// that replaces a marker as the last cell looks for an announcement. So a message to a busy consumer costs one
-/// atomic step. The consumer reads `last` after its announcement, and a producer reads the announcement after it
-/// has changed `last`: one of them always sees the other.
+/// A consumer that is about to wait appends a [WaitMarker], and *announces* its wait: it publishes the object that
+/// a producer has to wake. Only the producer that replaces a marker as the last cell looks for an announcement. So
+/// a message to a busy consumer costs one atomic step. The consumer reads `last` after its announcement, and a
+/// producer reads the announcement after it has changed `last`: one of them always sees the other.
 ///
 /// Cells have consecutive numbers, so the length is known without a counter that all producers would share.
 ///
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// `take`, so that [#forEach] can show other threads the message that is being handled. A selective [#poll] leaves
 /// `first` where it is and empties cells behind it. An emptied cell is unlinked once another one follows.
 ///
-/// An unlinked cell points to itself. Otherwise a cell in the old generation would keep all later ones alive, and
-/// each young collection would copy messages that were handled long ago.
+/// An unlinked cell points to itself. Otherwise a cell in the garbage collector's old generation would keep all
+/// later ones alive, and each young collection would copy messages that were handled long ago.
 public final class Mailbox extends ProducerEnd.Padded {
 
     /// The process that reads the mailbox. Producers call it.
@@ -59,9 +59,11 @@ public final class Mailbox extends ProducerEnd.Padded {
         }
     }
 
-    /// Written by the consumer alone, in release mode; others read it in acquire mode.
+    /// The cell before the oldest message. Only the consumer writes it, in release mode; other threads read it in
+    /// acquire mode.
     private Cell first;
-    /// Messages taken so far; wraps as the cells' numbers do. Written and read as `first` is.
+    /// The number of messages taken so far. It overflows as the cells' numbers do, and has the same memory
+    /// ordering as `first`.
     private int taken;
     /// The last cell that a `poll` has passed over.
     private Cell seen;
@@ -99,7 +101,8 @@ public final class Mailbox extends ProducerEnd.Padded {
         return last().number - (int) TAKEN.getAcquire(this);
     }
 
-    /// Whether the mailbox has reached 100,000 messages, or doubled since, with one of the last 1024 messages.
+    /// Whether one of the last 1024 messages has brought the mailbox to 100,000 messages, or to a further doubling
+    /// of that length.
     private boolean isLongerSince(int number) {
         int length = number - takenCount();
         int level = length / WATCH_FROM;
@@ -183,8 +186,8 @@ public final class Mailbox extends ProducerEnd.Padded {
         TAKEN.setRelease(this, taken + 1);
     }
 
-    /// Announces that the consumer is about to wait. Call it after a `take` or `poll` that found nothing. Once it
-    /// has returned `true`, another thread may be the consumer already.
+    /// Announces that the consumer is about to wait. Call it after a `take` or `poll` that found nothing. Once
+    /// this method has returned `true`, the process may be running on another thread already.
     ///
     /// @param waiter the waiter that the next producer must wake
     /// @return `false` when there is a new item, or about to be one: the consumer must look again
@@ -213,8 +216,8 @@ public final class Mailbox extends ProducerEnd.Padded {
         return seen.next != null;
     }
 
-    /// Shows the message that is being handled and all that wait, at least those whose `put` has returned. Any
-    /// thread may call it. Messages that the consumer takes meanwhile may or may not be shown.
+    /// Passes the message that is being handled and all waiting messages to the callback, at least those whose
+    /// `put` has returned. Any thread may call this. Messages that the consumer takes meanwhile may be left out.
     @SuppressWarnings("ReferenceEquality") // a cell is itself
     public void forEach(Consumer<Object> seer) {
         Cell end = last();
@@ -231,7 +234,8 @@ public final class Mailbox extends ProducerEnd.Padded {
             }
             Cell next;
             do {
-                // Null while a producer is between its two steps; there is nothing in between that could block it.
+                // Null while a producer has appended its cell but not linked it yet. The producer cannot block
+                // between these two steps.
                 next = cell.next;
             } while (next == null);
             // The consumer has unlinked this cell, so continue at `first`.

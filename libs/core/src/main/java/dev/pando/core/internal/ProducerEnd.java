@@ -36,7 +36,8 @@ abstract sealed class ProducerEnd permits ProducerEnd.Padded {
         }
     }
 
-    /// The last cell of a consumer that waits. It holds no item and has the number of the cell before it.
+    /// The cell that a consumer appends before it waits. It holds no item, and has the same number as the cell
+    /// before it.
     static final class WaitMarker extends Cell {
 
         WaitMarker(int number) {
@@ -67,7 +68,7 @@ abstract sealed class ProducerEnd permits ProducerEnd.Padded {
         return before;
     }
 
-    /// Makes the marker the last cell if `end` still is.
+    /// Appends the marker, unless a producer has appended another cell after `end`.
     @SuppressWarnings("ReferenceEquality") // a cell is itself
     final boolean appendMarker(Cell end, WaitMarker marker) {
         return last == end && LAST.compareAndSet(this, end, marker);
@@ -96,7 +97,7 @@ abstract sealed class ProducerEnd permits ProducerEnd.Padded {
     }
 
     public final void stopWaiting() {
-        // The producer that woke the consumer has usually done this.
+        // Usually the producer that woke the consumer has cleared the announcement already.
         if (waiting != null) {
             waiting = null;
         }

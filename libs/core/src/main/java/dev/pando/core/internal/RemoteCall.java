@@ -3,13 +3,13 @@ package dev.pando.core.internal;
 import dev.pando.core.NodeName;
 import dev.pando.core.Ref;
 
-/// The slot of a call to a server of another node.
+/// The [ReplySlot] of a call to a server on another node.
 public final class RemoteCall extends ReplySlot {
 
     public final NodeName there;
-    /// The address of the answer.
+    /// The ref that the answer will carry.
     public final Ref ref;
-    /// Whether the server expects a receipt for the answer.
+    /// Whether the server expects the caller to acknowledge the answer.
     public final boolean confirmed;
     /// Whether the request was not sent because the queue to its node was full.
     private boolean crowded;

@@ -59,7 +59,7 @@ public class ReplySlot {
         return OUTCOME.compareAndSet(this, null, this);
     }
 
-    /// The outcome, or the slot itself when the caller has given up.
+    /// The outcome, or this object as a marker if the caller has given up.
     public @Nullable Object outcome() {
         return outcome;
     }

@@ -2,12 +2,13 @@ package dev.pando.core.internal;
 
 /// Decides whether a process spins or yields before it parks.
 ///
-/// A process often waits for one that is ready to run on the same carrier: the server it has called, or the caller
-/// it has answered. Then a yield costs less than a park and a wake-up, for which the JDK's pool looks for another
-/// carrier each time. If the other process runs on another carrier, a short spin costs even less.
+/// A process often waits for one that is ready to run on the same carrier, the platform thread under a virtual
+/// thread: the server it has called, or the caller it has answered. Then a yield costs less than a park and a
+/// wake-up, for which the JDK's pool looks for another carrier each time. If the other process runs on another
+/// carrier, a short spin costs even less.
 ///
-/// The policy adapts as a spinning lock does. After each try without success, the process parks at once for the
-/// next 2, then 4, 8 and at most 64 waits.
+/// The policy backs off like an adaptive spin lock. Each time spinning or yielding does not help, the process
+/// skips it for the next 2, then 4, 8 and at most 64 waits.
 ///
 /// The state is a `short` that the process keeps, one for each kind of wait.
 public final class SpinPolicy {
@@ -15,10 +16,10 @@ public final class SpinPolicy {
     /// How often a process yields in one wait.
     public static final int TURNS = 4;
 
-    /// Tries in the next wait.
+    /// The state that spins or yields in the next wait.
     public static final short FRESH = 0;
 
-    /// Tries from the second wait on: a server that has just started has no clients yet.
+    /// The state that spins or yields from the second wait on: a server that has just started has no clients yet.
     public static final short AFTER_ONE = 1;
 
     private static final int WITHOUT = 0xFF;

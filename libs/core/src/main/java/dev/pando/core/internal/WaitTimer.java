@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /// Wakes one process at the deadline of its current wait.
 ///
 /// Nearly all waits end before their deadline, and each timed park would cost the JVM a timer. So the process
-/// parks without a time limit, and its timer stays scheduled when a wait ends early. It fires once for many waits,
-/// and is then scheduled for the current one.
+/// parks without a time limit, and its timer stays scheduled when a wait ends early. When the timer fires, it is
+/// scheduled again for the deadline of the current wait, so one timer serves many waits.
 ///
 /// The process writes `wakeNanos` before it reads `setNanos`, and the timer reads `wakeNanos` after it has reset
 /// `setNanos`: one of them always sees the other.

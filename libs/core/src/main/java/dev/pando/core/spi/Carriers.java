@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// **Approach.** This scheduler queues the unparked thread on the current carrier and wakes no other, as the BEAM
 /// does.
 ///
-/// **Invariant.** It does so only while it is [#watch]ed: a guard thread polls [#waits], and wakes another carrier
-/// if a thread has been queued for too long.
+/// **Invariant.** The scheduler does this only while a guard thread monitors it (see [#watch]). The guard polls
+/// [#waits], and wakes another carrier if a thread has been queued for too long.
 ///
 /// See `docs/internals/adr/0024-processes-stay-together.md`.
 final class Carriers implements Executor {
@@ -44,7 +44,8 @@ final class Carriers implements Executor {
             put.setOpaque(APART, put.getPlain(APART) + 1);
         }
 
-        /// Whether a thread from the last check is still queued: more threads wait than were added since.
+        /// Whether a thread that was queued at the last check is still queued. That is so if the queue holds more
+        /// threads than were added since.
         boolean waits() {
             long now = put.getOpaque(APART);
             long since = now - putBefore;
@@ -88,7 +89,7 @@ final class Carriers implements Executor {
 
     private volatile boolean watched;
 
-    /// The queue in which the [SocketPoller] waits for its turn.
+    /// The carrier in whose queue the [SocketPoller] waits to run.
     private volatile @Nullable ForkJoinWorkerThread staying;
 
     private Carriers(ForkJoinPool pool) {

@@ -15,7 +15,7 @@ final class GuardThread {
     private int hosts;
     private volatile @Nullable Thread thread;
 
-    /// @param body returns soon after [#isNeeded] says `false`
+    /// @param body the thread's code. It must return soon after [#isNeeded] has returned `false`
     GuardThread(String name, Runnable body) {
         this.name = name;
         this.body = body;
@@ -43,8 +43,8 @@ final class GuardThread {
         }
     }
 
-    /// Whether any host is left. The thread calls this before it ends, so the next host either keeps it or starts
-    /// a new one.
+    /// Whether this JVM still has a host. The guard thread calls this before it ends, so a new host either keeps
+    /// the thread running or starts a new one.
     synchronized boolean isNeeded() {
         if (hosts == 0) {
             thread = null;

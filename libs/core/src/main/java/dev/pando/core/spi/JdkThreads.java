@@ -38,7 +38,8 @@ public final class JdkThreads {
         }
     }
 
-    /// A missing option may be the user's choice. An option that no longer works is a surprise, and so a warning.
+    /// Logs that Pando falls back to the JDK's scheduler. A missing `--add-opens` may be the user's choice, but
+    /// one that no longer works is a surprise and gets a warning.
     private static void logFallback() {
         Logger log = LoggerFactory.getLogger(JdkThreads.class);
         if (Thread.class.getModule().isOpen(Thread.class.getPackageName(), JdkThreads.class.getModule())) {

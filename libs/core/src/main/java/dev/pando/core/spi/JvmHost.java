@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// The production [Host]: implements its interfaces with the JVM.
 final class JvmHost implements Scheduler {
 
-    /// An action that has neither fired nor been withdrawn, in the order in which they fire.
+    /// A scheduled action that has neither fired nor been cancelled. Actions sort in the order in which they fire.
     private record Pending(long deadlineNanos, long number, Runnable action) implements Comparable<Pending> {
         @Override
         public int compareTo(Pending other) {
@@ -30,7 +30,8 @@ final class JvmHost implements Scheduler {
     /// About half a microsecond, which is what a short answer from another carrier takes.
     private static final int SPINS_MAX = 50;
 
-    /// Zero if spinning is useless, because the answering process would wait for the spinner's carrier.
+    /// Zero where spinning is useless, because the answering process would be queued on the carrier thread that
+    /// spins.
     private static final int SPINS = carriers() > 1 && Carriers.OF_JVM == null ? SPINS_MAX : 0;
 
     /// The class loader of the thread that created the host. Processes inherit nothing from the thread that starts

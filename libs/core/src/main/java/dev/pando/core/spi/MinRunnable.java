@@ -2,10 +2,10 @@ package dev.pando.core.spi;
 
 /// The minimum number of carriers that the JDK keeps runnable while others are blocked.
 ///
-/// A virtual thread that reads a file or a pipe blocks its carrier. The JDK starts a replacement only when no more
-/// than this minimum count as running. The carrier on which the [SocketPoller] waits counts as running, so the
-/// minimum must be 2. With 1, two blocking reads would starve all other virtual threads until a socket becomes
-/// ready.
+/// A virtual thread that reads a file or a pipe blocks its carrier, the platform thread that runs it. The JDK
+/// starts an extra carrier only if the number of running carriers would otherwise fall below this minimum. The JDK
+/// also counts the carrier on which the [SocketPoller] waits as running, so the minimum must be 2. With 1, two
+/// blocking reads would starve all other virtual threads until a socket becomes ready.
 ///
 /// The JDK's default is half the number of processors.
 public final class MinRunnable {
@@ -23,9 +23,9 @@ public final class MinRunnable {
         }
     }
 
-    /// Whether a carrier may block without the JDK's knowledge.
+    /// Whether the minimum is high enough for one carrier to wait for sockets while the JDK counts it as running.
     ///
-    /// @param parallelism of the pool of carriers, as the JDK has made it
+    /// @param parallelism the initial parallelism of the JDK's pool of carriers
     static boolean suffices(int parallelism) {
         return Integer.getInteger(PROPERTY, parallelism / 2) >= NEEDED;
     }

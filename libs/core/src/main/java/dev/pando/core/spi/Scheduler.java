@@ -36,8 +36,8 @@ public interface Scheduler extends AutoCloseable {
     /// Busy-waits briefly without yielding. This is a hint, and may do nothing.
     default void spin() {}
 
-    /// Gives the thread its one permit; happens-before the return of the park it ends. Ignored when the thread
-    /// has ended.
+    /// Unparks a thread, as `LockSupport.unpark` does. The call happens-before the return of the park that it
+    /// ends. Does nothing if the thread has ended.
     void unpark(Thread thread);
 
     /// Interrupts a process that may be blocked outside the runtime (a socket, a lock).

@@ -17,9 +17,9 @@ import org.slf4j.LoggerFactory;
 /// Polls sockets on the carriers that run processes: an idle carrier waits for the sockets itself.
 ///
 /// The JDK wakes a virtual thread that waits for a socket through one or two other threads. A platform thread that
-/// reads must also wake a carrier for the receiver. Here the carrier that the socket wakes runs the reader, and
-/// then the processes that the reader unparks, like a BEAM scheduler. A busy carrier polls the sockets between
-/// processes.
+/// reads must also wake a carrier for the receiver. With this class, the socket wakes a carrier directly. That
+/// carrier runs the reader, and then the processes that the reader unparks, like a BEAM scheduler. A busy carrier
+/// polls the sockets between processes.
 ///
 /// One poller serves all sockets of a JVM. While it has sockets, the pool has one extra carrier, because one may
 /// always be blocked. See `docs/internals/adr/0025-carriers-wait-for-sockets.md`.
@@ -214,7 +214,7 @@ public final class SocketPoller {
         }
 
         /// One direction of a channel. The selector keeps reporting it as ready until a thread reads or writes, so
-        /// the interest is cleared when that would keep a carrier busy.
+        /// the selection key's interest flag is cleared when these reports would keep a carrier busy.
         private final class Side {
 
             private final SelectionKey key;
@@ -272,8 +272,8 @@ public final class SocketPoller {
                 }
             }
 
-            /// Clears the interest. A thread that begins to wait concurrently either sees it cleared, or is seen
-            /// here.
+            /// Clears the selection key's interest flag. If a thread begins to wait concurrently, either that
+            /// thread sees the cleared flag, or this method sees the thread.
             private void rest() {
                 try {
                     key.interestOpsAnd(~operation);

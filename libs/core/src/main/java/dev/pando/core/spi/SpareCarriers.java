@@ -40,7 +40,8 @@ final class SpareCarriers {
 
     static final GuardThread OF_JVM = new GuardThread("pando-carriers", SpareCarriers::watch);
 
-    /// With this many threads, the operating system still runs each within a fraction of a second.
+    /// The maximum number of spare carriers. With this many threads, the operating system still runs each within a
+    /// fraction of a second.
     static final int SPARE_MAX = 64;
 
     /// The probe should have run after this many checks. Counting checks instead of time ignores pauses of the
@@ -118,17 +119,18 @@ final class SpareCarriers {
     }
 
     private void add() {
-        // The JDK starts a thread only while there are fewer than may run, and blocked ones count.
+        // The JDK starts a carrier only while the pool has fewer threads than its parallelism, and blocked threads
+        // count towards that number.
         int blocked = Math.max(0, pool.threads() - pool.parallelism());
-        // Add only a few at a time. Otherwise handlers of equal length that began together would all finish late,
-        // at once.
+        // Add only a few carriers at a time. With many, all waiting handlers would share the processors, and all
+        // would finish late.
         int more = 1 + (processors + spare) / 2;
         int added = Math.min(blocked + more, SPARE_MAX - spare);
         if (added > 0) {
             pool.grow(added);
             spare += added;
             int all = spare;
-            // On a virtual thread, see GuardThread.
+            // Log on a virtual thread, because a GuardThread must not take the logger's lock.
             pool.start(() -> log.debug("handlers computed on all carriers; there are {} more now", all));
         }
     }

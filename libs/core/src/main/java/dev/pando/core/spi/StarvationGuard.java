@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 /// **Detection.** While processes are busy, a platform thread unparks a virtual probe every few milliseconds. No
 /// answer within [#PROBE_TIMEOUT] means starvation. The thread sleeps while all processes are idle.
 ///
-/// **Remedy.** The guard calls a *recess*. For at most [#RECESS_MAX], wake-ups and yields are deferred, so the
-/// local queues run empty and the carriers take external work.
+/// **Remedy.** The guard starts a *recess*, a short pause. For at most [#RECESS_MAX], wake-ups and yields are
+/// deferred, so the local queues run empty and the carriers take external work.
 ///
 /// **Invariant.** Each deferred thread is unparked when the recess ends.
 ///
@@ -35,11 +35,12 @@ final class StarvationGuard {
     private static final @Nullable Carriers CARRIERS = Carriers.OF_JVM;
 
     private static final long CHECK_INTERVAL = TimeUnit.MILLISECONDS.toNanos(10);
-    /// The interval while processes are busy on [Carriers].
+    /// The interval between checks while processes are busy on [Carriers].
     private static final long BUSY_CHECK_INTERVAL = TimeUnit.MILLISECONDS.toNanos(4);
-    /// The interval after a thread was found waiting and after a recess, because that will probably happen again.
+    /// The shorter interval between checks after a thread was found waiting or starving, because that will
+    /// probably happen again.
     private static final long SHORT_CHECK_INTERVAL = TimeUnit.MILLISECONDS.toNanos(1);
-    /// How many checks use the short interval then.
+    /// How many checks in a row use the short interval.
     private static final int SHORT_PAUSES = 100;
     /// The guard sleeps after this many checks without activity. Detecting a waiting thread takes two checks.
     private static final int IDLE_CHECKS_MAX = 3;
@@ -62,7 +63,7 @@ final class StarvationGuard {
 
     private volatile boolean answered;
 
-    /// Calls the recesses.
+    /// The thread that detects starvation and starts each recess.
     final GuardThread thread = new GuardThread("pando-guard", this::watch);
 
     /// Wakes a process, now or after the recess.
@@ -95,7 +96,7 @@ final class StarvationGuard {
         }
     }
 
-    /// A process is about to run.
+    /// Notes that a process is about to run, so that the guard stays awake.
     void note() {
         if (!busy) {
             busy = true;
@@ -105,7 +106,8 @@ final class StarvationGuard {
         }
     }
 
-    /// Each side writes its flag before it reads the other one, so a process that becomes busy is not missed.
+    /// Sleeps until a process runs. The guard sets `asleep` before it reads `busy`, and a process does the
+    /// reverse, so a process that becomes busy is not missed.
     private void sleepWhileIdle() {
         asleep = true;
         while (!busy && thread.isWanted()) {
@@ -170,7 +172,7 @@ final class StarvationGuard {
         return busy ? BUSY_CHECK_INTERVAL : CHECK_INTERVAL;
     }
 
-    /// The body of the probe.
+    /// The code of the virtual thread that probes for starvation.
     private void answer() {
         while (!Thread.currentThread().isInterrupted()) {
             LockSupport.park();

@@ -34,7 +34,8 @@ public interface Transport {
         /// Queues a signal of at most [#signalBytesMax] bytes, behind all earlier ones.
         ///
         /// With `mayBlock`, the calling process waits while the queue to the peer is full, and may be ended
-        /// meanwhile. Without it, the signal bypasses the bound: exits, downs and replies must never wait.
+        /// meanwhile. Without it, the signal bypasses the bound: exit signals, `Down` messages and replies must
+        /// never wait.
         ///
         /// @return `true` if the session accepted the signal: then it arrives, or [Receiver#down] is called.
         ///     `false` if the session is over and nothing was sent
@@ -62,7 +63,8 @@ public interface Transport {
     /// The callback through which a transport reports new sessions to its node.
     interface Inbound {
 
-        /// A session has begun. An earlier session with the same peer is reported down first.
+        /// A session has begun. If there was an earlier session with the same peer, [Receiver#down] has been
+        /// called for it.
         Receiver up(Peer peer, Session session);
     }
 

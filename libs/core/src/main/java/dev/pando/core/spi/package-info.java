@@ -4,6 +4,8 @@
 ///
 /// Start here: [dev.pando.core.spi.Host] holds all of them except the transport.
 ///
+/// A *carrier* is a platform thread on which the JDK runs virtual threads.
+///
 /// Interfaces of a host
 /// - `Scheduler` starts, parks and wakes processes, and has the timers.
 /// - `Clock` is the time, `Entropy` the randomness.

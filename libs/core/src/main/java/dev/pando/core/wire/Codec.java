@@ -16,7 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Turns listed records, enums and built-in values into bytes and back. Immutable and thread-safe.
+/// Serializes records and enums on an allow-list, the *listed* types, and built-in values. The bytes of one value
+/// are a *frame*. Immutable and thread-safe.
 ///
 /// The codec derives all types that are reachable from the listed roots: sealed subtypes, record components, and
 /// the types that [Builder#follow] adds. It never decodes or instantiates any other type. A name on the wire is
@@ -51,7 +52,7 @@ public final class Codec {
         return new Builder(new DefinitionNumbers());
     }
 
-    /// A builder that starts from what this codec lists.
+    /// A builder that starts with the types that this codec has already.
     public Builder extended() {
         Builder copy = new Builder(source.numbers);
         copy.roots.addAll(source.roots);
@@ -74,7 +75,7 @@ public final class Codec {
         return definitions.types();
     }
 
-    /// The value as one frame.
+    /// Serializes a value into one frame.
     ///
     /// @throws WireException when the value, or something in it, is of a type that is not listed
     public byte[] encode(Object value) {
@@ -83,7 +84,7 @@ public final class Codec {
 
     /// As [#encode(Object)], for a reader that has only these features.
     ///
-    /// @throws NotUnderstoodException when it could not read the value
+    /// @throws NotUnderstoodException if such a reader could not read the value
     public byte[] encode(Object value, Set<Feature> features) {
         WireWriter out = new WireWriter(null, features);
         write(out, value);
@@ -110,7 +111,7 @@ public final class Codec {
         any.write(out, value);
     }
 
-    /// The value of one frame.
+    /// Deserializes the value in one frame.
     ///
     /// @throws WireException when the frame is damaged, holds a type that is not listed, or is not a `T`
     public <T> T decode(Class<T> type, byte[] frame) {
@@ -127,11 +128,11 @@ public final class Codec {
         return decode(type, in);
     }
 
-    /// Some fields of a record in a frame of a session; what its other fields hold need not be listed. For frames that
-    /// [#decode] has refused.
+    /// Reads some fields of a record in a frame of a session. Its other fields may hold types that are not listed,
+    /// so this works for frames that [#decode] has refused.
     ///
-    /// @param type of the record in the frame
-    /// @param part a listed record of those fields
+    /// @param type the class of the record in the frame
+    /// @param part a listed record class that has only the wanted fields
     /// @return empty when the frame holds another type, or is damaged
     public <T extends Record> Optional<T> decodePart(
             Class<? extends Record> type, Class<T> part, byte[] frame, int from, int end, NamesReceived names) {
@@ -146,8 +147,8 @@ public final class Codec {
 
     /// Reads some fields of a record in a stand-alone frame. Its other fields may hold types that are not listed.
     ///
-    /// @param type of the record in the frame
-    /// @param part a listed record of those fields
+    /// @param type the class of the record in the frame
+    /// @param part a listed record class that has only the wanted fields
     /// @return empty when the frame holds another type, or is damaged
     public <T extends Record> Optional<T> decodePart(Class<? extends Record> type, Class<T> part, byte[] frame) {
         return decodePart(type, part, new WireReader(frame, definitions));
@@ -198,13 +199,15 @@ public final class Codec {
             return this;
         }
 
-        /// Makes an open interface usable in components: it stands for those listed roots that implement it.
+        /// Allows record components whose type is this interface, although it is not sealed. Such a component can
+        /// hold any of the [#roots] that implement the interface.
         public Builder union(Class<?> open) {
             unions.add(open);
             return this;
         }
 
-        /// Lists the type argument too, for each listed record that implements the generic interface.
+        /// For each listed record that implements the generic interface, also lists the type argument at this
+        /// index, such as the reply type of a call.
         public Builder follow(Class<?> generic, int argument) {
             followed.put(generic, argument);
             return this;
@@ -215,10 +218,10 @@ public final class Codec {
             return this;
         }
 
-        /// Derives all shapes.
+        /// Builds the codec, with a serializer for each type.
         ///
-        /// @throws WireException naming the component that holds an open interface, a type variable, or a class
-        ///     without a wire form
+        /// @throws WireException naming the component that holds an interface that is not sealed, a type variable,
+        ///     or a class that is not serializable
         public Codec build() {
             return new Codec(this);
         }

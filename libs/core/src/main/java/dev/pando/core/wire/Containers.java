@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The shapes of optional, list, set and map. What is read is unmodifiable and keeps the order of the sender.
+/// The serializers ([Shape]s) of `Optional`, `List`, `Set` and `Map`. A collection that was read is unmodifiable,
+/// and keeps the order of the sender.
 final class Containers {
 
     record Maybe(Shape element) implements Shape {

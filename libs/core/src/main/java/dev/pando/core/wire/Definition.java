@@ -24,7 +24,7 @@ final class Definition {
     private final @Nullable Feature required;
     private int number;
 
-    /// @param indexes of the members in the shape; -1 for one that it does not have
+    /// @param indexes the index of each field or constant in this build's type; -1 if the type lacks it
     /// @param required the feature that a reader needs; null if any node can read it
     private Definition(
             int tag,
@@ -47,7 +47,7 @@ final class Definition {
 
     /// A definition that this codec writes.
     ///
-    /// @param members the members of the shape, in order, from the given index on
+    /// @param members the type's fields or constants, in order, from the given index on
     /// @param marked the element that may be annotated with [Requires]
     static Definition own(NamedShape shape, int index, List<String> members, AnnotatedElement marked) {
         String type = WireNames.of(shape.type());
@@ -74,7 +74,7 @@ final class Definition {
 
     /// A definition that another node has written. It may have members that this codec does not know.
     ///
-    /// @param shape of that name; null when the type is not listed
+    /// @param shape the serializer of the type with that name; null if the type is not listed
     static Definition foreign(int tag, String type, List<String> members, @Nullable NamedShape shape) {
         int[] indexes = new int[members.size()];
         for (int i = 0; i < indexes.length; i++) {
@@ -83,7 +83,7 @@ final class Definition {
         return new Definition(tag, type, members, shape, indexes, NOT_WRITTEN, NOT_WRITTEN, null);
     }
 
-    /// The same definition, bound to another shape.
+    /// The same definition, bound to another serializer.
     Definition as(NamedShape other) {
         return foreign(tag, type, members, other);
     }
@@ -92,7 +92,7 @@ final class Definition {
         return tag;
     }
 
-    /// The bytes of its first occurrence in a frame, including the tag.
+    /// The bytes that are written the first time a frame uses this definition, including the tag.
     byte[] opening() {
         return opening;
     }
@@ -117,12 +117,12 @@ final class Definition {
         return new WireType(type, members, Optional.ofNullable(required));
     }
 
-    /// How many members it names.
+    /// How many fields or constants the definition names.
     int size() {
         return indexes.length;
     }
 
-    /// Its number in all sessions of this node; 0 when it has none.
+    /// The number that stands for this definition in all sessions of this node; 0 if it has none.
     int number() {
         return number;
     }
@@ -144,7 +144,8 @@ final class Definition {
         return members.get(position);
     }
 
-    /// The index of a member in the shape; -1 if the shape has no member of that name.
+    /// The index in this build's type of the field or constant at this position; -1 if the type has none of that
+    /// name.
     int index(int position) {
         return indexes[position];
     }

@@ -4,7 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Gives each definition that a node can write a number, which stands for it in frames.
+/// Numbers the [Definition]s that a node can write, so that frames carry a number in place of type and field
+/// names.
 ///
 /// A number is the same in all sessions of the node and never changes while it runs. A codec that lists more types than
 /// an earlier one continues its numbers. Definitions beyond the limits of a session's table have no number, and are

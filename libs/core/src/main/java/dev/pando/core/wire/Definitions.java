@@ -47,7 +47,7 @@ final class Definitions {
                 .toList();
     }
 
-    /// The shape of a type; empty when it is not listed.
+    /// The serializer of a type; empty if the type is not listed.
     Optional<NamedShape> shape(Class<?> type) {
         return Optional.ofNullable(byName.get(WireNames.of(type)));
     }

@@ -8,10 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Collects how a stored state differs from the type that it is read as. Messages are read without one.
+/// Collects how a stored state differs from the type that it is read as. No differences are collected for
+/// messages.
 final class Differences {
 
-    /// A record that was read, and the fields that it had no place for.
+    /// A record that was read, and the stored fields that its class does not have.
     record Extended(Object record, UnknownFields unknown) {}
 
     private record Key(int tag, String type, List<String> members) {}
@@ -41,7 +42,7 @@ final class Differences {
         extended.add(new Extended(record, new UnknownFields(definition, List.copyOf(fields.values()))));
     }
 
-    /// An equal definition that can be written, and the same object for all equal ones.
+    /// Converts a definition that was read into one that can be written. Equal definitions give the same object.
     Definition writable(Definition read) {
         return writable(new Key(read.tag(), read.type(), read.members()));
     }

@@ -51,7 +51,7 @@ public enum Feature {
     /// A message may have the context of a distributed trace beside it.
     TRACES,
 
-    /// The node keeps an answer for as long as the request says.
+    /// The node keeps an answer for retries for as long as the request's `AnswerRetention` says.
     ANSWER_RETENTION,
 
     /// The node confirms that a server has handled a cast.

@@ -14,8 +14,8 @@ final class KeptFields {
 
     /// One value of the state.
     ///
-    /// @param plain its frame without the unknown fields
-    /// @param complete its frame with them
+    /// @param plain the serialized state without the unknown fields
+    /// @param complete the serialized state with the unknown fields
     @SuppressWarnings("ArrayRecordComponent") // nobody compares versions
     private record Version(Part tree, byte[] plain, byte[] complete) {
         @SuppressWarnings("ReferenceEquality") // an equal state may have got there another way
@@ -24,12 +24,13 @@ final class KeptFields {
         }
     }
 
-    /// The fields of stored records that are not in the state that was read. While there are any, nothing may change.
+    /// The unknown fields whose records are missing from the state that was read. While there are any, every
+    /// change is refused, because it would lose them.
     private final Set<String> homeless = new LinkedHashSet<>();
 
     private Version current;
 
-    /// A server returns to this one if the store refuses the current one.
+    /// The previous value of the state. A server returns to it if the store refuses the current one.
     private @Nullable Version previous;
 
     KeptFields(Codec codec, byte[] stored, Object state, List<Differences.Extended> extended) {
@@ -94,7 +95,8 @@ final class KeptFields {
         WireWriter out = new WireWriter();
         tree.write(out, codec.shapes().any());
         byte[] frame = out.toBytes();
-        // A record that has moved deeper may take its unknown fields beyond the depth that a reader accepts.
+        // Check that the result is readable: if a record has moved deeper into the state, its unknown fields may
+        // now be nested too deeply.
         new WireReader(frame, codec.definitions()).skip();
         return frame;
     }

@@ -18,22 +18,24 @@ import org.jspecify.annotations.Nullable;
 /// **Problem.** A handler builds the next state from the fields that it knows, and does not say which new record
 /// replaces which old one.
 ///
-/// **Approach.** The origin of a record is the same object in the former state, wherever that was. Failing that, it is
-/// the record of the same class in the same place: the same field, optional or map key, an equal element of a set, or
-/// the same index of a list if the element is equal or has the same, unique first field.
+/// **Approach.** Each new record inherits from its *origin* in the former state. That is the identical object,
+/// wherever it was. If there is none, it is the record of the same class in the same place: the same field,
+/// optional or map key, an equal element of a set, or the same index of a list if the element is equal or has the
+/// same, unique first field.
 ///
-/// **Invariant.** Unknown fields end only with a record that the handler deleted. If a record is gone and a new one may
-/// be its changed copy, the two cases look the same, and the change is refused.
+/// **Invariant.** Unknown fields are dropped only when the handler deletes their record. If a record is gone and a
+/// new one may be its changed copy, the two cases look the same, and the change is refused.
 final class Lineage {
 
     private final Map<Part.Identity, List<Part>> before;
     private final Map<Part.Identity, List<Part>> after;
     private final Set<Part> continued = new LinkedHashSet<>();
 
-    /// The classes of the records that have no origin.
+    /// The classes of the new records that replace no record of the former state.
     private final Map<Class<?>, RecordShape> added = new LinkedHashMap<>();
 
-    /// The records that took the place of one with another first field, by class and first field.
+    /// The new records that are in the place of a former record but have a different first field, by class and
+    /// first field.
     private final Map<List<Object>, List<Part>> replacing = new LinkedHashMap<>();
 
     private Lineage(Part former, Part next) {
@@ -54,7 +56,8 @@ final class Lineage {
         }
     }
 
-    /// A changed copy would lose its own unknown fields, and might get those of the record that it displaced.
+    /// Refuses the change if a record that is gone may have been changed, not deleted. Its changed copy would lose
+    /// its unknown fields, and might get those of the record that it displaced.
     private void requireDeleted(Part record) {
         List<Part> copies = replacing.getOrDefault(classAndFirstField(record), List.of());
         Set<String> fields = new LinkedHashSet<>();
@@ -112,8 +115,9 @@ final class Lineage {
         }
     }
 
-    /// An object that the program made and uses in several places may be a constant, such as `Score.ZERO`. Its fields
-    /// then belong to each place, not to the object.
+    /// Finds the record of the former state from which `next` inherits its unknown fields. An object that the
+    /// program uses in several places may be a constant, such as `Score.ZERO`. Each use then inherits from the
+    /// record that was in its place.
     private @Nullable Part origin(Part next, @Nullable Part place) {
         if (place != null && place.identity().equals(next.identity())) {
             return place;

@@ -2,20 +2,20 @@ package dev.pando.core.wire;
 
 import java.util.List;
 
-/// A shape whose values carry the name of their type: a record, an enum, or a value with its own text form.
+/// A serializer whose values carry the name of their type: a record, an enum, or a value with its own text form.
 interface NamedShape extends Shape {
 
     Class<?> type();
 
     int tag();
 
-    /// All that a value of this shape may begin with.
+    /// The [Definition]s that a serialized value of this type may begin with.
     List<Definition> definitions();
 
     /// The index of a field or constant; -1 when there is none of that name.
     int index(String member);
 
-    /// Reads what follows the definition.
+    /// Reads the rest of a value, after its [Definition].
     Object readBody(WireReader in, Definition definition);
 
     @Override

@@ -17,12 +17,12 @@ public final class NamesSent {
     private final AtomicLongArray told = new AtomicLongArray(DefinitionNumbers.COUNT_MAX / Long.SIZE + 1);
     private final Set<Feature> features;
 
-    /// For a session with a node of this release.
+    /// Creates the table for a session with a node of this release.
     public NamesSent() {
         this(Feature.all());
     }
 
-    /// @param features of the node on the other side
+    /// @param features the features of the peer
     public NamesSent(Set<Feature> features) {
         this.features = features;
     }

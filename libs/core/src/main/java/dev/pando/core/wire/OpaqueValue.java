@@ -4,7 +4,8 @@ import java.util.List;
 
 /// A value from a frame that can be written into another frame without knowing its type.
 ///
-/// Each frame numbers its definitions itself, so the bytes are kept in pieces, with a definition between each two.
+/// Each frame has its own numbers for type and field names ([Definition]). So the bytes are split wherever they
+/// use such a number, and the definitions are kept between the pieces.
 record OpaqueValue(List<byte[]> pieces, List<Definition> definitions) {
 
     void write(WireWriter out) {

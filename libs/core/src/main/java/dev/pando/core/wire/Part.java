@@ -39,7 +39,7 @@ final class Part {
     @Nullable
     UnknownFields unknown;
 
-    /// Whether the codec made this very object from the stored bytes.
+    /// Whether this object was deserialized from the stored state, and not created by the program.
     boolean decoded;
 
     /// Decomposes a value that the codec can write.
@@ -76,7 +76,7 @@ final class Part {
         return shape != null && value.getClass() == other.value.getClass();
     }
 
-    /// The value of a record's first field, which mostly identifies it.
+    /// The value of a record's first field, which is usually its id.
     Optional<Object> firstField() {
         return shape == null || children.isEmpty() ? Optional.empty() : Optional.of(children.getFirst().value);
     }

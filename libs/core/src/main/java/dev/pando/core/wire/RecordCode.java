@@ -7,20 +7,20 @@ import org.jspecify.annotations.Nullable;
 /// Writes and reads the fields of one record class, in their order. The subclasses are made by [RecordCompiler].
 abstract class RecordCode {
 
-    /// The reader's position after the last field, while the record is constructed.
+    /// The value of the reader's field index after the last field, while the record is constructed.
     static final int BUILDING = -1;
 
-    /// The reader's position while it skips a field that the record does not have.
+    /// The value of the reader's field index while it skips a field that the record does not have.
     static final int PASSING = -2;
 
     /// Writes all fields, and reports the current field to the writer for error messages.
     ///
-    /// @param shapes of the fields
+    /// @param shapes the serializers of the fields
     abstract void write(WireWriter out, Object record, Shape[] shapes);
 
     /// Reads all fields and builds the record. Reports the current field to the reader for error messages.
     ///
-    /// @param shapes of the fields
+    /// @param shapes the serializers of the fields
     abstract Object read(WireReader in, Shape[] shapes);
 
     // ---- methods for the generated code

@@ -67,8 +67,8 @@ final class RecordCompiler {
         return names;
     }
 
-    /// @param accessors from the record to each field
-    /// @param constructor from all fields to the record
+    /// @param accessors handles that read each field of the record
+    /// @param constructor a handle that builds the record from all its fields
     static RecordCode compile(List<MethodHandle> accessors, MethodHandle constructor)
             throws ReflectiveOperationException {
         List<Class<?>> fields = new ArrayList<>();

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Replaces a record that was read by an equal one that was read shortly before.
 ///
-/// It serves records of text only. These are mostly names, such as `NodeName`, which come often and with few different
-/// values. Sharing them saves memory in tables, and `equals` finds the same object.
+/// It handles only records whose fields are all strings. These are mostly names, such as `NodeName`, which come
+/// often and with few different values. Sharing them saves memory in tables, and `equals` finds the same object.
 ///
 /// Thread-safe: records are immutable, so a racy read sees a complete record or none.
 final class RecordInterner {

@@ -17,8 +17,8 @@ import java.util.List;
 /// each class and shared. The class refers to them softly, so they keep neither this class nor its loader alive.
 ///
 /// @param components in the order of the constructor
-/// @param code for all of them in that order
-/// @param constructor from an array of their values to the record
+/// @param code the generated code that writes and reads them in that order
+/// @param constructor builds the record from an array of their values
 record RecordParts(List<Component> components, RecordCode code, MethodHandle constructor) {
 
     private static final ClassValue<SoftReference<RecordParts>> KNOWN = new ClassValue<>() {
@@ -28,7 +28,7 @@ record RecordParts(List<Component> components, RecordCode code, MethodHandle con
         }
     };
 
-    /// @param accessor from the record to the value, both as `Object`
+    /// @param accessor reads the component from the record; both are typed as `Object`
     record Component(String name, Type type, MethodHandle accessor) {}
 
     /// The parts of a class.

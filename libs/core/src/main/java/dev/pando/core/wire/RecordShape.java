@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// A record on the wire: a [Definition] of its type with the names of the fields, then the value of each.
 ///
 /// Names make rolling upgrades possible. A field that the receiver does not know is skipped; a field that the
-/// sender did not have takes its absent value (empty, zero, false), or the frame is refused where there is none.
-/// The unknown fields of a stored state go to the reader's [Differences], unless they are [RemovedFields].
+/// sender did not have gets the default of its type (empty, zero, false). If the type has no default, the frame is
+/// refused. The unknown fields of a stored state go to the reader's [Differences], unless they are
+/// [RemovedFields].
 final class RecordShape implements NamedShape {
 
     private final Class<?> type;
@@ -48,7 +49,7 @@ final class RecordShape implements NamedShape {
                 this, 0, components.stream().map(RecordParts.Component::name).toList(), type);
     }
 
-    /// Completes the shape. This is separate from the constructor because types may be recursive.
+    /// Sets the serializers of the fields. This is separate from the constructor because types may be recursive.
     void fields(List<Shape> shapes) {
         fields = shapes.toArray(Shape[]::new);
     }
@@ -171,7 +172,7 @@ final class RecordShape implements NamedShape {
                 : new WireException(path(at) + ": " + why, cause);
     }
 
-    /// Puts the absent value for each field that was not in the frame.
+    /// Gives each field that the sender did not write the default of its type: empty, zero or false.
     private void complete(WireReader in, @Nullable Object[] values) {
         for (int i = 0; i < values.length; i++) {
             if (values[i] == null) {

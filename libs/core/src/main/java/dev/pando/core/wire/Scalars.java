@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/// The shapes of values that have no name and no parts.
+/// The serializers ([Shape]s) of simple values, such as numbers and strings.
 final class Scalars {
 
     private static final int SCALE_MAX = 1_000_000;
@@ -47,7 +47,7 @@ final class Scalars {
     static final Shape DURATION = plain(Duration.class, Scalars::writeDuration, Scalars::readDuration);
     static final Shape ID = plain(UUID.class, Scalars::writeId, Scalars::readId);
 
-    /// By class, primitives and boxes alike.
+    /// The serializers by class, for primitives and their boxes.
     static Map<Class<?>, Shape> byClass() {
         Map<Class<?>, Shape> shapes = new LinkedHashMap<>();
         shapes.put(boolean.class, BOOL);

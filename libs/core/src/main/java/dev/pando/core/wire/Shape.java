@@ -2,7 +2,7 @@ package dev.pando.core.wire;
 
 import java.util.Optional;
 
-/// How values of one declared type are written and read. Immutable once the codec is built.
+/// The serializer of one declared type. Immutable once the codec is built.
 interface Shape {
 
     /// Writes tag and value.

@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Derives the shapes of all types that are reachable from the listed roots, and refuses types that cannot be
-/// decoded safely.
+/// Derives a serializer ([Shape]) for each listed type and all types that those contain. Refuses types that cannot
+/// be decoded safely.
 final class Shapes {
 
     private final Map<Class<?>, Shape> byClass = Scalars.byClass();
@@ -53,7 +53,8 @@ final class Shapes {
         today.byName.forEach(byName::putIfAbsent);
     }
 
-    /// These shapes and those of a state's former type, which take precedence where two have one name.
+    /// These serializers, plus those for the former type of a migrated state. If both have a type of the same
+    /// name, the former type's serializer wins.
     Shapes withFormer(Type former) {
         return new Shapes(this, former);
     }
@@ -64,13 +65,14 @@ final class Shapes {
         }
     }
 
-    /// The shape of exactly this class; null for a collection, and for a class that is not listed.
+    /// The serializer of exactly this class; null for a collection, and for a class that is not on the allow-list.
     @Nullable
     Shape known(Class<?> type) {
         return byClass.get(type);
     }
 
-    /// The shape for reading a declared type. Where the type is open or not listed, it reads any listed value.
+    /// The serializer that reads a declared type. For a type variable or a class that is not on the allow-list,
+    /// the result accepts a value of any allowed type.
     Shape declared(Type type) {
         return switch (type) {
             case Class<?> plain -> byClass.getOrDefault(plain, any);
@@ -235,7 +237,7 @@ final class Shapes {
         return new WireException(where + ": " + why);
     }
 
-    /// Any listed or built-in type. The tag on the wire identifies it.
+    /// The serializer for a value of any listed or built-in type. The tag on the wire identifies the type.
     private record AnyShape(Map<Class<?>, Shape> byClass) implements Shape {
         @Override
         public void write(WireWriter out, Object value) {
@@ -296,7 +298,7 @@ final class Shapes {
         }
     }
 
-    /// One of a closed set of named types.
+    /// The serializer for a value whose type is one of a fixed set, such as the cases of a sealed interface.
     private record OneOf(Class<?> type, Set<Class<?>> members, Map<Class<?>, Shape> byClass) implements Shape {
         @Override
         public void write(WireWriter out, Object value) {

@@ -16,20 +16,21 @@ import org.jspecify.annotations.Nullable;
 /// @hidden
 public final class StateFormat<S> {
 
-    /// The stored state as one type reads it.
+    /// The result of reading the stored state as one candidate type.
     ///
     /// @param migration null for today's type
     private record Reading<S>(
             @Nullable StateMigration<S> migration, Shapes shapes, Object value, Differences differences) {}
 
-    /// Orders the best fit first.
+    /// Sorts the candidate types of a stored state, so that the type with the fewest differences comes first.
     private static final Comparator<Differences> FIT =
             Comparator.comparingInt(Differences::surplus).thenComparingInt(Differences::adaptations);
 
     private final Type declared;
     private @Nullable KeptFields kept;
 
-    /// For the state whose type `owner` gives as a type argument of `ancestor`, see [TypeArguments#classOf].
+    /// Creates the format for the state of the class `owner`, which declares the state's type as a type argument
+    /// of `ancestor`. See [TypeArguments#classOf].
     public StateFormat(Class<?> owner, Class<?> ancestor, int index) {
         declared = TypeArguments.typeOf(owner, ancestor, index).orElse(Object.class);
     }

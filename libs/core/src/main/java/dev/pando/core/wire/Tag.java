@@ -29,7 +29,7 @@ final class Tag {
     static final int INSTANT = 22;
     static final int DURATION = 23;
     static final int ID = 24;
-    /// Marks a definition at the start of a session's frame, instead of a value.
+    /// Marks a [Definition] of type and field names at the start of a session's frame. No value follows this tag.
     static final int NAME = 25;
 
     private static final String[] NAMES = {

@@ -16,15 +16,15 @@ import java.util.Set;
 /// @hidden
 public final class TypeArguments {
 
-    /// The class that `type` fills in for a parameter of `ancestor`: for `record Account() implements
-    /// GenServer<Message, State>`, `ancestor = GenServer` and `index = 0`, that is `Message`. Empty when the
-    /// parameter is itself open.
+    /// The class that `type` fills in for a parameter of `ancestor`: for
+    /// `record Account() implements GenServer<Message, State>`, `ancestor = GenServer` and `index = 0`, that is
+    /// `Message`. Empty if the argument is itself a type variable.
     public static Optional<Class<?>> classOf(Class<?> type, Class<?> ancestor, int index) {
         return typeOf(type, ancestor, index).flatMap(TypeArguments::raw);
     }
 
-    /// As [#classOf], but for a `List`, `Set`, `Map` or `Optional` the classes of its contents, at any depth: `String`
-    /// and `Item` for `Map<String, List<Item>>`. Open parameters are left out.
+    /// As [#classOf], but for a `List`, `Set`, `Map` or `Optional` the classes of its contents, at any depth:
+    /// `String` and `Item` for `Map<String, List<Item>>`. Type variables are left out.
     public static List<Class<?>> classesOf(Class<?> type, Class<?> ancestor, int index) {
         return typeOf(type, ancestor, index).map(TypeArguments::elements).orElse(List.of());
     }

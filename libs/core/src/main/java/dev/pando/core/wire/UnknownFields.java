@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 /// The stored fields of one record that its class does not have.
 ///
 /// @param definition names the fields of the class, and then the unknown ones
-/// @param values of the unknown ones
+/// @param values the values of the unknown fields
 record UnknownFields(Definition definition, List<OpaqueValue> values) {
 
     /// The fields whose loss another build would notice, as `type.field`.

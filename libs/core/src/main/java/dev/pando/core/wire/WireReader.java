@@ -32,7 +32,8 @@ final class WireReader {
         this(bytes, 0, bytes.length, definitions, null);
     }
 
-    /// @param names of the session that the frame belongs to; null when it belongs to none
+    /// @param names the type and field names that the peer has defined in this session; null for a self-contained
+    ///     frame
     WireReader(byte[] bytes, int from, int end, Definitions definitions, @Nullable NamesReceived names) {
         this.bytes = bytes;
         this.position = from;
@@ -61,7 +62,8 @@ final class WireReader {
         position--;
     }
 
-    /// After an unexpected tag: if the writer's field is a present `Optional`, returns the tag of its value.
+    /// Call this after an unexpected tag. If the writer's field was an `Optional` with a value, returns the tag of
+    /// that value.
     int unwrap(int tag) {
         if (tag != Tag.PRESENT) {
             return tag;
@@ -75,13 +77,13 @@ final class WireReader {
         differences = into;
     }
 
-    /// Null unless the frame is a stored state.
+    /// The differences collected so far; null unless the frame is a stored state.
     @Nullable
     Differences differences() {
         return differences;
     }
 
-    /// Notes that the frame does not have exactly what the reader's type declares.
+    /// Notes that a value was converted, because its type in the frame differs from the declared type.
     void converted() {
         if (differences != null) {
             differences.adapted();

@@ -41,7 +41,7 @@ final class WireWriter {
     private boolean unordered;
 
     /// @param names the names that the reader knows; null for a self-contained frame
-    /// @param features of the reader
+    /// @param features the features of the reader
     WireWriter(@Nullable NamesSent names, Set<Feature> features) {
         this.names = names;
         this.features = features;
@@ -55,7 +55,8 @@ final class WireWriter {
         return fresh.isEmpty() ? Arrays.copyOf(bytes, length) : withNames();
     }
 
-    /// Puts the new definitions first, so that the reader learns them even if it refuses the value.
+    /// Returns the frame with its new definitions at the start, so that the reader learns them even if it refuses
+    /// the value.
     private byte[] withNames() {
         WireWriter out = new WireWriter();
         for (Definition each : fresh) {
@@ -70,7 +71,7 @@ final class WireWriter {
         return out.toBytes();
     }
 
-    /// Notes that equal values may be written in another order.
+    /// Notes that the frame contains a set or a map, so equal values may give different bytes.
     void unordered() {
         unordered = true;
     }

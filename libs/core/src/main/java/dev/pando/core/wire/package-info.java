@@ -4,6 +4,10 @@
 ///
 /// Start here: [dev.pando.core.wire.Codec] encodes and decodes.
 ///
+/// Terms: a *listed* type is on the codec's allow-list. A *frame* is one serialized value, and a *shape* is the
+/// serializer of one type. A *definition* holds the names of a type and its fields. A *session* is one connection
+/// between two nodes.
+///
 /// For your own types
 /// - `ValueCodec` carries a value class that is not a record.
 /// - `WireName` keeps the released name of a type that you rename or move.

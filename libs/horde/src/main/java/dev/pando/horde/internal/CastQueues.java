@@ -25,8 +25,9 @@ import org.slf4j.LoggerFactory;
 /// The casts of a router that their workers have not confirmed yet: one queue for each key that has any.
 ///
 /// A queue is the mailbox of a process, which delivers one cast after the other and ends when none is left. A
-/// graceful shutdown delivers the rest: the node stops a queue before the processes that were started earlier, and
-/// a supervisor waits for the queues of its routers ([Active]).
+/// graceful shutdown delivers the remaining casts. The node stops processes in reverse start order, so a queue
+/// stops before the supervision tree. A distributed supervisor also waits for the queues of its routers
+/// ([Active]).
 ///
 /// Thread-safe.
 public final class CastQueues<K> {
@@ -142,7 +143,7 @@ public final class CastQueues<K> {
         return chosen;
     }
 
-    /// Null if the queue's process was killed.
+    /// Counts one more pending cast in the queue. Returns null if the queue's process was killed.
     private @Nullable Queue reserved(Queue queue) {
         return node.isAlive(queue.process()) ? new Queue(queue.process(), queue.pending() + 1) : null;
     }
@@ -193,7 +194,7 @@ public final class CastQueues<K> {
             };
         }
 
-        /// Whether the node closes, and the queue has to leave the remaining time to the supervision trees.
+        /// Whether the node is closing and the queue has used up its share of the shutdown time.
         private boolean isOutOfTime() {
             if (shutdownDeadline.isEmpty() && node.isClosed()) {
                 shutdownDeadline = OptionalLong.of(now() + SHUTDOWN_TIMEOUT.toNanos());
@@ -201,7 +202,7 @@ public final class CastQueues<K> {
             return shutdownDeadline.isPresent() && now() - shutdownDeadline.getAsLong() >= 0;
         }
 
-        /// `false` if the node closes and the worker is unavailable.
+        /// Delivers one cast. Returns `false` if the node is closing and the worker is unavailable.
         private boolean deliver(Deliver deliver) {
             String type = deliver.cast().getClass().getSimpleName();
             long warnAt = now() + WARNING_INTERVAL.toNanos();

@@ -94,7 +94,8 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
         });
     }
 
-    /// Makes a failed start retriable: it is not the cast's fault, and no caller could send the cast again.
+    /// Finds the worker for a cast, and makes a failed start retriable. The cast did not cause that failure, and
+    /// its sender does not wait, so only the router can retry it.
     private Pid findForCast(Function<Duration, Pid> worker, Duration within) {
         try {
             return worker.apply(within);

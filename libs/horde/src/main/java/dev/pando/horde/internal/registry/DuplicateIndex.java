@@ -16,7 +16,8 @@ final class DuplicateIndex implements NameIndex {
 
     private final Listener listener;
     private final ConcurrentHashMap<Object, Group> groups = new ConcurrentHashMap<>();
-    /// Claims that exiting processes have hidden, and that the server has not removed yet.
+    /// The names whose holders are exiting. Lookups no longer find them, but the registry's server has not removed
+    /// them yet.
     private final Set<Grant> ending = ConcurrentHashMap.newKeySet();
 
     /// The claims of one key in the order of their tokens, with a list that readers share until the next change.

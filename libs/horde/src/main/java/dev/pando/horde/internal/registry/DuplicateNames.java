@@ -17,7 +17,7 @@ public final class DuplicateNames extends ReplicatedNames {
 
     private final DuplicateIndex index;
 
-    /// The item that [dev.pando.core.Node#held] lists for one entry of a process.
+    /// The key under which a process records one of its entries, see [dev.pando.core.Node#held].
     private record Membership(DuplicateNames registry, Object key, long stamp) {}
 
     public DuplicateNames(Cluster cluster, String name) {

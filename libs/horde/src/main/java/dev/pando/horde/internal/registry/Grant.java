@@ -4,13 +4,13 @@ import dev.pando.core.Pid;
 import dev.pando.core.RegistryEntry;
 import dev.pando.core.Token;
 
-/// A name that a process holds. Each node can have millions of these.
+/// A *claim*: one registration of a name by a process. Each node can have millions of these.
 final class Grant extends LogEntry {
 
     final NameLog log;
     final Pid pid;
     final Object value;
-    /// Set by a process of this node as it ends, before its monitors are notified.
+    /// Set by the local holder as it exits, before its monitors are notified.
     private volatile boolean ended;
     /// Whether listeners were notified that the name is registered.
     boolean announced;
@@ -30,7 +30,8 @@ final class Grant extends LogEntry {
         return changed;
     }
 
-    /// Takes over from an earlier version of the claim, so that listeners are notified of its end only once.
+    /// Marks this object as the replacement of an earlier version of the same claim, so that listeners are
+    /// notified only once when the name is released.
     void succeed(Grant former) {
         announced = former.announced;
         former.announced = false;

@@ -4,7 +4,8 @@ package dev.pando.horde.internal.registry;
 abstract sealed class LogEntry extends ListNode permits Grant, NameTombstone {
 
     final Object key;
-    /// The stamp of the claim's token. Together with the log, it identifies a claim among those of the same key.
+    /// The timestamp in the token of the registration. Within one log, it distinguishes the registrations of the
+    /// same key.
     final long stamp;
     final long version;
 

@@ -23,7 +23,7 @@ final class MetaTable {
         return Optional.ofNullable(metas.get(key)).flatMap(Meta::value).map(Payload::value);
     }
 
-    /// The stamp that the next value of a key must exceed.
+    /// The timestamp that the next value of a key must exceed.
     long lastStamp(Object key) {
         @Nullable Meta known = metas.get(key);
         return known == null ? 0 : known.token().stamp();
@@ -44,7 +44,7 @@ final class MetaTable {
         return List.copyOf(metas.values());
     }
 
-    /// Drops deletions from before a stamp.
+    /// Drops the deletion markers that are older than the timestamp.
     void forget(long before) {
         metas.values().removeIf(meta -> meta.value().isEmpty() && meta.token().stamp() < before);
     }

@@ -8,7 +8,7 @@ sealed interface NameChange {
 
     Payload key();
 
-    /// The stamp of the claim's token.
+    /// The timestamp in the token of the registration.
     long stamp();
 
     /// The version of the change in the log of that server.
@@ -16,19 +16,19 @@ sealed interface NameChange {
 
     /// A process of the server's node holds the name with this value.
     ///
-    /// @param serial of the process's pid
+    /// @param serial the serial number in the process's pid
     @WireName("dev.pando.horde.NameChange$Held")
     record Held(Payload key, long stamp, long version, long serial, Payload value) implements NameChange {}
 
-    /// The claim has ended.
+    /// The name is no longer registered to the process.
     sealed interface Ended extends NameChange {}
 
     /// The process has given the name up, or has ended.
     @WireName("dev.pando.horde.NameChange$GivenUp")
     record GivenUp(Payload key, long stamp, long version) implements Ended {}
 
-    /// The claim has lost a conflict. It carries its value, since the winner's node may not know the claim, and
-    /// has to merge the value.
+    /// The registration has lost a conflict. The change includes its value, because the winner's node has to merge
+    /// that value and may never have seen it.
     @WireName("dev.pando.horde.NameChange$Lost")
     record Lost(Payload key, long stamp, long version, long serial, Payload value) implements Ended {}
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// the index, except through [#ended]. All threads read it.
 interface NameIndex {
 
-    /// Claims of one key, of which only the winner stays.
+    /// Conflicting registrations of one key. Only the winner stays.
     record Contest(Grant winner, List<Grant> losers) {}
 
     /// The server calls this when a name appears on this node, and when it disappears.
@@ -35,21 +35,21 @@ interface NameIndex {
     /// Replaces a claim by the same one with another value.
     void replace(Grant former, Grant now);
 
-    /// Hides the claim of a local process, which calls this as it exits. So the name is free before links and
-    /// monitors are notified, however busy the server is.
+    /// Hides a local process's name from lookups. The process calls this as it exits. So the name is free before
+    /// links and monitors are notified, however busy the server is.
     ///
     /// @return the claim, or empty if it has ended before
     Optional<Grant> ended(Object key, Pid pid, long stamp);
 
     /// A claim of the key that [#ended] has hidden and the server has not removed yet. Always empty if a key can
-    /// have many holders, since no claim has to wait for it then.
+    /// have many holders, because a new registration then need not wait for the removal.
     Optional<Grant> ending(Object key);
 
     /// Prepares the index for a new server: removes the claims that [#ended] has hidden since the previous server
     /// stopped.
     void restart();
 
-    /// A claim of a log, whether it is visible or hidden.
+    /// Finds a registration in one node's log, whether or not lookups can see it.
     @Nullable
     Grant find(NameLog log, Object key, long stamp);
 
@@ -57,7 +57,7 @@ interface NameIndex {
     @Nullable
     Grant current(Grant claim);
 
-    /// The claims of one log under a key.
+    /// The registrations of a key in one node's log.
     List<Grant> find(NameLog log, Object key);
 
     /// All visible claims, in no order.

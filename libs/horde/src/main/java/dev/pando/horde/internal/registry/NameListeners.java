@@ -7,7 +7,7 @@ import java.util.function.Function;
 
 /// Sends notices of names that come and go to the listeners of a registry.
 ///
-/// @param registry its name
+/// @param registry the name of the registry
 record NameListeners(String registry, Listeners listeners) implements NameIndex.Listener {
 
     @Override

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The names that the processes of one node hold, ordered by their last change. Their server has the original;
-/// every other node has a copy.
+/// The names that the processes of one node hold, ordered by their last change. The registry's server on that node
+/// has the original; every other node has a copy.
 ///
 /// Each change moves a name to the end of the log and gives it the next version. A name that is given up leaves a
 /// [NameTombstone]. So the delta for a copy is exactly the entries after its version, and has each name once. Old
-/// tombstones are dropped. A copy that lacks one of these is sent the whole log.
+/// tombstones are dropped. A copy that has missed a dropped tombstone is sent the whole log.
 final class NameLog {
 
     private static final int TOMBSTONES_MIN = 1_000;
@@ -44,7 +44,7 @@ final class NameLog {
         version = upTo;
     }
 
-    /// A copy with a lower version has to be sent the whole log.
+    /// The lowest version from which a copy can be updated by a delta. An older copy has to be sent the whole log.
     long floor() {
         return floor;
     }
@@ -91,7 +91,8 @@ final class NameLog {
         return end(grant, null);
     }
 
-    /// As [#end(Grant)], for a claim that has lost and whose value the winner is to merge.
+    /// As [#end(Grant)], for a registration that has lost a conflict. The tombstone keeps its value for the winner
+    /// to merge.
     NameTombstone lose(Grant grant) {
         return end(grant, grant);
     }
@@ -151,7 +152,7 @@ final class NameLog {
         return node == head;
     }
 
-    /// The last node whose version is not above this one.
+    /// The last list node whose version is at most `upTo`.
     ListNode lastUpTo(long upTo) {
         ListNode node = head.previous();
         while (node instanceof LogEntry entry && entry.version > upTo) {
@@ -172,7 +173,7 @@ final class NameLog {
         cursors.remove(cursor);
     }
 
-    /// Leaves out the key, since its hash can differ between nodes.
+    /// The checksum of one name. It leaves out the key, whose hash code can differ between nodes.
     private static long mix(Grant grant) {
         long h = grant.stamp * 0x9E37_79B9_7F4A_7C15L ^ grant.version * 0xC2B2_AE3D_27D4_EB4FL ^ grant.pid.serial();
         h = (h ^ h >>> 32) * 0xD6E8_FEB8_6659_FD93L;

@@ -68,8 +68,8 @@ final class NameTable {
         /// complete again.
         @Nullable
         Map<ClaimOf, Grant> hidden;
-        /// Claims whose end was applied early, by the version of that change. Until the copy has reached that
-        /// version, an older batch must not bring them back.
+        /// The registrations whose removal [NameTable#applyEarly] has applied ahead of its batch, with the version
+        /// of the removal. Until the copy has reached that version, an older batch must not bring them back.
         final Map<ClaimOf, Long> endedEarly = new HashMap<>();
 
         /// The holder of the name that was added last.
@@ -117,7 +117,7 @@ final class NameTable {
         return grant;
     }
 
-    /// Takes over a claim that an earlier server of this node has granted.
+    /// Adds a name that was registered here before the registry's server restarted.
     Grant adopt(Grant former) {
         Grant grant = new Grant(own, former.key, former.pid, former.value, former.stamp, own.nextVersion());
         grant.succeed(former);
@@ -126,7 +126,8 @@ final class NameTable {
         return grant;
     }
 
-    /// Ends a claim. Empty if it has ended already, or is still an earlier server's.
+    /// Removes a registration. Returns empty if it is gone already, or dates from before a restart of the server
+    /// and was not adopted yet.
     Optional<NameTombstone> end(Grant grant) {
         if (grant.log != own || grant.isAlone()) {
             index.remove(grant);
@@ -155,8 +156,8 @@ final class NameTable {
         return changed;
     }
 
-    /// Replaces a claim, and then checks whether its process has ended. A concurrent exit removes at most the old
-    /// claim from the index.
+    /// Replaces a claim, and then checks whether its process has ended. The check is needed because a concurrent
+    /// exit may have removed only the old claim from the index.
     private void replace(Grant former, Grant now) {
         index.replace(former, now);
         if (former.hasEnded()) {
@@ -181,7 +182,7 @@ final class NameTable {
 
     /// Starts to replicate the own log to a peer.
     ///
-    /// @param version of the peer's copy
+    /// @param version the version of the peer's copy
     void startSending(Pid peer, long version) {
         stopSending(peer);
         ReplicationCursor cursor = new ReplicationCursor(peer, own, version);
@@ -259,7 +260,8 @@ final class NameTable {
         return copy(peer).filter(copy -> copy.present);
     }
 
-    /// Whether this server is reachable, or another server of its node is reachable and has a complete copy here.
+    /// Whether the given server is reachable, or its node has another reachable server whose log this node has
+    /// copied completely.
     boolean isMet(Pid peer) {
         Copy copy = copies.get(peer.node());
         return copy != null && copy.present && (copy.complete || copy.log.server.equals(peer));
@@ -301,7 +303,8 @@ final class NameTable {
 
     private void complete(Copy copy) {
         if (copy.bookmark != null) {
-            // Names with a higher version were applied early, and will be sent later.
+            // Names with a higher version were applied ahead of their batch (see applyEarly), and that batch is
+            // still to come.
             copy.log.before(copy.bookmark).stream()
                     .filter(grant -> grant.version <= copy.log.version())
                     .forEach(grant -> remove(copy, grant));
@@ -382,7 +385,8 @@ final class NameTable {
                 copy.log, change.key().value(), copy.pid(serial), value.value(), change.stamp(), change.version());
     }
 
-    /// The loser's node may have removed the claim before sending it here. Then no conflict was seen on this node.
+    /// Merges the value of a losing claim into the local winner. This node may not have seen the conflict: the
+    /// loser's node can remove its claim before it has replicated it.
     private void merge(Grant loser) {
         own(loser.key).stream().filter(mine -> index.beats(mine, loser)).forEach(mine -> outcome.kept(mine, loser));
     }

@@ -17,7 +17,7 @@ sealed interface RegistryProtocol {
 
     /// Claims a key for a process.
     ///
-    /// @param seen the highest stamp that the caller's node knows; the stamp of the claim will be higher
+    /// @param seen the highest timestamp that the caller's node has seen; the new registration gets a higher one
     @WireName("dev.pando.horde.RegistryProtocol$Claim")
     record Claim(Payload key, Pid pid, Payload value, long seen) implements RegistryProtocol, Call<Claimed> {}
 
@@ -25,8 +25,8 @@ sealed interface RegistryProtocol {
         /// The process holds the key now.
         ///
         /// @param server the server that has granted the claim
-        /// @param stamp of the claim's token
-        /// @param version of the claim in the server's log
+        /// @param stamp the timestamp in the claim's token
+        /// @param version the version of the claim in the server's log
         @WireName("dev.pando.horde.RegistryProtocol$Claimed$Granted")
         record Granted(Pid server, long stamp, long version) implements Claimed {}
 
@@ -47,8 +47,8 @@ sealed interface RegistryProtocol {
 
     /// The answer to [Release] and [ReleaseClaim].
     ///
-    /// @param changes the claims that were released. If a claim had changed instead, this has its current value,
-    ///     which is still held.
+    /// @param changes the claims that were released. A claim that had changed meanwhile is not released, and is
+    ///     listed with its current value.
     @WireName("dev.pando.horde.RegistryProtocol$Released")
     record Released(Pid server, List<NameChange> changes) {
 
@@ -65,7 +65,7 @@ sealed interface RegistryProtocol {
         @WireName("dev.pando.horde.RegistryProtocol$Updated$Done")
         record Done(Pid server, NameChange.Held held) implements Updated {}
 
-        /// Another caller has changed the claim first, to this.
+        /// Another caller has changed the value first. The answer has the current value.
         @WireName("dev.pando.horde.RegistryProtocol$Updated$Changed")
         record Changed(Pid server, NameChange.Held held) implements Updated {}
 
@@ -73,7 +73,7 @@ sealed interface RegistryProtocol {
         @WireName("dev.pando.horde.RegistryProtocol$Updated$Unsaid")
         record Unsendable(String why) implements Updated {}
 
-        /// The process does not hold the key by this claim any more.
+        /// The registration that the caller wanted to update has ended.
         @WireName("dev.pando.horde.RegistryProtocol$Updated$Over")
         record Ended() implements Updated {}
     }

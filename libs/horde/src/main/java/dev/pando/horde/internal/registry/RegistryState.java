@@ -51,7 +51,7 @@ final class RegistryState implements NameTable.Outcome {
     private static final Duration FLUSH_INTERVAL = Duration.ofMillis(2);
     private static final Duration TICK = Duration.ofSeconds(1);
     static final int TICKS_PER_DIGEST = 10;
-    /// How many peers get a digest at a time. In a larger cluster they take turns.
+    /// How many peers are sent a checksum of the log at a time. In a larger cluster they take turns.
     private static final int DIGESTS_MAX = 10;
     /// How long claims wait for the initial sync with the servers that were running before this one.
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(5);
@@ -70,7 +70,8 @@ final class RegistryState implements NameTable.Outcome {
     private final ClockSkewMonitor clockSkew;
     private final GroupedLog events;
 
-    /// Monitors of the servers that were there before this one and have not sent all their names yet.
+    /// The servers that were running before this one started and have not sent all their names yet, with a monitor
+    /// for each.
     private final Map<NodeName, Ref> unsynced = new TreeMap<>();
     private final long syncDeadlineNanos;
     private final List<PendingClaim> pendingClaims = new ArrayList<>();
@@ -84,7 +85,7 @@ final class RegistryState implements NameTable.Outcome {
     private long conflicts;
     private long repairs;
     private int ticks;
-    /// The index of the next peer that gets a digest.
+    /// The index of the next peer that is sent a checksum of the log.
     private int digestTurn;
 
     private record PendingClaim(RegistryProtocol.Claim claim, From<Claimed> from) {}
@@ -173,7 +174,8 @@ final class RegistryState implements NameTable.Outcome {
 
     // ---- claims of processes of this node
 
-    /// Answers a claim. It waits while another node may hold the key without this server knowing.
+    /// Answers a request to register a name. The answer is delayed while another node may hold the key without
+    /// this server knowing.
     private void claim(RegistryProtocol.Claim claim, From<Claimed> from) {
         if (isSynced() || names.holder(claim.key().value()).isPresent()) {
             from.reply(decide(claim));
@@ -289,8 +291,9 @@ final class RegistryState implements NameTable.Outcome {
 
     // ---- conflicts
 
-    /// Sends the losing process one exit signal, and kills it if it does not end. No step before the signal can
-    /// fail in a killed server. Otherwise a process could lose its name without being notified.
+    /// Sends the losing process one exit signal, and kills it if it does not end. The steps before the signal must
+    /// not throw even if this server is killed meanwhile. Otherwise a process could lose its name without being
+    /// notified.
     @Override
     public void lost(Grant mine, Grant winner) {
         revoke(mine);
@@ -524,8 +527,9 @@ final class RegistryState implements NameTable.Outcome {
         }
     }
 
-    /// Whether a reachable node has a server that this one has not met yet. That happens after a start or a brief
-    /// disconnection. Until they meet, callers here do not see the other server's names.
+    /// Whether a reachable node has a registry server that has not exchanged greetings with this one yet. That
+    /// happens after a start or a brief disconnection. Until then, callers here do not see the other server's
+    /// names.
     private boolean isAboutToMeet(Pid server) {
         return !table.isMet(server) && cluster.nodes().contains(server.node());
     }

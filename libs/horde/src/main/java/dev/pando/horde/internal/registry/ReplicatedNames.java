@@ -70,13 +70,13 @@ public abstract sealed class ReplicatedNames permits UniqueNames, DuplicateNames
     /// The only process that can hold a key, if the keys are unique.
     abstract Optional<Pid> holder(Object key);
 
-    /// The item that [Node#held] lists for a claim of a process.
+    /// The key under which a process records one of its registrations, see [Node#held].
     abstract Object held(Object key, Token token);
 
-    /// The claim behind an item of [Node#held], if it is one of this registry.
+    /// The registration for a key that [Node#held] has returned, if it belongs to this registry.
     abstract Stream<Grant> granted(Pid pid, Object held);
 
-    /// The name of the conflict policy, which servers compare.
+    /// The name of the conflict policy. Nodes compare it to detect that they are configured differently.
     abstract String policy();
 
     /// The value of a claim that has won against another one.
@@ -109,7 +109,7 @@ public abstract sealed class ReplicatedNames permits UniqueNames, DuplicateNames
     // ---- changes
 
     /// Encodes the change of a name, addressed to a dummy pid, so that a key or value that cannot be serialized
-    /// fails at the caller. The other nodes would never learn of such a name, and would grant it again.
+    /// fails at the caller. Otherwise the other nodes would never learn of the name, and would grant it again.
     final void requireSerializable(Object key, Object value) {
         if (isAlwaysSerializable(key) && isAlwaysSerializable(value)) {
             return;

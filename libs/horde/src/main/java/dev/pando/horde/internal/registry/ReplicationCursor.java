@@ -24,7 +24,8 @@ final class ReplicationCursor {
     private ListNode last;
     private long version;
     private boolean whole;
-    /// The log's version when the full sync began. The peer needs no older tombstones.
+    /// The log's version when this server began to send the peer the whole log. The peer needs no older
+    /// tombstones.
     private long begun;
     /// Whether the peer still has to be notified that its copy is complete.
     private boolean open = true;
@@ -79,7 +80,7 @@ final class ReplicationCursor {
         return entries;
     }
 
-    /// The peer's version before the next message.
+    /// The version that the peer's copy will have once it has applied all messages sent so far.
     long version() {
         return version;
     }
@@ -111,7 +112,7 @@ final class ReplicationCursor {
         }
     }
 
-    /// The digest of a complete copy on the peer.
+    /// The checksum that the peer's copy must have when it is complete.
     long digest() {
         return log.digest(skipped);
     }

@@ -27,7 +27,8 @@ final class UniqueIndex implements NameIndex {
     private final ConcurrentHashMap<Object, Grant> holders = new ConcurrentHashMap<>();
     /// All claims of the keys that have more than one, oldest first.
     private final Map<Object, List<Grant>> contested = new HashMap<>();
-    /// Claims that exiting processes have hidden, and that the server has not removed yet.
+    /// The names whose holders are exiting. Lookups no longer find them, but the registry's server has not removed
+    /// them yet.
     private final ConcurrentHashMap<Object, Grant> ending = new ConcurrentHashMap<>();
 
     UniqueIndex(ConflictPolicy policy, Listener listener) {
@@ -97,8 +98,8 @@ final class UniqueIndex implements NameIndex {
     public Optional<Grant> ended(Object key, Pid pid, long stamp) {
         Grant holder = holders.get(key);
         while (holder != null && holder.isClaim(pid, stamp)) {
-            // The server may be replacing the claim concurrently. This order ensures that a key whose holder has
-            // exited is in `ending`.
+            // The server may be replacing the claim concurrently. The order of these steps ensures that a key
+            // whose holder has exited is always in `ending`.
             holder.end();
             ending.put(key, holder);
             if (holders.remove(key, holder)) {

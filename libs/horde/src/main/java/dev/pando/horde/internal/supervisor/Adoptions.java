@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// The receiving side of a hand-over: decides whether this node accepts a child, and tracks the claims of the
+/// The receiving side of a hand-over: decides whether this node accepts a child, and tracks the [Claim]s of the
 /// former owners. Confined to the server's process.
 final class Adoptions {
 
@@ -23,7 +23,8 @@ final class Adoptions {
     private final Placer placer;
     /// The former owners that wait to learn whether their child has started here.
     private final Map<Payload, Adoption> open = new LinkedHashMap<>();
-    /// The former owner's record of each adopted child, kept until that claim is known to have ended.
+    /// The former owner's record of each adopted child, kept until the former owner is known to have given the
+    /// child up.
     private final Map<Payload, Entry> former = new LinkedHashMap<>();
 
     /// @param from the server that hands the child over
@@ -50,7 +51,8 @@ final class Adoptions {
                 .isPresent();
         Token token = peers.token(key);
         Claim claim = theirs.claim().handedOver(token);
-        // Another copy has lost to the former claim and may not know that yet. It would beat this new claim.
+        // A third copy of the child has lost a conflict to the former owner, and may not know that yet. Its claim
+        // would beat the new claim of this node.
         boolean contested = replica.hasRivalThatBeats(key, claim);
         if (!handedOver || contested || !hasQuorum || !placer.mayRunHere(theirs.spec())) {
             refuse(adopt, "does not accept it");
@@ -82,7 +84,7 @@ final class Adoptions {
                         theirs.id(), theirs.claim().token(), why, tried));
     }
 
-    /// Notifies the former owner that the child runs here, so that it gives up its claim.
+    /// Notifies the former owner that the child runs here, so that the former owner gives the child up.
     void started(Entry running) {
         take(running.key())
                 .ifPresent(adoption -> Self.cast(
@@ -104,8 +106,9 @@ final class Adoptions {
 
     /// Whether a record from the former owner predates its hand-over of the child to this node.
     ///
-    /// A node resends unconfirmed updates. The older claim in such an update would win, and stop the child here.
-    /// If the child really resumes on the former owner, that record has a later version.
+    /// A node resends unconfirmed updates. Such an update still names the former owner, whose older [Claim] would
+    /// win and stop the child here. If the child really resumes on the former owner, that record has a later
+    /// version.
     boolean isOutdated(Entry told) {
         return Optional.ofNullable(former.get(told.key()))
                 .filter(theirs -> theirs.claim().equals(told.claim()) && told.version() <= theirs.version())
@@ -115,8 +118,8 @@ final class Adoptions {
     /// Whether other nodes may still believe that the former owner holds a child. They would then refuse to adopt
     /// it from this node.
     ///
-    /// Once the former claim has ended, this node replicates its end before any later message. The former owner's
-    /// own update may reach the others too late.
+    /// Once the former owner has given the child up, this node tells the others so, before any later message. The
+    /// former owner's own update may reach the others too late.
     boolean isHeldByFormer(Payload key) {
         Optional<Entry> theirs = Optional.ofNullable(former.get(key));
         if (theirs.filter(one -> replica.isOver(key, one.claim())).isPresent()) {

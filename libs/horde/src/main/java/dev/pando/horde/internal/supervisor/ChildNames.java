@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 /// `Normal`, which ends it permanently, or runs on without its name.
 ///
 /// **Approach.** A holder is stale if it has exited, is unreachable, or may be another copy of the child. The
-/// claim is retried while the holder is stale. If that takes long, the start fails with `NameConflict`, and the
-/// supervisor retries it without counting a crash.
+/// registration is retried while the holder is stale. If that takes long, the start fails with `NameConflict`, and
+/// the supervisor retries it without counting a crash.
 ///
 /// **Invariant.** A starting child gets `Taken` only from a holder that is alive and not known as a copy of it.
 public final class ChildNames {
@@ -43,10 +43,10 @@ public final class ChildNames {
     private record Copy(String id, Object where) {}
 
     private final Node node;
-    /// When each note expires.
+    /// The known copies of children, and when each entry expires.
     private final ConcurrentMap<Copy, Long> copies = new ConcurrentHashMap<>();
 
-    /// Processes that are suspended for a move on a node of 0.2, where they do not release their names.
+    /// Processes that are suspended for a move on a node of release 0.2. Such a node does not release their names.
     private final ConcurrentMap<Pid, Long> unreleased = new ConcurrentHashMap<>();
 
     public ChildNames(Node node) {
@@ -73,8 +73,8 @@ public final class ChildNames {
         copies.put(new Copy(id, other), expiry());
     }
 
-    /// Notes the process to which the child has lost a name. Repeated losses do not extend the note, since the
-    /// winner may be unrelated to the child.
+    /// Notes the process to which the child has lost a name. Repeated losses do not extend the time for which the
+    /// winner counts as a copy, since it may be unrelated to the child.
     void lostTo(String id, Pid winner) {
         copies.putIfAbsent(new Copy(id, winner), expiry());
     }
@@ -98,7 +98,7 @@ public final class ChildNames {
 
     /// See [dev.pando.core.HandOver.NameArbiter].
     Registration taken(Pid child, Via name, Pid first, Supplier<Registration> claim) {
-        // The supervisor launches a child with its id as the first key.
+        // The first key that a child holds is its id, because the supervisor launches it with that key.
         if (!(node.held(child).stream().findFirst().orElse(null) instanceof String id)) {
             return new Registration.Taken(first);
         }
@@ -129,7 +129,7 @@ public final class ChildNames {
         ExitReason answer = probe(holder);
         if (answer instanceof ExitReason.Timeout
                 && probe(new Pid(holder.node(), holder.incarnation(), 0)) instanceof ExitReason.NoProcess) {
-            // Its node answers, so the holder is busy.
+            // The probe timed out although the holder's node is connected, so the holder is alive but busy.
             return true;
         }
         if (answer instanceof ExitReason.Timeout || answer instanceof ExitReason.NoConnection) {
@@ -139,7 +139,8 @@ public final class ChildNames {
         return answer instanceof ExitReason.NotAccepted || answer instanceof ExitReason.Overloaded;
     }
 
-    /// Makes a call that no holder accepts. Unlike a monitor, this also gets an answer if the process is alive.
+    /// Tests whether a process is alive, by a call that every process rejects. Unlike a monitor, this also gets an
+    /// answer from a living process.
     private static ExitReason probe(Pid pid) {
         try {
             Self.call(pid, new SupervisorProtocol.CatchUp(), PROBE_TIMEOUT);

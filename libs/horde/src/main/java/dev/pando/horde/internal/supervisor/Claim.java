@@ -8,19 +8,19 @@ import dev.pando.core.wire.WireName;
 /// receive them.
 ///
 /// @param token identifies the claim by its node and its time
-/// @param takeOvers how often another node has claimed the child since its first start, because its owner was
-///     lost
-/// @param origin the token of the last claim that was a start or a take-over; hand-overs since then keep it
+/// @param takeOvers how often the child has failed over to another node since its first start
+/// @param origin the token of the child's last start or failover. A planned move (hand-over) keeps it
 @WireName("dev.pando.horde.Claim")
 record Claim(Token token, int takeOvers, Token origin) {
 
-    /// The claim of a start or a take-over.
+    /// Creates the claim for a first start or a failover.
     Claim(Token token, int takeOvers) {
         this(token, takeOvers, token);
     }
 
-    /// The claim of the node that adopts the child. Against third claims it counts as old as this claim. Against
-    /// this claim it counts as younger, so it loses until this claim is given up.
+    /// The claim of the node to which the child is handed over. In a conflict with a third node, the new claim is
+    /// as old as this one. In a conflict with this claim it is the younger one, so it loses until the former owner
+    /// gives the child up.
     Claim handedOver(Token next) {
         return new Claim(next, takeOvers, origin);
     }

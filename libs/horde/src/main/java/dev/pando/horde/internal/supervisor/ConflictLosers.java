@@ -30,7 +30,7 @@ final class ConflictLosers {
     private final GroupedLog eventLog;
     private final Map<Pid, Copy> copies = new LinkedHashMap<>();
 
-    /// @param contained states that were merged into this one
+    /// @param contained the ids of other copies' states that were merged into this copy
     private record Copy(Entry entry, ExitReason reason, List<Ref> contained) {}
 
     /// @param timeout how long a copy may take to export its state
@@ -44,7 +44,7 @@ final class ConflictLosers {
     /// Ends the local process of a child that another node now owns. That is not a failure, and the child is not
     /// restarted.
     ///
-    /// @param contained states of other copies that were merged into this one
+    /// @param contained the ids of other copies' states that were merged into this copy
     /// @param taken its exported state, if it was being moved
     void add(Entry mine, Pid pid, Entry winner, List<Ref> contained, Optional<Moves.Taken> taken) {
         Claim claim = winner.claim();
@@ -89,7 +89,7 @@ final class ConflictLosers {
                 end(pid, copy.reason(), copy.entry().spec().shutdown());
                 merges.hold(copy.entry(), suspended.id(), state, copy.contained());
             }
-            // The copy has open calls, which it may answer soon, so try again.
+            // The copy still owes deferred replies, which it may send soon, so try again.
             case HandOver.Outcome.Refused(ExitReason.Overloaded _) ->
                 Self.sendAfter(PAUSE, new SupervisorProtocol.ExportAgain(pid));
             case HandOver.Outcome.Refused(ExitReason reason) -> giveUp(pid, reason);
@@ -128,7 +128,7 @@ final class ConflictLosers {
         copies.remove(pid);
     }
 
-    /// Ends a process that is no longer a child. The server is not notified of its exit.
+    /// Ends a process that is no longer a child. The supervisor is not notified of its exit.
     static void end(Pid pid, ExitReason reason, Duration shutdown) {
         Self.unlink(pid);
         Self.exit(pid, reason);

@@ -33,20 +33,20 @@ public record ConsistentHash() implements Placement {
         return heaviest(id, 0, candidates);
     }
 
-    /// The candidate with the highest weight for a draw.
+    /// The candidate with the highest hash of node, id and random draw.
     static Optional<NodeName> heaviest(String id, long draw, List<Candidate> candidates) {
         return weighed(id, draw, candidates).max(BY_WEIGHT).map(Weighed::node);
     }
 
-    /// The process with the highest weight. The result is the same on every node, and does not depend on order or
-    /// duplicates.
+    /// The process with the highest hash for the key. The result is the same on every node, and does not depend on
+    /// order or duplicates.
     public static Optional<Pid> heaviest(String key, Collection<Pid> pids) {
         long hash = fnv1a(key);
         Comparator<Pid> byWeight = Comparator.comparingLong(pid -> weight(hash, pid));
         return pids.stream().max(byWeight.thenComparing(Comparator.naturalOrder()));
     }
 
-    /// The candidates by descending weight.
+    /// The candidates by descending hash for the id.
     static Stream<Candidate> inOrder(String id, List<Candidate> candidates) {
         return weighed(id, 0, candidates).sorted(BY_WEIGHT.reversed()).map(Weighed::candidate);
     }

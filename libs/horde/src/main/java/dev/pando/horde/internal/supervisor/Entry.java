@@ -14,11 +14,12 @@ import java.util.Optional;
 
 /// The record of one child. Each node has a copy.
 ///
-/// @param key its id
-/// @param version stamp of the owner's last change; orders the changes under one claim
+/// @param key the child's id
+/// @param version the timestamp of the owner's last change. Of two records with the same [Claim], the higher
+///     version is newer
 /// @param pid absent while the child is not meant to run
-/// @param crashed whether the child exceeded its restart intensity, under this claim or that of its lost previous
-///     owner. It then starts only on demand
+/// @param crashed whether the child exceeded its restart intensity, on this owner or on a previous owner that was
+///     lost. The child then starts only on demand
 /// @param handedOver why the previous owner handed the child over; empty without a hand-over, or from release 0.1
 @WireName("dev.pando.horde.Entry")
 record Entry(
@@ -35,7 +36,7 @@ record Entry(
         this(key, claim, version, spec, state, pid, state == ChildState.CRASHED, Optional.empty());
     }
 
-    /// A later version of the record under the same claim.
+    /// A later version of the record, with the same owner and [Claim].
     Entry changed(long later, ChildState to, Optional<Pid> process) {
         return new Entry(key, claim, later, spec, to, process, to == ChildState.CRASHED, handedOver);
     }
@@ -78,7 +79,8 @@ record Entry(
         return (state == ChildState.RUNNING || state == ChildState.HANDING_OVER) && pid.isPresent();
     }
 
-    /// Whether no node runs the child, so that any claim of a node that does wins over this one.
+    /// Whether no node runs the child. Such a record loses a conflict against the record of any node that does run
+    /// it.
     boolean yields() {
         return isLost() || state == ChildState.SUSPENDED;
     }

@@ -16,7 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Claims orphans, the children that no living node owns, and starts them here. Confined to the server's process.
+/// Makes this node the owner of *orphans*, the children that no living node owns, and starts them here. Confined
+/// to the server's process.
 final class Failover {
 
     /// The longest expected delay of an owner's update about a child.
@@ -29,9 +30,9 @@ final class Failover {
     private final Placer placer;
     private final LocalChildren children;
     private final Guard guard;
-    /// Present if the supervisor has a quorum.
+    /// The failovers that wait for the voters' confirmation. Present only if the supervisor has a quorum.
     private final Optional<PendingTakeOvers> takeOvers;
-    /// Orphans that no node is going to claim, and since when.
+    /// The orphans that no node is going to take over, and since when that is so.
     private final Map<Payload, Long> unclaimed = new LinkedHashMap<>();
 
     Failover(
@@ -53,7 +54,7 @@ final class Failover {
         this.takeOvers = takeOvers;
     }
 
-    /// Claims a child that has no owner. The caller must start it.
+    /// Makes this node the owner of a child that has none. The caller must start it.
     ///
     /// @return `false` if this node may not take the child over, or is closing and could not start it
     boolean claim(ChildSpec spec) {
@@ -125,8 +126,8 @@ final class Failover {
         return offers;
     }
 
-    /// Whether the child's owner is reachable and will run it. An owner without a quorum may not do so for a long
-    /// time.
+    /// Whether the child's owner is reachable and will run it. An owner without a quorum might not run it for a
+    /// long time.
     private boolean isKept(Entry orphan) {
         return orphan.isLost() ? peers.hasOwnerOf(orphan) : records.isMine(orphan);
     }

@@ -15,9 +15,10 @@ import java.util.function.Predicate;
 /// Tracks which owners of children are unreachable, from this node's view and the reports of other nodes. A pure
 /// state machine: the caller passes in the time and the reports.
 ///
-/// A node *releases* an owner that has been unreachable from it for the quorum's margin. A failover needs releases
-/// from a majority of the voters. If the owner still sees a majority itself, the two majorities share a voter, and
-/// that voter has not released it. So a broken link between two nodes that both see the others causes no failover.
+/// A node *releases* an owner, and so agrees to a failover, once it has not reached that owner for the quorum's
+/// margin (10 seconds by default). A failover needs releases from a majority of the voters. If the owner still
+/// sees a majority itself, the two majorities share a voter, and that voter has not released it. So a broken link
+/// between two nodes that both see the others causes no failover.
 final class FailureReports {
 
     private final Quorum quorum;
@@ -27,7 +28,7 @@ final class FailureReports {
 
     /// One node's report of the owners that it cannot reach.
     ///
-    /// @param missing the last owners of orphans; the receiver starts to track them too
+    /// @param missing the last owners of children that no living node owns; the receiver starts to track them too
     /// @param released the owners that have been unreachable for the margin
     @WireName("dev.pando.horde.Absences$Statement")
     record Report(List<Owner> missing, List<Owner> released) {

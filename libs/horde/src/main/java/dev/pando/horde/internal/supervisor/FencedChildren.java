@@ -14,8 +14,8 @@ import java.util.Set;
 
 /// Restarts durable children whose state another copy may have changed. Confined to the server's process.
 ///
-/// After a partition the supervisor keeps the older copy, while the store has fenced that copy in favour of the
-/// newer one. The survivor would answer reads from its stale state until its next write fails.
+/// After a partition the supervisor keeps the older copy, while the store accepts writes only from the newer copy
+/// (fencing). The survivor would answer reads from its stale state until its next write fails.
 final class FencedChildren {
 
     private final RecordStore records;
@@ -29,8 +29,8 @@ final class FencedChildren {
         this.children = children;
     }
 
-    /// Marks a local child as possibly fenced, because another copy of it has run. A temporary child is never
-    /// restarted.
+    /// Marks a local child for a restart, because another copy of it has run and may have changed its stored
+    /// state. A temporary child is never restarted.
     void suspect(Entry mine) {
         if (mine.spec().behaviour() instanceof DurableServer && !mine.isTemporary()) {
             suspects.add(mine.key());
@@ -56,7 +56,8 @@ final class FencedChildren {
         List.copyOf(suspects).forEach(this::restart);
     }
 
-    /// Restarts a suspect once the other copies have been withdrawn; until then they could fence it again.
+    /// Restarts a marked child once its other copies have ended. Until then they could take over its stored state
+    /// again.
     void restart(Payload key) {
         if (!suspects.contains(key) || records.isContested(key)) {
             return;

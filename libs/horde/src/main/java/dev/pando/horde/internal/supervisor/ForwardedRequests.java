@@ -32,7 +32,7 @@ final class ForwardedRequests {
         return lost;
     }
 
-    /// Forgets requests that are two ticks old, because the requester has retried by then.
+    /// Forgets requests that are two calls of this method old, because the requester has retried by then.
     void tick() {
         older = recent;
         recent = new ArrayList<>();

@@ -81,7 +81,7 @@ final class GracefulShutdown {
         List<Entry> left = records.mine();
         waiting.forEach(from -> from.reply(left.size()));
         waiting.clear();
-        // A drained node does not restart a child whose move has failed.
+        // A drained node does not restart a child whose move to another node has failed.
         left.stream()
                 .filter(entry -> entry.state() == ChildState.PENDING)
                 .forEach(entry -> children.launch(entry.key(), Optional.empty()));

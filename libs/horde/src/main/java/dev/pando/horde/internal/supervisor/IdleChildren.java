@@ -117,8 +117,8 @@ final class IdleChildren {
         }
     }
 
-    /// Whether an idle child must keep running: it is moving, a caller still waits for its pid, or a losing copy
-    /// is about to send its state.
+    /// Whether an idle child must keep running: it is moving, a caller still waits for its pid, or a copy that
+    /// lost a conflict is about to send its state.
     private boolean isNeeded(Entry entry) {
         return entry.state() != ChildState.RUNNING
                 || !records.mayKnow(Self.pid(), entry)

@@ -29,7 +29,8 @@ import org.slf4j.event.Level;
 /// Confined to the server's process.
 final class LocalChildren {
 
-    /// The maximum back-off after a failed start or an external cause while a caller waits for the child.
+    /// The maximum back-off while a caller waits for the child, after a failed start or an exit that was not the
+    /// child's fault.
     private static final Duration DELAY_ON_DEMAND = Duration.ofSeconds(1);
 
     private final Node node;
@@ -49,7 +50,7 @@ final class LocalChildren {
     /// The data of a child that is not replicated.
     private static final class Local {
         final RestartHistory restarts;
-        /// The servers that wait for the child to run.
+        /// The supervisor processes, of this node or others, whose callers wait for the child to run.
         final Set<Pid> requesters = new LinkedHashSet<>(2);
         /// The requester whose request started the child.
         Optional<Pid> starter = Optional.empty();
@@ -60,7 +61,7 @@ final class LocalChildren {
         List<Ref> merged = List.of();
         /// Whether it has run before, here or on another node.
         boolean hasRun;
-        /// The earlier retry that a waiting caller may ask for.
+        /// When the child restarts ahead of its back-off if a caller is waiting for it.
         @Nullable
         EarlyRetry earlyRetry;
 
@@ -69,7 +70,7 @@ final class LocalChildren {
         }
     }
 
-    /// @param version of the record while the child backs off
+    /// @param version the version of the child's record during this back-off
     private record EarlyRetry(long version, long nanos) {}
 
     LocalChildren(
@@ -159,8 +160,9 @@ final class LocalChildren {
         local(key).starter = Optional.of(requester);
     }
 
-    /// Starts a new child. A second node must know its record before callers get the pid. A remote requester's
-    /// node serves as that second node; for a local requester, a peer is asked.
+    /// Starts a new child. A second node must know the child's record before callers get the pid, so that the
+    /// child survives the loss of this node. A remote requester's node serves as that second node; for a local
+    /// requester, a peer is asked.
     void startNew(Payload key, Pid requester) {
         Entry claimed = records.get(key).orElseThrow();
         Token claim = claimed.claim().token();
@@ -255,8 +257,8 @@ final class LocalChildren {
         settle(running);
     }
 
-    /// If a child is known to run on any node, answers its waiting callers and sends it the states of losing
-    /// copies.
+    /// If a child is known to run on any node, answers its waiting callers and sends it the states of copies that
+    /// lost a conflict.
     void settle(Entry entry) {
         merges.settle(entry.key());
         if (pending.isOpen(entry.id())) {
@@ -298,8 +300,8 @@ final class LocalChildren {
         return true;
     }
 
-    /// Handles a passivated child. It starts again on the next request, or at once if the state of a losing copy
-    /// waits for it.
+    /// Handles a passivated child. It starts again on the next request, or at once if it still has to merge the
+    /// state of a copy that lost a conflict.
     void passivated(Entry entry) {
         if (merges.isWaiting(entry.key())) {
             launch(entry.key());
@@ -307,7 +309,8 @@ final class LocalChildren {
             Local local = forget(entry.key());
             records.passivate(entry.key());
             if (local != null && !local.requesters.isEmpty()) {
-                // The requesters have to know of the end before they ask for a successor.
+                // Replicate now: the requesting nodes must learn that the child has ended before they ask for a
+                // new one.
                 records.flush();
                 local.requesters.forEach(server -> Self.cast(server, new SupervisorProtocol.AskAgain(entry.id())));
             }
@@ -326,7 +329,7 @@ final class LocalChildren {
         stop(entry, entry.pid().orElseThrow(), StopReasons.RELOAD);
     }
 
-    /// Whether a child stops for a reload or for passivation, and not permanently.
+    /// Whether a child is stopping only to reload its durable state or to passivate, and not permanently.
     boolean mayRestart(Entry entry) {
         return entry.state() == ChildState.STOPPING && !isTerminated(entry.key());
     }
@@ -370,8 +373,9 @@ final class LocalChildren {
         }
     }
 
-    /// Handles a child that has lost one of its names to another process. That is usually another copy of the
-    /// child, whose claim this server is about to receive. This copy is still needed if the other one ends.
+    /// Handles a child that has lost one of its names to another process. That process is usually another copy of
+    /// the child, whose record this node is about to receive. The local copy is still needed if the other one
+    /// ends.
     private void lostAName(Entry entry, ExitReason.NameConflict conflict) {
         if (entry.isTemporary()) {
             withdraw(entry.key());
@@ -476,7 +480,7 @@ final class LocalChildren {
         answerTerminators(records.end(key));
     }
 
-    /// Withdraws a claim whose start has failed. Another node may be running the child.
+    /// Gives up this node's ownership of a child whose start has failed. Another node may be running the child.
     private void withdraw(Payload key) {
         answerTerminators(records.withdraw(key));
     }
@@ -503,7 +507,7 @@ final class LocalChildren {
         });
     }
 
-    /// Gives up a child because another node's claim has won.
+    /// Gives up a child because another node's copy has won the conflict between the two.
     void lost(Entry mine) {
         // The node that handed the child over still has its state.
         adoptions

@@ -25,7 +25,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.slf4j.event.Level;
 
-/// Delivers the states of losing copies to the winning copy, which merges them. Confined to the server's process.
+/// After a conflict between copies of a child, delivers the states of the losing copies to the winning copy, which
+/// merges them. Confined to the server's process.
 ///
 /// Delivery is at-least-once. The loser's node holds the state until the winner's node confirms the merge. If that
 /// node loses the child first, the state goes to the next owner. To drop duplicates, each state has an id, and the
@@ -47,14 +48,14 @@ final class Merges {
     private final Map<Pid, Set<Ref>> merged = new LinkedHashMap<>();
 
     private static final class Held {
-        /// The record of the copy.
+        /// The record of the losing copy.
         final Entry copy;
         final Ref id;
         final Exported state;
-        /// Other states that it contains.
+        /// The ids of other states that were merged into this one.
         final List<Ref> contained;
         final long sinceNanos;
-        /// The record of the child when the state was sent last.
+        /// The winner's record at the time when the state was last sent.
         Optional<Entry> sentFor = Optional.empty();
 
         Held(Entry copy, Ref id, Exported state, List<Ref> contained, long sinceNanos) {
@@ -86,12 +87,12 @@ final class Merges {
         settle(key);
     }
 
-    /// Whether a state waits for a child.
+    /// Whether a losing copy's state waits to be merged into this child.
     boolean isWaiting(Payload key) {
         return held.containsKey(key);
     }
 
-    /// Whether a state waits, and there is another node that may take it.
+    /// Whether any losing copy's state waits to be merged, and there is another node that may take it.
     boolean isWaiting() {
         return !held.isEmpty() && peers.count() > 0;
     }
@@ -197,7 +198,7 @@ final class Merges {
         Payload key = new Payload(merge.id());
         Optional<Entry> known = replica.get(key);
         if (merge.receipt().isEmpty()) {
-            // Release 0.1 sends a state once and forgets it.
+            // A sender of release 0.1 does not resend the state, so this node holds it until the child runs.
             known.ifPresent(entry -> hold(entry, node.newRef(), merge.exported(), List.of()));
             return;
         }
@@ -223,14 +224,14 @@ final class Merges {
         before.addAll(contained);
     }
 
-    /// Notes which states a process was started with.
+    /// Notes the ids of the states that were merged into a process's initial state.
     void inherited(Pid pid, List<Ref> contained) {
         if (!contained.isEmpty()) {
             merged.put(pid, new LinkedHashSet<>(contained));
         }
     }
 
-    /// Which states a process has merged.
+    /// The ids of the losing copies' states that a process has merged.
     List<Ref> mergedBy(Pid pid) {
         return List.copyOf(merged.getOrDefault(pid, Set.of()));
     }

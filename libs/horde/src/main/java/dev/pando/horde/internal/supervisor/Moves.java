@@ -42,8 +42,8 @@ import org.slf4j.event.Level;
 /// If the other node refuses or does not answer, the child resumes here. A node that is shutting down offers the
 /// same state to the next node instead. It drops the state only if no node accepts it.
 ///
-/// **Invariant.** The older claim wins until it is given up. If the confirmation is lost and both nodes run the
-/// child, the copy on this node wins, as after a partition.
+/// **Invariant.** The former owner's [Claim] wins until that owner gives it up. If the confirmation is lost and
+/// both nodes run the child, the copy on this node wins, as after a partition.
 final class Moves {
 
     private static final String LOST = "has lost the state of";
@@ -72,7 +72,7 @@ final class Moves {
 
         Optional<Pid> server(NodeName node);
 
-        /// Which states a process has merged, see [Merges].
+        /// The ids of the losing copies' states that a process has merged, see [Merges].
         List<Ref> mergedBy(Pid pid);
 
         /// Replicates pending changes to the peers now.
@@ -130,7 +130,7 @@ final class Moves {
         /// Identifies the current phase, so that late messages from an earlier phase are ignored.
         long step;
         Optional<Inheritance> inheritance = Optional.empty();
-        /// Whether its process has ended meanwhile.
+        /// Whether the child's process has ended during the move.
         boolean ended;
 
         Move(Entry entry, Pid target, Arrival.Cause cause, Ref suspension, Phase phase) {
@@ -275,7 +275,7 @@ final class Moves {
         }
         switch (outcome) {
             case HandOver.Outcome.Taken(Exported exported) -> adopt(move, new Inheritance.Of(exported));
-            // The child has open calls, which it may answer soon, so try again.
+            // The child still owes deferred replies, which it may send soon, so try again.
             case HandOver.Outcome.Refused(ExitReason.Overloaded _) ->
                 Self.sendAfter(PAUSE, new SupervisorProtocol.SuspendAgain((String) key.value(), move.step));
             case HandOver.Outcome.Refused(ExitReason reason) when context.isLeaving() -> stopWithoutState(move, reason);
@@ -355,7 +355,7 @@ final class Moves {
             refused(move, new ExitReason.NoConnection(move.target.node()));
             return;
         }
-        // Flush first, so that no earlier update about the claim arrives after this message.
+        // Replicate pending changes first, so that no earlier update about the child arrives after this message.
         context.flush();
         try {
             Self.cast(
@@ -371,8 +371,8 @@ final class Moves {
         }
     }
 
-    /// The ids of the states that the child contains when it starts on the target, including the exported one. If
-    /// another copy wins meanwhile, this node also sends it the exported state.
+    /// The ids of all states that the child includes when it starts on the target, with the exported one. They
+    /// prevent a double merge: if another copy wins meanwhile, this node also sends that copy the exported state.
     private List<Ref> merged(Move move) {
         List<Ref> merged = new ArrayList<>();
         if (hasState(move)) {
@@ -474,7 +474,7 @@ final class Moves {
     }
 
     /// Aborts a move that has timed out, so the child stays. A node that is shutting down keeps waiting, because
-    /// the target may be about to start the child. It will be notified if the target is lost.
+    /// the target may be about to start the child. If the target is lost instead, this node learns of that.
     void overdue(String id, long step) {
         Move move = open.get(new Payload(id));
         if (move != null && move.step == step && !context.isLeaving()) {

@@ -23,11 +23,11 @@ import org.slf4j.event.Level;
 /// of all releases retry. The first request after the pause starts it. Only the owner knows of the pause, so the
 /// pause ends when another node takes the child over.
 ///
-/// A node of 0.2 never starts a crashed child again. Later nodes withdraw its claim after a pause, so that the next
-/// request from any node finds no record and starts the child.
+/// A node of release 0.2 never starts a crashed child again. Nodes of later releases remove that node's record of
+/// the child after a pause, so that the next request from any node finds no record and starts the child.
 final class PausedChildren {
 
-    /// How a node of 0.2 refuses a request for a crashed child.
+    /// The reason with which a node of release 0.2 refuses a request for a crashed child.
     private static final ExitReason CRASHED_FOR_GOOD = ExitReason.Other.of("crashed too often");
 
     /// Triggers the removal of a crashed child's record, unless the record has changed since.
@@ -95,7 +95,7 @@ final class PausedChildren {
                 .filter(entry -> entry.state() == ChildState.CRASHED && entry.version() == expired.version());
     }
 
-    /// Turns the final refusal of a node of 0.2 into one that callers retry.
+    /// Turns the final refusal by a node of release 0.2 into one that callers retry.
     ExitReason retriable(String id, ExitReason refusal) {
         return refusal.equals(CRASHED_FOR_GOOD)
                 ? refusal(
@@ -109,7 +109,7 @@ final class PausedChildren {
         return new ExitReason.Overloaded("child '" + id + "' " + text, 0);
     }
 
-    /// Rounded up to a second.
+    /// The time after this delay, rounded up to a second.
     private Instant after(Duration time) {
         return node.host().clock().now().plus(time).plusMillis(999).truncatedTo(ChronoUnit.SECONDS);
     }

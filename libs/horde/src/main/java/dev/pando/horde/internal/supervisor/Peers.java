@@ -57,7 +57,7 @@ final class Peers {
     private final Set<Pid> left = new HashSet<>();
     private boolean leaving;
 
-    /// @param listsAllChildren whether the initial sync also lists the children of other nodes
+    /// @param listsAllChildren whether the first update to a new peer also lists the children of other nodes
     /// @param envelope wraps a message in the server's protocol
     Peers(Cluster cluster, Name name, Replica replica, boolean listsAllChildren, Function<Sync, Cast> envelope) {
         this.node = cluster.node();
@@ -132,8 +132,8 @@ final class Peers {
         return awaited.isEmpty() || node.host().clock().nanos() - awaitedUntilNanos >= 0;
     }
 
-    /// A token for a change of a child. It is higher than all known tokens of the child, and than this server's
-    /// start.
+    /// A token for a change of a child. It is higher than all known tokens of the child, and its timestamp is
+    /// later than this server's start.
     Token token(Payload key) {
         return node.nextTokenAfter(Math.max(since, replica.lastStamp(key, node.name(), node.incarnation())));
     }
@@ -223,7 +223,8 @@ final class Peers {
         return of.equals(node.name()) ? Optional.of(node.incarnation()) : on(of).map(Pid::incarnation);
     }
 
-    /// Whether the server that made a claim has a successor on its node: this server or a reachable peer.
+    /// Whether the supervisor process that made a claim has been replaced by a later one on the same node: this
+    /// process or a reachable peer.
     boolean hasSucceeded(Claim claim) {
         long incarnation = claim.token().incarnation();
         Optional<Long> there = incarnation(claim.owner());
@@ -261,7 +262,7 @@ final class Peers {
         changed.add(key);
     }
 
-    /// Notes that this node has given up a key, for the next [#flush].
+    /// Notes that this node has given up a child, for the next [#flush].
     void removed(Tombstone tombstone) {
         changed.remove(tombstone.key());
         removed.put(tombstone.grave(), tombstone);
@@ -280,8 +281,8 @@ final class Peers {
     }
 
     /// The form in which this node may send a record. For a child of another node, it may only report that the
-    /// child exists. It must do so when it gives up its own claim. Otherwise peers would forget the child with
-    /// that claim, if the owner's update is late or lost.
+    /// child exists. It must send that report when it gives up its own copy of the child. Otherwise peers would
+    /// forget the child altogether if the owner's update is late or lost.
     private Entry mentionable(Entry entry) {
         return isOurs(entry) ? entry : entry.withoutOwner();
     }
@@ -291,8 +292,8 @@ final class Peers {
         tell(List.of(server), entries, List.of());
     }
 
-    /// All updates about one child, which go into the same message. So a node learns of the end of a claim and of
-    /// its replacement atomically.
+    /// All updates about one child, which go into the same message. So a node learns atomically that one owner has
+    /// given the child up and that another has it now.
     private record Piece(Payload key, List<Tombstone> tombstones, List<Entry> entries) {
         static Piece of(Payload key) {
             return new Piece(key, new ArrayList<>(), new ArrayList<>());
@@ -319,8 +320,9 @@ final class Peers {
         return new Sync.News(Self.pid(), entries, tombstones);
     }
 
-    /// The initial sync for a new peer. It has the records of this node's children and of orphans. It also reports
-    /// the existence of the children that this node has given up, or of all children if so configured.
+    /// The first update for a new peer. It has the records of this node's children, and of the children without a
+    /// living owner. It also reports the existence of the children that this node has given up, or of all children
+    /// if so configured.
     private List<Entry> whole() {
         Set<Payload> givenUp = new LinkedHashSet<>();
         for (Tombstone tombstone : replica.tombstones()) {

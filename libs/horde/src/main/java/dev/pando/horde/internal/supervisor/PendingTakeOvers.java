@@ -28,7 +28,7 @@ final class PendingTakeOvers {
     /// @param orphan the record before this node claimed the child
     /// @param claimed the record with the claim
     /// @param by the nodes that know the claim
-    /// @param questions the tokens of the messages about this claim
+    /// @param questions the tokens that identify the requests for confirmation
     record TakeOver(Entry orphan, Entry claimed, Set<NodeName> by, List<Token> questions) {}
 
     private record Question(TakeOver about, NodeName to) {}

@@ -25,13 +25,14 @@ import org.slf4j.LoggerFactory;
 /// Decides, by the [Quorum] of a supervisor, whether this node may run children and take others over. Confined
 /// to the server's process.
 ///
-/// A server that was paused for some seconds may not know that the other nodes have declared it lost. So it treats
-/// each node as absent until that node has answered a [SupervisorProtocol.Ping]. If it has to stop its children,
-/// they get only the time that is left until a failover may begin.
+/// A server that was paused for some seconds may not know that the other nodes have declared it lost. So after a
+/// pause it treats each node as absent until that node has answered a [SupervisorProtocol.Ping]. If it has to stop
+/// its children, they get only the time that is left until a failover may begin.
 final class QuorumGuard implements Guard {
 
     private static final Logger log = LoggerFactory.getLogger(DistributedSupervisor.class);
-    /// A pause of this length triggers that check. It is shorter than the failure timeout of the other nodes.
+    /// A pause of this length makes the server ping all nodes. It is shorter than the failure timeout of the other
+    /// nodes.
     private static final Duration PAUSE_THRESHOLD = Duration.ofSeconds(4);
 
     private static final Duration WARNING_INTERVAL = Duration.ofSeconds(30);
@@ -42,7 +43,8 @@ final class QuorumGuard implements Guard {
     private final Replica replica;
     private final QuorumDetector detector;
     private final FailureReports reports;
-    /// The last claim of each node whose server is known to have ended; its children have ended as well.
+    /// For each node whose supervisor process is known to have ended, a token that marks its last claim. The
+    /// children of that process have ended as well.
     private final Map<NodeName, Token> dead = new TreeMap<>();
     /// When the session with each node was lost. The node itself may still be running.
     private final Map<NodeName, Long> lostNanos = new TreeMap<>();
@@ -95,8 +97,8 @@ final class QuorumGuard implements Guard {
     /// Whether this node may claim a child that no living node owns.
     ///
     /// It may not just after a node has joined, because nodes with different views of the members would all claim
-    /// the child. It may not within the margin after a node was lost either, because that node may have claimed
-    /// the child unnoticed.
+    /// the child. After a node was lost, this node must also wait for the quorum's margin, because the lost node
+    /// may have claimed the child unnoticed.
     @Override
     public boolean mayTakeOver(Entry orphan) {
         long now = now();
@@ -255,7 +257,7 @@ final class QuorumGuard implements Guard {
 
     // ---- children that are stopped here
 
-    /// Stops a process before a failover may begin.
+    /// Stops a child in the time that is left before other nodes may take it over.
     void stop(Pid pid, Duration shutdown) {
         stopping.add(pid);
         Self.exit(pid, ExitReason.shutdown());

@@ -97,8 +97,8 @@ final class RecordStore {
 
     // ---- local decisions
 
-    /// Claims a child that has no owner. The claim is published by the child's start, which follows in the same
-    /// step.
+    /// Makes this node the owner of a child that has none. Other nodes learn of that from the child's start, which
+    /// follows in the same step.
     void claim(ChildSpec spec) {
         Payload key = new Payload(spec.id());
         Token token = peers.token(key);
@@ -132,7 +132,7 @@ final class RecordStore {
         return remove(new Tombstone.Ended(key, peers.token(key)));
     }
 
-    /// Withdraws a claim whose start has failed. Another node may be running the child.
+    /// Gives up this node's ownership of a child whose start has failed. Another node may be running the child.
     Tombstone withdraw(Payload key) {
         return remove(new Tombstone.Withdrawn(key, peers.token(key)));
     }
@@ -142,8 +142,8 @@ final class RecordStore {
         remove(new Tombstone.Withdrawn(key, peers.token(key), true));
     }
 
-    /// Withdraws a claim on behalf of another node. The tombstone covers no later claim, and is the same whichever
-    /// node creates it.
+    /// Removes another node's ownership of a child on that node's behalf. The tombstone does not affect later
+    /// claims, and is the same whichever node creates it.
     Tombstone withdrawFor(Entry theirs) {
         Token claim = theirs.claim().token();
         Tombstone withdrawn =
@@ -201,8 +201,8 @@ final class RecordStore {
                 && get(told.key()).isEmpty();
     }
 
-    /// A voter publishes take-overs of others. Otherwise a node that sees the voters, and not the new owner
-    /// yet, would take the child over too.
+    /// On a voter, forwards the news that another node has taken over a child. Otherwise a node that sees the
+    /// voters, but not the new owner yet, would take the child over too.
     private void passOn(Entry entry, Replica.Change change) {
         boolean isNew = change.before()
                 .filter(before -> before.claim().equals(entry.claim()))
@@ -237,8 +237,8 @@ final class RecordStore {
         return orphans;
     }
 
-    /// Completes the initial sync with a server. A child that it once owned and has not reported has ended
-    /// meanwhile.
+    /// Called when a peer has sent all its records. Any child that the peer once owned and has not reported has
+    /// ended meanwhile.
     void told(Pid server) {
         replica.orphans().stream()
                 .filter(orphan -> orphan.isLost()

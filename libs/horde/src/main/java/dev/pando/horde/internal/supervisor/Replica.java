@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// **Approach.** Each node decides about the children that it owns, and replicates its decisions.
 ///
-/// **Invariant.** A record is replaced only by the rule of [Entry#replaces], and removed only by a [Tombstone]
-/// that covers its claim. Tombstones stay when a child is started again, because a message about an older claim
-/// may still arrive.
+/// **Invariant.** A record is replaced only by the rule of [Entry#replaces], and removed only by a [Tombstone] for
+/// its [Claim]. Tombstones stay when a child is started again, because a message about an older claim may still
+/// arrive.
 final class Replica {
 
     private final Map<Payload, Entry> entries = new LinkedHashMap<>();
@@ -31,10 +31,10 @@ final class Replica {
     private final Map<NodeName, Integer> owned = new HashMap<>();
     /// The children that no node runs.
     private final Set<Payload> idle = new LinkedHashSet<>();
-    /// The tombstones of each child, one per [Tombstone.Grave].
+    /// The tombstones of each child. There is at most one for each slot, see [Tombstone.Grave].
     private final Map<Payload, List<Tombstone>> tombstones = new LinkedHashMap<>();
-    /// Losing claims of living owners. They are kept because the winner may turn out to be on a lost node: the
-    /// update about a take-over can arrive before the loss is detected.
+    /// The records of copies that lost a conflict and whose nodes are alive. They are kept because the winner may
+    /// turn out to be on a lost node: the update about a take-over can arrive before the loss is detected.
     private final Map<Payload, List<Entry>> rivals = new LinkedHashMap<>();
 
     /// The record of a child before and after an update.
@@ -139,7 +139,7 @@ final class Replica {
         rivals.values().removeIf(List::isEmpty);
     }
 
-    /// Whether one of the kept losing claims would beat this claim.
+    /// Whether a copy that has lost an earlier conflict, and still runs, would win against this claim.
     boolean hasRivalThatBeats(Payload key, Claim claim) {
         return rivals.getOrDefault(key, List.of()).stream()
                 .anyMatch(rival -> rival.claim().beats(claim));
@@ -150,7 +150,7 @@ final class Replica {
         return rivals.containsKey(key);
     }
 
-    /// Removes and returns the best of the living owners' claims that have lost.
+    /// Removes and returns the record that would win among the losing copies on living nodes.
     private Optional<Entry> successor(Payload key) {
         List<Entry> standing = rivals.getOrDefault(key, List.of());
         Optional<Entry> best =
@@ -179,7 +179,7 @@ final class Replica {
                 });
     }
 
-    /// Whether a tombstone covers a claim of a child.
+    /// Whether a tombstone says that this claim of the child has ended.
     boolean isOver(Payload key, Claim claim) {
         for (Tombstone tombstone : tombstonesOf(key)) {
             if (tombstone.covers(claim)) {
@@ -248,7 +248,7 @@ final class Replica {
         return idle.stream().flatMap(key -> get(key).stream()).toList();
     }
 
-    /// The stamp that the next claim of a child must exceed; 0 if there is no constraint.
+    /// The timestamp that the next claim of a child must exceed; 0 if there is no constraint.
     long lastStamp(Payload key, NodeName node, long incarnation) {
         long last = 0;
         for (Tombstone tombstone : tombstonesOf(key)) {
@@ -272,7 +272,7 @@ final class Replica {
         return Math.max(entry.version(), entry.claim().token().stamp());
     }
 
-    /// The seed for a random placement: the stamp of the child's last claim or end; 0 if none is known.
+    /// The seed for a random placement: the timestamp of the child's last claim or end; 0 if none is known.
     long draw(Payload key) {
         Optional<Token> claim = get(key).map(entry -> entry.claim().token());
         return claim.or(() -> tombstonesOf(key).stream()
@@ -291,9 +291,9 @@ final class Replica {
         return new Claim(token, takeOvers);
     }
 
-    /// Forgets tombstones that are older than a stamp.
+    /// Forgets tombstones that are older than a timestamp.
     ///
-    /// @param passivatedBefore the corresponding stamp for passivated children
+    /// @param passivatedBefore the corresponding timestamp for passivated children
     void forgetTombstones(long before, long passivatedBefore) {
         tombstones.values().removeIf(of -> {
             of.removeIf(tombstone -> tombstone.at().stamp() < (tombstone.isPassivation() ? passivatedBefore : before));

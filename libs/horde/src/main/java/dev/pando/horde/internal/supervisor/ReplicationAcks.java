@@ -30,7 +30,7 @@ final class ReplicationAcks {
         final Sync.News update;
         final Runnable known;
         int asked;
-        /// Whether it was open at the last [#askOverdue].
+        /// Whether the confirmation was already missing at the last [#askOverdue].
         boolean wasOpen;
 
         Decision(Sync.News update, Runnable known) {

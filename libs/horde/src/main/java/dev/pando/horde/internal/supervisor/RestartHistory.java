@@ -24,7 +24,7 @@ final class RestartHistory {
     private final Deque<Long> failuresNanos = new ArrayDeque<>(1);
     /// How many starts have failed since the child last ran.
     private int failedStarts;
-    /// Consecutive failures before the last one. A long run resets the count.
+    /// How many failures in a row came before the last one. A long run resets the count.
     private int inARow = -1;
 
     private int externalExits;

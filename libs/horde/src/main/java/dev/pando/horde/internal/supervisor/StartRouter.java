@@ -71,14 +71,16 @@ final class StartRouter {
             // ended.
             passToOwner(known.get(), requester, hops);
         } else if (peers.isInformed() || !requester.equals(Self.pid())) {
-            // A server that has just started may not know the owner of a child yet, so its own callers wait.
+            // A supervisor that has just started may not know the owner of a child yet, so callers on its node
+            // wait.
             routeToPlace(known.map(Entry::spec).orElse(spec), requester, hops);
         }
     }
 
     private void routeToOwner(Entry entry, Pid requester, int hops) {
-        // Only the owner's session orders a record before its tombstone. A record that a third node relays can
-        // arrive after the tombstone of a passivation has expired, and would point to a dead process permanently.
+        // Do not relay another node's record. Only updates from the owner arrive in order. A relayed record could
+        // arrive after the child has passivated and its tombstone has expired, and would then point to a dead
+        // process for ever.
         boolean relays = !records.isMine(entry) && !requester.equals(Self.pid());
         if (!relays && entry.serves() && records.mayKnow(requester, entry)) {
             pending.answer(requester, entry, false);

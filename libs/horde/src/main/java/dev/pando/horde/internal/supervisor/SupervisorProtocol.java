@@ -140,7 +140,7 @@ public sealed interface SupervisorProtocol {
 
     /// A peer hands a child over.
     ///
-    /// @param former the child's record under the claim of the sender
+    /// @param former the child's record, with the sender still as its owner
     /// @param from the sender
     /// @param merged the ids of other states that were merged into the exported one, see [Merge]
     /// @param cause why the child moves; absent from release 0.1
@@ -149,9 +149,9 @@ public sealed interface SupervisorProtocol {
             Entry former, Optional<Inheritance> inheritance, Pid from, List<Ref> merged, Optional<Arrival.Cause> cause)
             implements SupervisorProtocol, Cast {}
 
-    /// Answers `Adopt`: the child runs under a claim of the sender.
+    /// Answers `Adopt`: the child runs, and the sender owns it now.
     ///
-    /// @param former token of the claim under which it was handed over
+    /// @param former the token of the former owner's claim
     @WireName("dev.pando.horde.SupervisorProtocol$Adopted")
     record Adopted(Entry now, Token former) implements SupervisorProtocol, Cast {}
 
@@ -163,7 +163,7 @@ public sealed interface SupervisorProtocol {
 
     /// The state of a copy that lost a conflict after a partition. The receiver merges it into the winner.
     ///
-    /// @param receipt empty if the sender or the receiver is of release 0.1, which confirms nothing
+    /// @param receipt the data for the confirmation; empty if either node runs release 0.1, which confirms nothing
     @WireName("dev.pando.horde.SupervisorProtocol$Merge")
     record Merge(String id, Exported exported, Optional<Receipt> receipt) implements SupervisorProtocol, Cast {}
 

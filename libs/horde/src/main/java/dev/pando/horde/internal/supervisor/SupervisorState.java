@@ -223,7 +223,8 @@ final class SupervisorState implements Moves.Context {
         } else if (!known.get().isLost() && !records.isMine(known.get())) {
             from.reply(Terminated.ELSEWHERE);
         } else if (!known.get().isLost() && moves.isOpen(key)) {
-            // The moving child may get a newer claim, which a tombstone written now would not cover.
+            // Wait for the move. The child may get a newer claim on its target node, which a tombstone written now
+            // would not end.
             moves.afterwards(key, () -> terminate(from, key));
         } else {
             children.terminate(known.get(), from);
@@ -255,7 +256,7 @@ final class SupervisorState implements Moves.Context {
     private void move(SupervisorProtocol.Move move) {
         From<Moved> from = Self.from(move);
         Payload key = new Payload(move.id());
-        // An orphan may have a new owner whose update has not arrived yet.
+        // A child whose owner was lost may have a new owner whose update has not arrived yet.
         Optional<Entry> known = records.get(key).filter(entry -> !entry.isLost() || peers.hasOwnerOf(entry));
         if (known.isEmpty()) {
             from.reply(Moved.NOT_FOUND);
@@ -316,7 +317,7 @@ final class SupervisorState implements Moves.Context {
         });
     }
 
-    /// Drops the record of a crashed child, see [PausedChildren].
+    /// Removes the record of a child that crashed too often, once the record has expired; see [PausedChildren].
     void expired(PausedChildren.Expired expired) {
         paused.record(expired).ifPresent(entry -> {
             if (!records.isMine(entry)) {
@@ -431,8 +432,8 @@ final class SupervisorState implements Moves.Context {
 
     /// Another node has started a child that callers here wait for, or has found it running.
     private void placed(Entry entry, boolean started) {
-        // Take the callers first. The update alone would answer them without saying whether their request started
-        // the child.
+        // Remove the waiting callers first. Applying the update would answer them without saying whether their
+        // request started the child.
         Optional<PendingStarts.Request> waiting = pending.take(entry.id());
         hear(entry);
         Optional<Pid> running = records.running(entry.key());
@@ -502,17 +503,17 @@ final class SupervisorState implements Moves.Context {
                 .ifPresent(mine -> won(mine, told));
     }
 
-    /// This node's claim of a child has won against that of another node.
+    /// Handles a conflict between two copies of a child that the local copy has won.
     private void won(Entry mine, Entry loser) {
         names.copyOn(mine.id(), loser.claim().owner());
         fenced.suspect(mine);
         if (mine.state() == ChildState.CRASHED && !loser.crashed() && failover.hasQuorum()) {
-            // The other copy was running and will end in favour of this paused one, so start it.
+            // The losing copy was running and will end. The local copy is paused, so start it.
             children.launch(mine.key());
         }
     }
 
-    /// Another node's claim of a child has won.
+    /// Handles a conflict between two copies of a child that another node's copy has won.
     private void giveUp(Entry mine, Entry winner) {
         Optional<Pid> process = mine.pid();
         List<Ref> merged = process.map(merges::mergedBy).orElse(List.of());
@@ -545,7 +546,8 @@ final class SupervisorState implements Moves.Context {
             if (!(down.reason() instanceof ExitReason.NoConnection)) {
                 guard.ended(server);
             } else if (!guard.requiresQuorum()) {
-                // With a quorum, a child that another node takes over has been stopped here.
+                // Needed only without a quorum. With one, this node stops a child before another node takes it
+                // over.
                 fenced.unreachable(server);
             }
         });

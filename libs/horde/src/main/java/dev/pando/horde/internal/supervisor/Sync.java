@@ -13,7 +13,8 @@ sealed interface Sync {
 
     /// The first message between two servers. The receiver introduces itself as well, and sends all its records.
     ///
-    /// @param since stamp of the server's start; older claims of its node ended with an earlier server
+    /// @param since the timestamp of the server's start. Older claims of its node belong to an earlier server, and
+    ///     have ended
     /// @param resources the types of resources of the node
     /// @param leaving whether the node is draining and accepts no more children
     @WireName("dev.pando.horde.Sync$Introduction")

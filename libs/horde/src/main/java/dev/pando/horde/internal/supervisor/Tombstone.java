@@ -6,7 +6,7 @@ import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireName;
 import java.util.Optional;
 
-/// Remembers that a claim of a child is over, so that no late message brings it back.
+/// Records that a node's ownership of a child (a [Claim]) has ended, so that no late message brings it back.
 sealed interface Tombstone {
 
     Payload key();
@@ -14,7 +14,7 @@ sealed interface Tombstone {
     /// The time of the end, and the node that decided it.
     Token at();
 
-    /// Whether it ends a claim of the same key.
+    /// Whether this tombstone ends the given claim of its child.
     boolean covers(Claim claim);
 
     /// Whether the child was passivated.
@@ -25,7 +25,7 @@ sealed interface Tombstone {
     /// The slot of this tombstone. Of two tombstones in the same slot, the later one is kept.
     Grave grave();
 
-    /// The child has ended. Covers every older claim, of whichever node.
+    /// The child has ended. This ends every older claim of the child, on any node.
     @WireName("dev.pando.horde.Tombstone$Ended")
     record Ended(Payload key, Token at) implements Tombstone {
         @Override
@@ -39,7 +39,7 @@ sealed interface Tombstone {
         }
     }
 
-    /// A node has given up its own claim. The claims of other nodes stand.
+    /// A node has given up its own copy of a child. Copies on other nodes are not affected.
     ///
     /// @param passivated whether the child was passivated. Such a tombstone can expire early, because a late
     ///     update only starts a child that passivates again. Release 0.1 keeps it as long as any other.

@@ -3,6 +3,11 @@
 /// **Start here:** [Server] is the supervisor's process on one node. It passes each message of
 /// [SupervisorProtocol] to [SupervisorState], which has a part for each job.
 ///
+/// Terms: the *server* is that process, and a *peer* is the server on another node. A child's *owner* is the node
+/// that runs it, and a *claim* is one period of ownership. An *orphan* is a child whose owner is lost. A
+/// *take-over* is a failover, and a *hand-over* a planned move. After a partition, the *copies* of a child
+/// *conflict*, and all but one *lose*. A *stamp* is a timestamp of the node's hybrid logical clock.
+///
 /// Records of children:
 /// - [Entry], [Claim], [Owner]: the replicated record of a child, and its owner
 /// - [Tombstone]: a child has ended, or a node has given it up
