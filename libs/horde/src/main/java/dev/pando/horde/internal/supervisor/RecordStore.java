@@ -201,7 +201,7 @@ final class RecordStore {
                 && get(told.key()).isEmpty();
     }
 
-    /// On a voter, forwards the news that another node has taken over a child. Otherwise a node that sees the
+    /// On a voter, forwards the update that another node has taken over a child. Otherwise a node that sees the
     /// voters, but not the new owner yet, would take the child over too.
     private void passOn(Entry entry, Replica.Change change) {
         boolean isNew = change.before()
