@@ -17,7 +17,7 @@ public record BackOff(Duration min, Duration max) {
         }
     }
 
-    /// Whether it never waits.
+    /// Whether restarts happen without any delay.
     public boolean isNone() {
         return max.isZero();
     }

@@ -473,7 +473,8 @@ final class Calls {
         }
     }
 
-    /// Answers a call from the server's own process. An answer that is not serializable fails only that call.
+    /// Sends the answer to a call. Only the server's own process calls this. An answer that is not serializable
+    /// fails only that call.
     void reply(Request request, Object value) {
         if (request instanceof RemoteRequest remote) {
             answer(remote.ref(), value);

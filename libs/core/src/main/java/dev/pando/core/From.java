@@ -7,7 +7,8 @@ package dev.pando.core;
 /// changes are committed.
 public record From<R>(Ref ref, Pid server) {
 
-    /// Answers from inside a process; other threads use [Node#reply]. The answer to a `Call<Void>` is null.
+    /// Sends the answer. Call this inside a process; other threads use [Node#reply]. The answer to a `Call<Void>`
+    /// is null.
     public void reply(R value) {
         Self.node().reply(this, value);
     }

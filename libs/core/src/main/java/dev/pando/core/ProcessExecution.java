@@ -379,7 +379,7 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
 
     // ---- any thread
 
-    /// Whether it is a server that waits for its next message.
+    /// Whether the process is a server that waits for its next message.
     final boolean isIdle() {
         return mailbox.isAnnounced(this);
     }

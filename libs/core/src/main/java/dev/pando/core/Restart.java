@@ -4,7 +4,7 @@ package dev.pando.core;
 public enum Restart {
     /// Always.
     PERMANENT,
-    /// When it ended abnormally, see [ExitReason#abnormal].
+    /// When the child ended abnormally, see [ExitReason#abnormal].
     TRANSIENT,
     /// Never.
     TEMPORARY;

@@ -11,9 +11,9 @@ public record Arrival(Instant time, Cause cause) {
     public enum Cause {
         /// A caller asked for the child, and it was not running.
         STARTED,
-        /// Its former node was lost, or stopped and had not handed it over.
+        /// The child's former node was lost, or stopped without handing the child over.
         TAKEN_OVER,
-        /// Its former node was about to stop, and handed it over.
+        /// The child's former node was about to stop, and handed the child over.
         DRAINED,
         /// [DistributedSupervisor#move] was called.
         MOVED,

@@ -254,7 +254,8 @@ public final class DistributedSupervisor implements Supervisable {
     }
 
     /// Moves a child to another node. It keeps its state if its behaviour is a [dev.pando.core.Handoff]. Otherwise
-    /// it is stopped, and started with `init`. It stays there until the placement is asked again.
+    /// it is stopped, and started with `init`. It stays on that node until a failover, a drain or a redistribution
+    /// moves it.
     ///
     /// @return `false` if there is no such child, or if the node does not accept it in time. The child then stays
     ///     where it was.

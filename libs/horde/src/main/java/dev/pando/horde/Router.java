@@ -101,7 +101,7 @@ public final class Router<K> {
     /// worker with the same idempotency key, from any node, gets the first answer, whatever its request is.
     ///
     /// A worker keeps the last 1,000 of these answers, see [dev.pando.core.Durability#answersMax]. They survive a
-    /// crash and passivation only if it is a durable server.
+    /// crash and passivation only if the worker is a durable server.
     ///
     /// @param idempotencyKey any text that is not empty
     public <R> R callOnce(String idempotencyKey, K key, Call<R> request, Duration timeout) {

@@ -52,7 +52,7 @@ public interface Transport {
 
     /// The outcome of sending a signal.
     enum Sent {
-        /// A session accepted it.
+        /// A session accepted the signal.
         TAKEN,
         /// The session is over, or there is none.
         NO_PEER,

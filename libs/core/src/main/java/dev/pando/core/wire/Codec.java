@@ -16,13 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Serializes records and enums on an allow-list, the *listed* types, and built-in values. The bytes of one value
-/// are a *frame*. Immutable and thread-safe.
+/// Serializes records and enums that are on an allow-list, and built-in values. The bytes of one value are a
+/// *frame*. Immutable and thread-safe.
 ///
-/// The codec derives all types that are reachable from the listed roots: sealed subtypes, record components, and
-/// the types that [Builder#follow] adds. It never decodes or instantiates any other type. A name on the wire is
-/// looked up in this list, and never passed to a class loader. Fields may be added and removed between releases,
-/// see [RecordShape].
+/// The codec derives all types that are reachable from the allow-listed roots: sealed subtypes, record components,
+/// and the types that [Builder#follow] adds. It never decodes or instantiates any other type. A name on the wire
+/// is looked up in this list, and never passed to a class loader. Fields may be added and removed between
+/// releases, see [RecordShape].
 public final class Codec {
 
     private static final List<ValueCodec<?>> BUILT_IN = List.of(
@@ -77,7 +77,7 @@ public final class Codec {
 
     /// Serializes a value into one frame.
     ///
-    /// @throws WireException when the value, or something in it, is of a type that is not listed
+    /// @throws WireException when the value, or something in it, is of a type that is not on the allow-list
     public byte[] encode(Object value) {
         return encode(value, Feature.all());
     }
@@ -113,7 +113,8 @@ public final class Codec {
 
     /// Deserializes the value in one frame.
     ///
-    /// @throws WireException when the frame is damaged, holds a type that is not listed, or is not a `T`
+    /// @throws WireException when the frame is damaged, holds a type that is not on the allow-list, or is not a
+    ///     `T`
     public <T> T decode(Class<T> type, byte[] frame) {
         return decode(type, new WireReader(frame, definitions));
     }
@@ -128,11 +129,11 @@ public final class Codec {
         return decode(type, in);
     }
 
-    /// Reads some fields of a record in a frame of a session. Its other fields may hold types that are not listed,
-    /// so this works for frames that [#decode] has refused.
+    /// Reads some fields of a record in a message from a peer. Its other fields may hold types that are not on the
+    /// allow-list, so this works for messages that [#decode] has refused.
     ///
     /// @param type the class of the record in the frame
-    /// @param part a listed record class that has only the wanted fields
+    /// @param part an allow-listed record class that has only the wanted fields
     /// @return empty when the frame holds another type, or is damaged
     public <T extends Record> Optional<T> decodePart(
             Class<? extends Record> type, Class<T> part, byte[] frame, int from, int end, NamesReceived names) {
@@ -145,10 +146,11 @@ public final class Codec {
         return decodePart(type, part, in);
     }
 
-    /// Reads some fields of a record in a stand-alone frame. Its other fields may hold types that are not listed.
+    /// Reads some fields of a record in a stand-alone frame. Its other fields may hold types that are not on the
+    /// allow-list.
     ///
     /// @param type the class of the record in the frame
-    /// @param part a listed record class that has only the wanted fields
+    /// @param part an allow-listed record class that has only the wanted fields
     /// @return empty when the frame holds another type, or is damaged
     public <T extends Record> Optional<T> decodePart(Class<? extends Record> type, Class<T> part, byte[] frame) {
         return decodePart(type, part, new WireReader(frame, definitions));
@@ -206,8 +208,8 @@ public final class Codec {
             return this;
         }
 
-        /// For each listed record that implements the generic interface, also lists the type argument at this
-        /// index, such as the reply type of a call.
+        /// For each allow-listed record that implements the generic interface, also lists the type argument at
+        /// this index, such as the reply type of a call.
         public Builder follow(Class<?> generic, int argument) {
             followed.put(generic, argument);
             return this;

@@ -74,7 +74,7 @@ final class Definition {
 
     /// A definition that another node has written. It may have members that this codec does not know.
     ///
-    /// @param shape the serializer of the type with that name; null if the type is not listed
+    /// @param shape the serializer of the type with that name; null if the type is not on the allow-list
     static Definition foreign(int tag, String type, List<String> members, @Nullable NamedShape shape) {
         int[] indexes = new int[members.size()];
         for (int i = 0; i < indexes.length; i++) {
@@ -155,7 +155,7 @@ final class Definition {
         return shape == expected;
     }
 
-    /// @throws WireException when the type is not listed
+    /// @throws WireException when the type is not on the allow-list
     NamedShape listed() {
         if (shape == null) {
             throw new WireException("type " + WireException.cut(type) + " is not listed in this node's Protocols");

@@ -47,7 +47,7 @@ final class Definitions {
                 .toList();
     }
 
-    /// The serializer of a type; empty if the type is not listed.
+    /// The serializer of a type; empty if the type is not on the allow-list.
     Optional<NamedShape> shape(Class<?> type) {
         return Optional.ofNullable(byName.get(WireNames.of(type)));
     }

@@ -32,7 +32,7 @@ public final class NamesSent {
     /// @param taker tries to append the frame to the session's queue
     /// @param taken tests whether the taker's result means success
     /// @return the taker's result
-    /// @throws WireException when the value, or something in it, is of a type that is not listed
+    /// @throws WireException when the value, or something in it, is of a type that is not on the allow-list
     /// @throws NotUnderstoodException when the other side could not read it
     public <T> T send(Codec codec, Object value, Function<byte[], T> taker, Predicate<T> taken) {
         WireWriter out = new WireWriter(this, features);

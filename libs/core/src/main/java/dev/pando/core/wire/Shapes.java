@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Derives a serializer ([Shape]) for each listed type and all types that those contain. Refuses types that cannot
-/// be decoded safely.
+/// Derives a serializer ([Shape]) for each allow-listed type and all types that those contain. Refuses types that
+/// cannot be decoded safely.
 final class Shapes {
 
     private final Map<Class<?>, Shape> byClass = Scalars.byClass();
@@ -237,7 +237,7 @@ final class Shapes {
         return new WireException(where + ": " + why);
     }
 
-    /// The serializer for a value of any listed or built-in type. The tag on the wire identifies the type.
+    /// The serializer for a value of any allow-listed or built-in type. The tag on the wire identifies the type.
     private record AnyShape(Map<Class<?>, Shape> byClass) implements Shape {
         @Override
         public void write(WireWriter out, Object value) {

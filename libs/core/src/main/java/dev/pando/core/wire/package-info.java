@@ -1,12 +1,11 @@
-/// The wire format: turns records, enums and JDK values into bytes and back, for listed types only.
+/// The wire format: turns records, enums and JDK values into bytes and back, for the types on an allow-list only.
 ///
 /// The package knows nothing of processes. Apart from `spi.JdkThreads`, it has all of Pando's reflection.
 ///
 /// Start here: [dev.pando.core.wire.Codec] encodes and decodes.
 ///
-/// Terms: a *listed* type is on the codec's allow-list. A *frame* is one serialized value, and a *shape* is the
-/// serializer of one type. A *definition* holds the names of a type and its fields. A *session* is one connection
-/// between two nodes.
+/// Terms: a *frame* is one serialized value, and a *shape* is the serializer of one type. A *definition* holds the
+/// names of a type and its fields. A *session* is one connection between two nodes.
 ///
 /// For your own types
 /// - `ValueCodec` carries a value class that is not a record.
@@ -26,9 +25,9 @@
 /// Sessions
 /// - `NamesSent` and `NamesReceived` replace the names of types and fields by numbers.
 ///
-/// How it works: `Shapes` derives a `Shape` for each type that the listed ones can reach. A `Shape` writes its
-/// values with a `WireWriter` and reads them with a `WireReader`. `RecordCompiler` makes a class for each record,
-/// so that this is fast.
+/// How it works: `Shapes` derives a `Shape` for each type that the allow-listed ones can reach. A `Shape` writes
+/// its values with a `WireWriter` and reads them with a `WireReader`. `RecordCompiler` makes a class for each
+/// record, so that this is fast.
 @NullMarked
 package dev.pando.core.wire;
 

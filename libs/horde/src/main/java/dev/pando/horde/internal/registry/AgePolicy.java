@@ -3,7 +3,7 @@ package dev.pando.horde.internal.registry;
 import dev.pando.core.RegistryEntry;
 import dev.pando.horde.ConflictPolicy;
 
-/// Decides by the age of the claims. Neither policy merges values.
+/// Decides by the age of the registrations. Neither policy merges values.
 public enum AgePolicy implements ConflictPolicy {
     KEEP_OLDEST {
         @Override

@@ -20,7 +20,8 @@ final class DuplicateIndex implements NameIndex {
     /// them yet.
     private final Set<Grant> ending = ConcurrentHashMap.newKeySet();
 
-    /// The claims of one key in the order of their tokens, with a list that readers share until the next change.
+    /// The registrations of one key in the order of their tokens, with a list that readers share until the next
+    /// change.
     private static final class Group {
         private final TreeMap<Token, Grant> claims = new TreeMap<>();
         private volatile @Nullable List<Grant> list;
@@ -78,7 +79,7 @@ final class DuplicateIndex implements NameIndex {
         this.listener = listener;
     }
 
-    /// All claims of a key, oldest first.
+    /// All registrations of a key, oldest first.
     List<Grant> claims(Object key) {
         Group group = groups.get(key);
         return group == null ? List.of() : group.list();

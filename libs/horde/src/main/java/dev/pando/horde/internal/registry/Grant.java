@@ -4,7 +4,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.RegistryEntry;
 import dev.pando.core.Token;
 
-/// A *claim*: one registration of a name by a process. Each node can have millions of these.
+/// One registration of a name by a process. Each node can have millions of these.
 final class Grant extends LogEntry {
 
     final NameLog log;
@@ -22,7 +22,7 @@ final class Grant extends LogEntry {
         this.value = value;
     }
 
-    /// The same claim with another value, to replace this one.
+    /// The same registration with another value, to replace this one.
     Grant with(Object newValue, long newVersion) {
         Grant changed = new Grant(log, key, pid, newValue, stamp, newVersion);
         changed.ended = ended;
@@ -30,7 +30,7 @@ final class Grant extends LogEntry {
         return changed;
     }
 
-    /// Marks this object as the replacement of an earlier version of the same claim, so that listeners are
+    /// Marks this object as the replacement of an earlier version of the same registration, so that listeners are
     /// notified only once when the name is released.
     void succeed(Grant former) {
         announced = former.announced;

@@ -14,7 +14,7 @@ class ListNode {
         return next;
     }
 
-    /// Whether it is in no list.
+    /// Whether this node is in no list.
     @SuppressWarnings("ReferenceEquality")
     final boolean isAlone() {
         return next == this;

@@ -4,7 +4,7 @@ import dev.pando.core.RegistryEntry;
 import dev.pando.horde.ConflictPolicy;
 import java.util.function.BinaryOperator;
 
-/// Keeps the older claim with the values of both.
+/// Keeps the older registration with the values of both.
 public record MergingPolicy(BinaryOperator<Object> values) implements ConflictPolicy {
 
     @Override

@@ -23,44 +23,44 @@ interface NameIndex {
     /// Whether the winner of a conflict takes over the values of the losers.
     boolean merges();
 
-    /// Whether the first of two claims of one key wins.
+    /// Whether the first of two registrations of one key wins.
     boolean beats(Grant claim, Grant other);
 
-    /// Adds a claim. Returns the outcome if it conflicts with other claims.
+    /// Adds a registration. Returns the outcome if it conflicts with other registrations.
     Optional<Contest> add(Grant grant);
 
-    /// Removes a claim, if it is there.
+    /// Removes a registration, if it is there.
     void remove(Grant grant);
 
-    /// Replaces a claim by the same one with another value.
+    /// Replaces a registration by the same one with another value.
     void replace(Grant former, Grant now);
 
     /// Hides a local process's name from lookups. The process calls this as it exits. So the name is free before
     /// links and monitors are notified, however busy the server is.
     ///
-    /// @return the claim, or empty if it has ended before
+    /// @return the registration, or empty if it has ended before
     Optional<Grant> ended(Object key, Pid pid, long stamp);
 
-    /// A claim of the key that [#ended] has hidden and the server has not removed yet. Always empty if a key can
-    /// have many holders, because a new registration then need not wait for the removal.
+    /// A registration of the key that [#ended] has hidden and the server has not removed yet. Always empty if a
+    /// key can have many holders, because a new registration then need not wait for the removal.
     Optional<Grant> ending(Object key);
 
-    /// Prepares the index for a new server: removes the claims that [#ended] has hidden since the previous server
-    /// stopped.
+    /// Prepares the index for a new server: removes the registrations that [#ended] has hidden since the previous
+    /// server stopped.
     void restart();
 
     /// Finds a registration in one node's log, whether or not lookups can see it.
     @Nullable
     Grant find(NameLog log, Object key, long stamp);
 
-    /// The claim with its current value, if it is visible. Thread-safe.
+    /// The registration with its current value, if it is visible. Thread-safe.
     @Nullable
     Grant current(Grant claim);
 
     /// The registrations of a key in one node's log.
     List<Grant> find(NameLog log, Object key);
 
-    /// All visible claims, in no order.
+    /// All visible registrations, in no order.
     Stream<Grant> all();
 
     int size();

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// **Approach.** Each server is the only writer of its own log, as in Erlang's `syn`. So copies are never merged:
 /// a server sends each copy a delta, or the whole log.
 ///
-/// **Invariant.** When claims of two logs conflict, every node chooses the same winner. Only the server of the
-/// losing claim removes it from its log.
+/// **Invariant.** When registrations of two logs conflict, every node chooses the same winner. Only the server of
+/// the losing registration removes it from its log.
 final class NameTable {
 
     /// The version of a copy that has to be sent the whole log.
@@ -34,12 +34,12 @@ final class NameTable {
     private final Map<NodeName, Copy> copies = new TreeMap<>();
     private final Map<Pid, ReplicationCursor> cursors = new LinkedHashMap<>();
 
-    /// Receives the outcomes of conflicts that involve claims of this node.
+    /// Receives the outcomes of conflicts that involve registrations of this node.
     interface Outcome {
-        /// A claim of this node has lost, and was removed.
+        /// A registration of this node has lost, and was removed.
         void lost(Grant mine, Grant winner);
 
-        /// A claim of this node has won.
+        /// A registration of this node has won.
         void kept(Grant mine, Grant loser);
     }
 
@@ -147,7 +147,7 @@ final class NameTable {
         }
     }
 
-    /// Gives a claim another value.
+    /// Gives a registration another value.
     Grant update(Grant grant, Object value) {
         own.remove(grant);
         Grant changed = grant.with(value, own.nextVersion());
@@ -156,8 +156,8 @@ final class NameTable {
         return changed;
     }
 
-    /// Replaces a claim, and then checks whether its process has ended. The check is needed because a concurrent
-    /// exit may have removed only the old claim from the index.
+    /// Replaces a registration, and then checks whether its process has ended. The check is needed because a
+    /// concurrent exit may have removed only the old registration from the index.
     private void replace(Grant former, Grant now) {
         index.replace(former, now);
         if (former.hasEnded()) {
@@ -166,14 +166,14 @@ final class NameTable {
         }
     }
 
-    /// Ends the claim of a process that has ended, if the server has not been notified of that yet.
+    /// Ends the registration of a process that has ended, if the server has not been notified of that yet.
     ///
     /// @return whether there was one
     boolean removeEnded(Object key) {
         return index.ending(key).flatMap(this::end).isPresent();
     }
 
-    /// The claims of this node under a key.
+    /// The registrations of this node under a key.
     List<Grant> own(Object key) {
         return index.find(own, key);
     }
@@ -385,8 +385,8 @@ final class NameTable {
                 copy.log, change.key().value(), copy.pid(serial), value.value(), change.stamp(), change.version());
     }
 
-    /// Merges the value of a losing claim into the local winner. This node may not have seen the conflict: the
-    /// loser's node can remove its claim before it has replicated it.
+    /// Merges the value of a losing registration into the local winner. This node may not have seen the conflict:
+    /// the loser's node can remove its registration before it has replicated it.
     private void merge(Grant loser) {
         own(loser.key).stream().filter(mine -> index.beats(mine, loser)).forEach(mine -> outcome.kept(mine, loser));
     }
@@ -433,7 +433,7 @@ final class NameTable {
         return new ClaimOf(change.key().value(), change.stamp());
     }
 
-    /// Puts a name into the index, and ends the claims of this node that lose against it.
+    /// Puts a name into the index, and ends the registrations of this node that lose against it.
     private void show(Grant grant) {
         index.add(grant).ifPresent(this::settle);
     }

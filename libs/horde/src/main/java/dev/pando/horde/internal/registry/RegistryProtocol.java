@@ -24,9 +24,9 @@ sealed interface RegistryProtocol {
     sealed interface Claimed {
         /// The process holds the key now.
         ///
-        /// @param server the server that has granted the claim
-        /// @param stamp the timestamp in the claim's token
-        /// @param version the version of the claim in the server's log
+        /// @param server the server that has granted the registration
+        /// @param stamp the timestamp in the registration's token
+        /// @param version the version of the registration in the server's log
         @WireName("dev.pando.horde.RegistryProtocol$Claimed$Granted")
         record Granted(Pid server, long stamp, long version) implements Claimed {}
 
@@ -37,18 +37,18 @@ sealed interface RegistryProtocol {
         record Refused(ExitReason reason) implements Claimed {}
     }
 
-    /// Gives up all claims of a process under a key.
+    /// Gives up all registrations of a process under a key.
     @WireName("dev.pando.horde.RegistryProtocol$Release")
     record Release(Payload key, Pid pid) implements RegistryProtocol, Call<Released> {}
 
-    /// Gives up one claim, unless it has changed since this version.
+    /// Gives up one registration, unless it has changed since this version.
     @WireName("dev.pando.horde.RegistryProtocol$ReleaseClaim")
     record ReleaseClaim(Payload key, long stamp, long version) implements RegistryProtocol, Call<Released> {}
 
     /// The answer to [Release] and [ReleaseClaim].
     ///
-    /// @param changes the claims that were released. A claim that had changed meanwhile is not released, and is
-    ///     listed with its current value.
+    /// @param changes the registrations that were released. A registration that had changed meanwhile is not
+    ///     released, and is listed with its current value.
     @WireName("dev.pando.horde.RegistryProtocol$Released")
     record Released(Pid server, List<NameChange> changes) {
 
@@ -57,7 +57,7 @@ sealed interface RegistryProtocol {
         }
     }
 
-    /// Changes the value of one claim, unless it has changed since this version.
+    /// Changes the value of one registration, unless it has changed since this version.
     @WireName("dev.pando.horde.RegistryProtocol$Update")
     record Update(Payload key, long stamp, long version, Payload value) implements RegistryProtocol, Call<Updated> {}
 
@@ -69,7 +69,7 @@ sealed interface RegistryProtocol {
         @WireName("dev.pando.horde.RegistryProtocol$Updated$Changed")
         record Changed(Pid server, NameChange.Held held) implements Updated {}
 
-        /// Another caller has changed the claim first, to a value that cannot be sent.
+        /// Another caller has changed the registration first, to a value that cannot be sent.
         @WireName("dev.pando.horde.RegistryProtocol$Updated$Unsaid")
         record Unsendable(String why) implements Updated {}
 

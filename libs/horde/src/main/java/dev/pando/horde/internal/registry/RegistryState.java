@@ -40,8 +40,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /// The state of a registry's server. It drives a [NameTable]: it answers callers, replicates to peers, and
-/// notifies processes that have lost a name. The server handles one message at a time, so claims on one node are
-/// atomic.
+/// notifies processes that have lost a name. The server handles one message at a time, so registrations on one
+/// node are atomic.
 final class RegistryState implements NameTable.Outcome {
 
     private static final Logger log = LoggerFactory.getLogger(HordeRegistry.class);
@@ -53,7 +53,7 @@ final class RegistryState implements NameTable.Outcome {
     static final int TICKS_PER_DIGEST = 10;
     /// How many peers are sent a checksum of the log at a time. In a larger cluster they take turns.
     private static final int DIGESTS_MAX = 10;
-    /// How long claims wait for the initial sync with the servers that were running before this one.
+    /// How long registrations wait for the initial sync with the servers that were running before this one.
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(5);
     /// How long a caller waits for this server to connect to a peer. Shorter than the timeout of a call.
     private static final Duration MEET_TIMEOUT = Duration.ofSeconds(3);
@@ -172,7 +172,7 @@ final class RegistryState implements NameTable.Outcome {
         from.reply(value);
     }
 
-    // ---- claims of processes of this node
+    // ---- registrations of processes of this node
 
     /// Answers a request to register a name. The answer is delayed while another node may hold the key without
     /// this server knowing.

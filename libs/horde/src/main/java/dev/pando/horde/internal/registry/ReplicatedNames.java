@@ -79,7 +79,7 @@ public abstract sealed class ReplicatedNames permits UniqueNames, DuplicateNames
     /// The name of the conflict policy. Nodes compare it to detect that they are configured differently.
     abstract String policy();
 
-    /// The value of a claim that has won against another one.
+    /// The value of a registration that has won against another one.
     abstract Object merge(Grant kept, Grant lost);
 
     final NameListeners watch() {

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// An index in which a key has one holder. Of several claims the conflict policy chooses the one that callers
-/// find.
+/// An index in which a key has one holder. Of several registrations the conflict policy chooses the one that
+/// callers find.
 final class UniqueIndex implements NameIndex {
 
     private static final Logger log = LoggerFactory.getLogger(HordeRegistry.class);
@@ -25,7 +25,7 @@ final class UniqueIndex implements NameIndex {
     private final ConflictPolicy policy;
     private final Listener listener;
     private final ConcurrentHashMap<Object, Grant> holders = new ConcurrentHashMap<>();
-    /// All claims of the keys that have more than one, oldest first.
+    /// All registrations of the keys that have more than one, oldest first.
     private final Map<Object, List<Grant>> contested = new HashMap<>();
     /// The names whose holders are exiting. Lookups no longer find them, but the registry's server has not removed
     /// them yet.
@@ -98,8 +98,8 @@ final class UniqueIndex implements NameIndex {
     public Optional<Grant> ended(Object key, Pid pid, long stamp) {
         Grant holder = holders.get(key);
         while (holder != null && holder.isClaim(pid, stamp)) {
-            // The server may be replacing the claim concurrently. The order of these steps ensures that a key
-            // whose holder has exited is always in `ending`.
+            // The server may be replacing the registration concurrently. The order of these steps ensures that a
+            // key whose holder has exited is always in `ending`.
             holder.end();
             ending.put(key, holder);
             if (holders.remove(key, holder)) {
@@ -134,8 +134,8 @@ final class UniqueIndex implements NameIndex {
         return winner;
     }
 
-    /// Adds a claim, and then rechecks it. If the process exits concurrently, either the process or this method
-    /// removes the claim.
+    /// Adds a registration, and then rechecks it. If the process exits concurrently, either the process or this
+    /// method removes the registration.
     private void put(Grant grant) {
         holders.put(grant.key, grant);
         if (grant.hasEnded()) {

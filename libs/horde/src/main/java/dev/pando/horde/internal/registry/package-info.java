@@ -3,9 +3,9 @@
 /// Start here: [ReplicatedNames] is what the public types delegate to. It reads the [NameIndex] of its node, and sends
 /// changes to the registry's server, whose state is [RegistryState].
 ///
-/// Terms: the *server* is the registry's process on one node. A *claim* is one registration of a key by a process,
-/// stored as a [Grant]. A *stamp* is a timestamp of the node's hybrid logical clock, and a *digest* is a checksum
-/// of a log.
+/// Terms: the *server* is the registry's process on one node. A *registration* binds a key to a process; the code
+/// calls it a claim, and stores it as a [Grant]. A *stamp* is a timestamp of the node's hybrid logical clock, and
+/// a *digest* is a checksum of a log.
 ///
 /// The classes behind the public types:
 /// - [UniqueNames], [DuplicateNames]: the two kinds of [ReplicatedNames]

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Makes this node the owner of *orphans*, the children that no living node owns, and starts them here. Confined
+/// Makes this node the owner of ownerless children (orphans), whose nodes are lost, and starts them here. Confined
 /// to the server's process.
 final class Failover {
 
@@ -32,7 +32,7 @@ final class Failover {
     private final Guard guard;
     /// The failovers that wait for the voters' confirmation. Present only if the supervisor has a quorum.
     private final Optional<PendingTakeOvers> takeOvers;
-    /// The orphans that no node is going to take over, and since when that is so.
+    /// The ownerless children that no node is going to take over, each with the time when that was first noticed.
     private final Map<Payload, Long> unclaimed = new LinkedHashMap<>();
 
     Failover(
@@ -93,15 +93,15 @@ final class Failover {
         }
     }
 
-    /// Claims the orphans that the placement assigns to this node. Offers the other orphans to their assigned
-    /// nodes, which may not have their records.
+    /// Claims the ownerless children that the placement assigns to this node. Offers the other ownerless children
+    /// to their assigned nodes, which may not have their records.
     void claimOrphans() {
         claim(replica.orphans()).forEach(peers::offer);
     }
 
-    /// Claims those of the given orphans that the placement assigns to this node.
+    /// Claims those of the given ownerless children that the placement assigns to this node.
     ///
-    /// @return the other orphans, by the servers of their assigned nodes
+    /// @return the other ownerless children, by the servers of their assigned nodes
     Map<Pid, List<Entry>> claim(List<Entry> orphans) {
         Map<Pid, List<Entry>> offers = new LinkedHashMap<>();
         if (!peers.isInformed()) {
@@ -164,9 +164,9 @@ final class Failover {
         });
     }
 
-    /// Forgets orphans that no node will claim. A temporary child is forgotten once its node has been lost for a
-    /// long time; until then the node may return with it. Any child is forgotten if its owner is reachable and has
-    /// not reported it for a while.
+    /// Forgets ownerless children that no node will claim. A temporary child is forgotten once its node has been
+    /// lost for a long time; until then the node may return with it. Any child is forgotten if its owner is
+    /// reachable and has not reported it for a while.
     ///
     /// @param temporary how long to wait for the node of a temporary child
     void forgetUnclaimed(Duration temporary) {

@@ -59,7 +59,7 @@ final class LocalChildren {
         Optional<Inheritance> inheritance = Optional.empty();
         /// The ids of the states that were merged into its initial state, see [Merges].
         List<Ref> merged = List.of();
-        /// Whether it has run before, here or on another node.
+        /// Whether the child has run before, here or on another node.
         boolean hasRun;
         /// When the child restarts ahead of its back-off if a caller is waiting for it.
         @Nullable
@@ -445,7 +445,7 @@ final class LocalChildren {
     private Entry launchLater(Entry entry, Duration delay, ExitReason reason) {
         Entry waiting = records.change(entry, ChildState.PENDING, Optional.empty());
         long jitter = node.host().entropy().random().nextLong(delay.toNanos() / 4 + 1);
-        // Another copy holds its name, and one of the two is about to end.
+        // Another copy of the child holds the child's name, and one of the two copies is about to end.
         eventLog.add(
                 reason instanceof ExitReason.NameConflict ? Level.DEBUG : Level.WARN,
                 "will retry to start",
@@ -464,7 +464,7 @@ final class LocalChildren {
 
     // ---- children that end permanently or move
 
-    /// Permanently stops a child of this node, or an orphan.
+    /// Permanently stops a child of this node, or an ownerless one.
     void terminate(Entry entry, From<Terminated> from) {
         local(entry.key()).terminators.add(from);
         Optional<Pid> pid = entry.pid();

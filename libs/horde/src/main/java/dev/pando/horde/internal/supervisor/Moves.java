@@ -123,7 +123,7 @@ final class Moves {
         Pid target;
         /// The nodes that have refused the child in this round.
         final Set<NodeName> refusedBy = new HashSet<>();
-        /// Nodes on which it did not start.
+        /// The nodes on which the child did not start.
         final Set<NodeName> failedOn = new HashSet<>();
         int rounds;
         Phase phase;

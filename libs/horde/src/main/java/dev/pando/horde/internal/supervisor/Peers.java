@@ -336,7 +336,7 @@ final class Peers {
                 .toList();
     }
 
-    /// Whether this node may send a record in full: it owns the child, or the child is an orphan.
+    /// Whether this node may send a record in full: it owns the child, or the child is ownerless.
     private boolean isOurs(Entry entry) {
         return entry.isLost() || entry.claim().isOf(node.name(), node.incarnation());
     }

@@ -176,7 +176,7 @@ final class RecordStore {
     // ---- updates from other nodes
 
     /// Applies another node's record of a child. If the owner was lost while the record was in transit, the child
-    /// becomes an orphan.
+    /// becomes ownerless.
     ///
     /// @return empty if that changes nothing
     Optional<Replica.Change> hear(Entry told) {
@@ -228,7 +228,7 @@ final class RecordStore {
         return change;
     }
 
-    /// Marks the children of a lost server as orphans.
+    /// Marks the children of a lost server as ownerless.
     ///
     /// @return their new records
     List<Entry> orphan(Pid server) {
@@ -247,7 +247,7 @@ final class RecordStore {
                 .forEach(orphan -> forget(orphan.key()));
     }
 
-    /// Forgets an orphan without notifying other nodes.
+    /// Forgets an ownerless child without notifying other nodes.
     void forget(Payload key) {
         replica.forget(key);
         directory.remove((String) key.value());

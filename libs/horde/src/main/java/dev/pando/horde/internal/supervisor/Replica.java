@@ -91,7 +91,7 @@ final class Replica {
         return owned.getOrDefault(node, 0);
     }
 
-    /// Removes a child of this node, or an orphan.
+    /// Removes a child of this node, or an ownerless one.
     void remove(Tombstone tombstone) {
         drop(tombstone.key());
         dropRivals(tombstone);
@@ -189,7 +189,7 @@ final class Replica {
         return false;
     }
 
-    /// Forgets a child if it is an orphan. Leaves no tombstone.
+    /// Forgets a child if it is ownerless. Leaves no tombstone.
     void forget(Payload key) {
         if (get(key).filter(Entry::isLost).isPresent()) {
             drop(key);

@@ -28,8 +28,8 @@ sealed interface Sync {
     @Requires(Feature.HEALTH)
     record Undrained(Pid server) implements Sync {}
 
-    /// An update with tombstones, and records of the sender's children and of orphans. The initial sync sends all
-    /// of them, and later updates only the changes. The receiver applies the tombstones first.
+    /// An update with tombstones, and records of the sender's children and of ownerless children. The initial sync
+    /// sends all of them, and later updates only the changes. The receiver applies the tombstones first.
     @WireName("dev.pando.horde.Sync$News")
     record News(Pid server, List<Entry> entries, List<Tombstone> tombstones) implements Sync {}
 

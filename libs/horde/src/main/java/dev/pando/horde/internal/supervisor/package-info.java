@@ -4,9 +4,9 @@
 /// [SupervisorProtocol] to [SupervisorState], which has a part for each job.
 ///
 /// Terms: the *server* is that process, and a *peer* is the server on another node. A child's *owner* is the node
-/// that runs it, and a *claim* is one period of ownership. An *orphan* is a child whose owner is lost. A
-/// *take-over* is a failover, and a *hand-over* a planned move. After a partition, the *copies* of a child
-/// *conflict*, and all but one *lose*. A *stamp* is a timestamp of the node's hybrid logical clock.
+/// that runs it, and a *claim* is one period of ownership. A child whose owner is lost is *ownerless*, in the code
+/// an orphan. A *take-over* is a failover, and a *hand-over* a planned move. After a partition, the *copies* of a
+/// child *conflict*, and all but one *lose*. A *stamp* is a timestamp of the node's hybrid logical clock.
 ///
 /// Records of children:
 /// - [Entry], [Claim], [Owner]: the replicated record of a child, and its owner
