@@ -198,7 +198,8 @@ final class Distribution implements Transport.Inbound {
         }
     }
 
-    /// Stops waiting for a receipt: the answer was not sent, or the caller no longer waits.
+    /// Stops waiting for the caller to acknowledge an answer: the answer was not sent, or the caller no longer
+    /// waits.
     void dropReceipt(Ref ref) {
         unconfirmed.remove(ref);
     }

@@ -5,12 +5,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// A hybrid logical clock. Its timestamps, called stamps, never go back and never fall behind those seen from
-/// other nodes, so an effect has a higher stamp than its cause (Kulkarni et al., "Logical Physical Clocks", 2014).
+/// A hybrid logical clock. Its timestamps (`stamp` in the code) never go back and never fall behind those seen
+/// from other nodes, so an effect has a higher timestamp than its cause (Kulkarni et al., "Logical Physical
+/// Clocks", 2014).
 ///
-/// A stamp is one `long`: milliseconds since 1970 in the upper 48 bits, a counter in the lower 16. This clock
+/// A timestamp is one `long`: milliseconds since 1970 in the upper 48 bits, a counter in the lower 16. This clock
 /// follows other clocks only up to a maximum skew, see [#tolerate]. Otherwise one wrong clock would push all other
-/// clocks ahead, and every stored stamp with them.
+/// clocks ahead, and every stored timestamp with them.
 ///
 /// @hidden
 public final class HybridClock {
@@ -22,7 +23,7 @@ public final class HybridClock {
 
     private final Clock clock;
     private final AtomicLong last = new AtomicLong();
-    /// The highest stamp that [#nextAfter] had to issue beyond the tolerated skew.
+    /// The highest timestamp that [#nextAfter] had to issue beyond the tolerated skew.
     private final AtomicLong beyond = new AtomicLong();
 
     private volatile long toleratedMillis = TOLERANCE.toMillis();
@@ -44,25 +45,25 @@ public final class HybridClock {
         return Duration.ofMillis(toleratedMillis);
     }
 
-    /// The lowest stamp of an instant.
+    /// The lowest timestamp of an instant.
     public static long stamp(Instant moment) {
         return moment.toEpochMilli() << COUNTER_BITS;
     }
 
-    /// The time of a stamp, to the millisecond.
+    /// The time of a timestamp, to the millisecond.
     public static Instant moment(long stamp) {
         return Instant.ofEpochMilli(stamp >>> COUNTER_BITS);
     }
 
-    /// The next stamp. It is higher than all stamps that this clock has issued or observed.
+    /// The next timestamp. It is higher than all timestamps that this clock has issued or observed.
     public long next() {
         long wall = stamp(clock.now());
         return last.updateAndGet(before -> Math.max(before + 1, wall));
     }
 
-    /// Returns a stamp that is higher than the given stamp of another node, however far ahead that node's clock
-    /// is. Use it for the next event in the history of one key. This clock does not advance beyond the tolerated
-    /// skew, so two keys can get the same stamp.
+    /// Returns a timestamp that is higher than the given timestamp of another node, however far ahead that node's
+    /// clock is. Use it for the next event in the history of one key. This clock does not advance beyond the
+    /// tolerated skew, so two keys can get the same timestamp.
     public long nextAfter(long stamp) {
         if (observe(stamp)) {
             return next();
@@ -71,21 +72,21 @@ public final class HybridClock {
         return stamp + 1;
     }
 
-    /// Advances the clock to a stamp from another node, up to the tolerated skew.
+    /// Advances the clock to a timestamp from another node, up to the tolerated skew.
     ///
-    /// @return whether the stamp is within the tolerated skew
+    /// @return whether the timestamp is within the tolerated skew
     public boolean observe(long stamp) {
         long limit = stamp(clock.now().plusMillis(toleratedMillis));
         last.accumulateAndGet(Math.min(stamp, limit), Math::max);
         return stamp <= limit;
     }
 
-    /// The last stamp issued or observed. An event caused by this node must get a higher one.
+    /// The last timestamp issued or observed. An event caused by this node must get a higher one.
     public long last() {
         return last.get();
     }
 
-    /// The highest stamp given so far.
+    /// The highest timestamp given so far.
     public long highest() {
         return Math.max(last.get(), beyond.get());
     }

@@ -4,7 +4,7 @@ import dev.pando.core.spi.Clock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A call from another node. Its answer is sent to that node with the call's [Ref], so the inherited [ReplySlot]
+/// A call from another node. Its answer is sent to that node with the call's [Ref], so the inherited `ReplySlot`
 /// is never completed.
 final class RemoteRequest extends Request {
 

@@ -53,8 +53,8 @@ record StoredAnswer(
 
         /// Rebuilds the request's id and retry period for a server that has restarted.
         ///
-        /// The retry period starts again now, so no synchronized clocks are needed. The wall clock is used only to
-        /// expire the entry if the server keeps restarting before a whole period has passed.
+        /// The retry period starts again now, so no synchronized clocks are needed. The wall clock is used
+        /// only to expire the entry if the server keeps restarting before a whole period has passed.
         Request.Repeatable inherited(Node node) {
             long ageMillis = storedAtMillis == 0 ? 0 : node.host().clock().now().toEpochMilli() - storedAtMillis;
             long leftMillis = repeatMillis - Math.max(0, ageMillis - CLOCK_SKEW_MAX.toMillis());

@@ -222,8 +222,8 @@ public final class Codec {
 
         /// Builds the codec, with a serializer for each type.
         ///
-        /// @throws WireException naming the component that holds an interface that is not sealed, a type variable,
-        ///     or a class that is not serializable
+        /// @throws WireException naming the component that holds an interface that is not sealed,
+        ///     a type variable, or a class that is not serializable
         public Codec build() {
             return new Codec(this);
         }

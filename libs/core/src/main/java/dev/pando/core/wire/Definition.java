@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// A type name with the names of its members, which a frame writes once and then refers to by number. It describes
-/// a record with its fields, an enum with one constant, or a value class.
+/// The name of a type and the names of its fields. A serialized message contains them once, and then refers to
+/// them by a number. It describes a record with its fields, an enum with one constant, or a value class.
 final class Definition {
 
     private static final byte[] NOT_WRITTEN = {};

@@ -21,7 +21,7 @@ public enum Feature {
     /// A distributed supervisor confirms that it has merged the state of a losing copy.
     MERGE_RECEIPTS,
 
-    /// The node sends a receipt for the answer to a request with an id.
+    /// The node acknowledges the answer to a request with an id.
     RECEIPTS,
 
     /// The node closes when it learns that a later incarnation has replaced it.

@@ -13,8 +13,9 @@ import java.util.List;
 
 /// The components of a record class, with their accessors and the constructor.
 ///
-/// A node creates several codecs, and a method handle gets faster with use. So the parts are computed once for
-/// each class and shared. The class refers to them softly, so they keep neither this class nor its loader alive.
+/// A node creates several codecs, and the JIT optimizes a method handle only once it has been used often. So the
+/// parts are computed once for each class and shared. The class refers to them softly, so they keep neither this
+/// class nor its loader alive.
 ///
 /// @param components in the order of the constructor
 /// @param code the generated code that writes and reads them in that order

@@ -96,9 +96,9 @@ final class QuorumGuard implements Guard {
 
     /// Whether this node may claim a child that no living node owns.
     ///
-    /// It may not just after a node has joined, because nodes with different views of the members would all claim
-    /// the child. After a node was lost, this node must also wait for the quorum's margin, because the lost node
-    /// may have claimed the child unnoticed.
+    /// It must wait briefly after a node has joined, because nodes with different views of the members would all
+    /// claim the child. After a node was lost, this node must also wait for the quorum's margin (10 seconds by
+    /// default), because the lost node may have claimed the child unnoticed.
     @Override
     public boolean mayTakeOver(Entry orphan) {
         long now = now();
