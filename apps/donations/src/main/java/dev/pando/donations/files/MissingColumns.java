@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -13,6 +14,9 @@ import java.util.stream.Stream;
 final class MissingColumns {
 
     private static final int CHOICES_MAX = 8;
+
+    /// An IBAN or a reference.
+    private static final Pattern CODE = Pattern.compile("[A-Z]+[0-9][A-Z0-9]{6,}");
 
     private MissingColumns() {}
 
@@ -29,7 +33,7 @@ final class MissingColumns {
         String text = "no column '" + missing.name() + "'";
         return switch (missing.option()) {
             case "donor" -> Question.suggesting(file, "donor", text, donors(shape));
-            case "amount" -> Question.suggesting(file, "amount", text, answers(shape, "amount", amounts(shape)));
+            case "amount" -> amount(shape, file, text);
             case String option
             when option.equals("region-column") && !plan.given().has(option) ->
                 Question.suggesting(
@@ -66,8 +70,10 @@ final class MissingColumns {
                 shape,
                 "donor",
                 Stream.of(
+                                header.among(Vocabulary.DONOR).stream().filter(hasNames),
+                                header.among(Vocabulary.DONOR_ELSE).stream()
+                                        .filter(hasNames.and(place -> !isSparse(shape, place))),
                                 header.among(Vocabulary.DONOR).stream(),
-                                header.among(Vocabulary.DONOR_ELSE).stream().filter(hasNames),
                                 where(
                                         shape,
                                         place -> shape.mostly(
@@ -75,15 +81,48 @@ final class MissingColumns {
                                                 cell -> isName(cell)
                                                         && cell.strip().contains(" "))),
                                 where(shape, hasNames))
-                        .flatMap(places -> places)));
+                        .flatMap(places -> places)
+                        .filter(place -> !Vocabulary.TYPE.has(header.name(place))
+                                && !Vocabulary.STATUS.has(header.name(place)))));
         return answers;
+    }
+
+    /// A statement may name the account's owner once, in a column of its own.
+    private static boolean isSparse(Shape shape, int place) {
+        return shape.sample().stream()
+                                .filter(row -> !PlainText.isBlank(row.cell(place)))
+                                .count()
+                        * 4
+                < shape.sample().size();
     }
 
     private static boolean isName(String cell) {
         return cell.codePoints().anyMatch(Character::isLetter)
+                && !CODE.matcher(cell.strip()).matches()
                 && !AmountColumn.isAmount(cell)
                 && !TimeColumn.isTime(cell)
                 && CurrencyMarks.find(cell).isEmpty();
+    }
+
+    /// Money paid out is never offered. Beside such a column, a guess by the cells alone would find the balance.
+    private static Question amount(Shape shape, String file, String text) {
+        Header header = shape.header();
+        List<Integer> debits = header.among(Vocabulary.DEBIT_COLUMN).stream()
+                .filter(place -> !Vocabulary.DIRECTION.has(header.name(place)))
+                .toList();
+        Stream<Integer> credits = header.among(Vocabulary.CREDIT_COLUMN).stream()
+                .filter(place -> !debits.isEmpty() && !shape.mostly(place, cell -> !AmountColumn.isAmount(cell)));
+        List<Integer> places = Stream.concat(credits, amounts(shape))
+                .filter(place -> !debits.contains(place))
+                .toList();
+        List<Answer> choices = answers(shape, "amount", places.stream());
+        boolean evident = debits.isEmpty()
+                || places.stream()
+                        .limit(1)
+                        .map(header::name)
+                        .anyMatch(name -> Vocabulary.CREDIT_COLUMN.has(name) || Vocabulary.AMOUNT.has(name));
+        return new Question(
+                file, "amount", text, choices, choices.stream().findFirst().filter(_ -> evident));
     }
 
     private static Stream<Integer> amounts(Shape shape) {

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.joda.money.Money;
 
@@ -17,6 +18,8 @@ final class MixedColumn {
     private static final int VALUES_MAX = 30;
 
     private static final int VALUE_LENGTH_MAX = 60;
+
+    private static final int ROWS_PER_STRAY = 10;
 
     private final Header header;
     private final int place;
@@ -75,12 +78,13 @@ final class MixedColumn {
                 || counts.keySet().stream()
                         .allMatch(value ->
                                 value.isEmpty() || Vocabulary.SUCCEEDED.has(value) || Vocabulary.REVERSED.has(value));
+        boolean ambiguous = header.names().isEmpty() && isDirection() && rows("o"::equalsIgnoreCase) > 0;
         return Optional.of(new Question(
                 file,
                 "where",
                 "the column " + name + " may mark rows that are no donations: " + values,
                 choices,
-                understood ? Optional.of(choices.getFirst()) : Optional.empty()));
+                understood && !ambiguous ? Optional.of(choices.getFirst()) : Optional.empty()));
     }
 
     /// The option that a value probably needs.
@@ -93,7 +97,7 @@ final class MixedColumn {
             return Vocabulary.YES.has(value) ? "accept" : "skip";
         }
         if (isDirection()) {
-            return Vocabulary.DEBIT.has(value) ? "skip" : "accept";
+            return value.isEmpty() || isCredit(value) ? "accept" : "skip";
         }
         String known = likelyOption(value);
         if (known.equals("accept") && (Vocabulary.TYPE.has(name) || Vocabulary.CATEGORY.has(name))) {
@@ -109,11 +113,34 @@ final class MixedColumn {
         return known.equals("accept") && unsuccessful ? "skip" : known;
     }
 
+    /// Whether the column marks debits and credits. Its name may say so; else it needs a credit, since `S` or `D`
+    /// alone can mean anything. A few stray values must not turn the debits into donations.
     boolean isDirection() {
-        return counts.keySet().stream().anyMatch(Vocabulary.CREDIT::has)
-                && counts.keySet().stream()
-                        .allMatch(value ->
-                                value.isEmpty() || Vocabulary.CREDIT.has(value) || Vocabulary.DEBIT.has(value));
+        long credits = rows(this::isCredit);
+        long debits = rows(this::isDebit);
+        long strays = rows(value -> !value.isEmpty()) - credits - debits;
+        return (credits > 0 || (debits > 0 && Vocabulary.DIRECTION.has(name)))
+                && (strays == 0 || (debits > 0 && strays * ROWS_PER_STRAY <= credits + debits));
+    }
+
+    private long rows(Predicate<String> test) {
+        return counts.entrySet().stream()
+                .filter(entry -> test.test(entry.getKey()))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
+    }
+
+    private boolean isCredit(String value) {
+        return Vocabulary.CREDIT.has(value) || (value.equalsIgnoreCase("i") && mayAbbreviateInAndOut());
+    }
+
+    private boolean isDebit(String value) {
+        return Vocabulary.DEBIT.has(value) || (value.equalsIgnoreCase("o") && mayAbbreviateInAndOut());
+    }
+
+    /// `I` and `O` also stand for individual and organisation.
+    private boolean mayAbbreviateInAndOut() {
+        return header.names().isEmpty() || Vocabulary.DIRECTION.has(name);
     }
 
     private static String likelyOption(String value) {

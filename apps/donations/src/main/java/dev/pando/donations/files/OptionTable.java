@@ -24,7 +24,8 @@ final class OptionTable {
             "paypal-giving-fund",
             "paypal-settlement",
             "stripe-payments",
-            "stripe-balance");
+            "stripe-balance",
+            "adyen-settlement");
 
     private static final Map<String, Option> OPTIONS = new LinkedHashMap<>();
 

@@ -104,7 +104,10 @@ final class RowReader {
         List<FileItem> items = new ArrayList<>();
         List<Optional<Money>> all = amounts.all(row);
         for (int i = 0; i < all.size(); i++) {
-            String suffix = i == 0 ? "" : "/" + (i + 1);
+            // A debit column has no further donation: its refund belongs to the first amount of the payment's row.
+            boolean refundColumn =
+                    verdict.refund() && debitColumns.contains(columns.amounts().get(i));
+            String suffix = i == 0 || refundColumn ? "" : "/" + (i + 1);
             all.get(i)
                     .filter(amount -> !amount.isZero())
                     .map(amount -> verdict.debit() ? amount.abs().negated() : amount)

@@ -176,12 +176,22 @@ record Shape(char delimiter, Header header, int width, int titles, List<FileRow>
         if (sample.rows().isEmpty()) {
             throw new IllegalArgumentException(file + ": is empty. Pass a file whose first line names its columns");
         }
-        return first(samples, Shape::namesDonorAndAmount).orElseGet(() -> fullest(sample));
+        return first(samples, Shape::namesDonorAndAmount)
+                .or(() -> first(samples, Shape::namesDateAndAmount))
+                .orElseGet(() -> fullest(sample));
     }
 
     private static boolean namesDonorAndAmount(Header header) {
         return !header.among(Vocabulary.AMOUNT).isEmpty()
                 && !header.among(Vocabulary.DONOR).isEmpty();
+    }
+
+    /// A statement may have no column of names, and account details above it that fill as many cells as its rows.
+    private static boolean namesDateAndAmount(Header header) {
+        return !header.among(Vocabulary.TIME).isEmpty()
+                && !(header.among(Vocabulary.AMOUNT).isEmpty()
+                        && header.among(Vocabulary.CREDIT_COLUMN).isEmpty())
+                && header.names().stream().noneMatch(Shape::isValue);
     }
 
     /// Titles fill few cells, so the table begins with the first row that fills most.

@@ -98,7 +98,9 @@ final class Survey {
     }
 
     private static boolean isFurtherAmount(String name) {
-        return Vocabulary.FURTHER_AMOUNT.has(name) && !Vocabulary.DERIVED_AMOUNT.has(name);
+        return Vocabulary.FURTHER_AMOUNT.has(name)
+                && !Vocabulary.DERIVED_AMOUNT.has(name)
+                && !Vocabulary.DEBIT_COLUMN.has(name);
     }
 
     private void see(FileItem item) {
@@ -201,23 +203,36 @@ final class Survey {
                             Answer.of("2500 is 2,500.00", "units", "major"))));
         }
         if (hasNegative
-                && isStatement()
+                && !plan.options().has("negative")
                 && questions.stream().noneMatch(one -> one.option().equals("where"))) {
-            questions.add(Question.suggesting(
-                    file,
-                    "negative",
-                    "the file looks like an account statement, whose negative amounts may be expenses or refunds",
-                    List.of(
-                            Answer.of("leave them out as expenses", "negative", "expense"),
-                            Answer.of("they are refunds", "negative", "refund"))));
+            negativeAmounts().ifPresent(questions::add);
         }
         return questions;
     }
 
-    private boolean isStatement() {
-        return !plan.options().has("negative")
-                && !(header.among(Vocabulary.BANK_COLUMN).isEmpty()
-                        && header.among(Vocabulary.TYPE).isEmpty());
+    private Optional<Question> negativeAmounts() {
+        List<Answer> choices = List.of(
+                Answer.of("leave them out as expenses", "negative", "expense"),
+                Answer.of("they are refunds", "negative", "refund"));
+        if (Stream.of(Vocabulary.BANK_COLUMN, Vocabulary.TYPE)
+                .anyMatch(words -> !header.among(words).isEmpty())) {
+            return Optional.of(Question.suggesting(
+                    file,
+                    "negative",
+                    "the file looks like an account statement, whose negative amounts may be expenses or refunds",
+                    choices));
+        }
+        boolean unusual = plan.layout().isEmpty()
+                && header.among(Vocabulary.GIVER).isEmpty()
+                && accounts.refunds().count() > accounts.donations().count();
+        return unusual
+                ? Optional.of(new Question(
+                        file,
+                        "negative",
+                        "most amounts are negative, and may be expenses or refunds",
+                        choices,
+                        Optional.empty()))
+                : Optional.empty();
     }
 
     private boolean mayCountCents() {

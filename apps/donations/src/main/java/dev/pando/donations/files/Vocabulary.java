@@ -11,6 +11,8 @@ enum Vocabulary {
         darczyńca|имя|фио|الاسم|المتبرع|寄付者|氏名|姓名|이름|ชื่อ\
         """),
     DONOR_ELSE("*donor*|*name*|*payer*|*payee*|*customer*|*email*|*e-mail*|from|description"),
+    /// Only lists of donations have such a column; account statements have none.
+    GIVER("*donor*|*supporter*|*contribut*|spender*|donateur*|donante|doador|donatore|donatur|darczyńca|المتبرع|寄付者"),
     FIRST_NAME("first|*first name|*firstname|given name|vorname|prénom|voornaam"),
     LAST_NAME("last|*last name|*lastname|surname|family name|nachname|nom|apellido*|achternaam|cognome"),
     AMOUNT("""
@@ -32,7 +34,20 @@ enum Vocabulary {
         """),
     REFUNDED("*refund*|*erstatt*|*rembours*|*reembols*|*rimbors*|*terugbetaal*"),
     CENTS("*cents*|* cent|*(cent)|*minor*|*pence*|*paise*|*centavos*|*centimes*|*kobo*|*halala*"),
-    DEBIT_COLUMN("debit|debit *|débit*|withdrawal*|paid out|money out|soll|soll (*|belastung*|cargo|addebiti"),
+    DEBIT_COLUMN("""
+        debit|debits|debit *|debit(*|gross debit*|net debit*|amount debit*|débit*|debet|withdrawal*|paid out*|\
+        money out*|amount out|out|outflow*|outgoing*|spent|soll|soll *|belastung*|*ausgehend*|ausgang*|ausgabe*|\
+        sortie*|dépense*|cargo|cargos|addebiti|uscite|saída*|расход*|مدين|出金*|支出*\
+        """),
+    CREDIT_COLUMN("""
+        credit|credits|credit amount*|credit (*|credit(*|gross credit*|amount credit*|crédit|crédit *|crédito|kredit|\
+        deposit|deposits|deposit am*|deposit* (*|paid in*|money in*|amount in|in|inflow*|incoming*|received|haben|\
+        haben *|gutschrift*|*eingehend*|eingang|einnahme*|entrée*|recette*|abono|abonos|accrediti|entrate|entrada*|\
+        приход*|دائن|入金*|收入*\
+        """),
+    DIRECTION("""
+        soll*haben*|s/h|af*bij|debit*credit*|credit*debit*|dr/cr|cr/dr|d/c|c/d|in/out|direction|cdtdbtind|sens\
+        """),
     CURRENCY("""
         currency|currency code|* currency|ccy|cur|curr|währung|waehrung|devise|monnaie|moneda|divisa|moeda|valuta|\
         munt|waluta|měna|mata uang|валюта|العملة|通貨|币种\
@@ -48,14 +63,16 @@ enum Vocabulary {
     BANK_COLUMN("""
         fee|fees|* fee|tariffa|gebühr|\
         *iban*|*balance|*saldo*|solde*|buchungstag|buchungstext|verwendungszweck|wertstellung|valutadatum|\
-        value date|posting date|booking date|sort code|tegenrekening|libellé\
+        value date|posting date|booking date|sort code|tegenrekening|libellé|kontostand|counterparty*|\
+        local amount|funding source\
         """),
     STATUS("""
         *status*|result|outcome|statut*|état|estado|stato|situação|stav|durum|tila|статус*|الحالة|ステータス|状态|상태\
         """),
     TYPE("""
         type|kind|*transaction*type|txn type|entry type|record type|event type|activity type|operation type|typ|art|\
-        umsatzart|transaktionstyp|tipo|tipo de *|type d'opération|тип|тип операции|النوع\
+        umsatzart|transaktionstyp|art der transaktion|\
+        tipo|tipo de *|type d'opération|тип|тип операции|النوع\
         """),
     /// Unlike a type, these are asked about only if a value suggests that a row is no donation.
     CATEGORY("*type|*category|kategorie|catégorie|categoría|categoria"),
@@ -90,8 +107,8 @@ enum Vocabulary {
         remboursement|reembolso|rimborso|terugbetaling\
         """),
     NO_GIFT("""
-        payout|*withdrawal*|fee|fees|* fee|*conversion*|*hold|*hold *|adjustment|expense|purchase|interest|\
-        auszahlung|gebühr*|ausgabe|entgelt*|zinsen\
+        payout|*withdrawal*|fee|fees|* fee|*conversion*|hold|* hold|hold *|* hold *|adjustment|expense|purchase|interest|\
+        add funds*|top-up|topup|auszahlung|gebühr*|ausgabe|entgelt*|zinsen\
         """),
     DEBIT("d|dr|db|dbit|debit|débit|débito|debet|s|soll|af|out|outgoing|-|belastung|cargo|dare|مدين"),
     CREDIT("c|cr|crdt|credit|crédit|crédito|kredit|k|h|haben|bij|in|incoming|+|gutschrift|abono|avere|دائن"),

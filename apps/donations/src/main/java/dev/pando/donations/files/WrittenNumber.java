@@ -22,8 +22,11 @@ record WrittenNumber(boolean negative, String before, String digits, int exponen
     /// `10,-` and, in South Asia, `10/-` are round amounts, not negative ones.
     private static final Pattern NO_DECIMALS = Pattern.compile("(?<=[0-9])(?:[.,]--?| ?/[-=])(?![0-9])");
 
-    /// How accountants' formats show nothing: `$ -`.
-    private static final Pattern NOTHING = Pattern.compile("(?:" + MARK + ")? ?- ?(?:" + MARK + ")?");
+    /// How accountants' formats show nothing: `$ -`. A word with a hyphen, such as `E-Mail`, is no number.
+    private static final Pattern NOTHING = Pattern.compile("(?:" + MARK + ")? ?-|- ?" + MARK);
+
+    /// `$(12.34)` is `($12.34)`.
+    private static final Pattern MARK_OUTSIDE = Pattern.compile("^(" + MARK + ") ?\\(");
 
     /// In threes, or in twos but for the last, as in India. A group does not begin the number with a zero.
     private static final Pattern GROUPS =
@@ -44,7 +47,8 @@ record WrittenNumber(boolean negative, String before, String digits, int exponen
         if (NOTHING.matcher(text).matches()) {
             return Optional.of(new WrittenNumber(false, "", "0", 0, ""));
         }
-        Matcher shape = SHAPE.matcher(NO_DECIMALS.matcher(text).replaceAll(""));
+        String enclosed = text.endsWith(")") ? MARK_OUTSIDE.matcher(text).replaceFirst("($1") : text;
+        Matcher shape = SHAPE.matcher(NO_DECIMALS.matcher(enclosed).replaceAll(""));
         if (!shape.matches() || (shape.group("open") == null) != (shape.group("close") == null)) {
             return Optional.empty();
         }

@@ -149,6 +149,51 @@ class LayoutsTest {
     }
 
     @Test
+    void stripePaymentsAreRecognisedWithTheNamesOfTheApi() {
+        assertThat(Readings.of(folder, """
+            id,created,amount,amount_refunded,currency,converted_amount_refunded,status,captured,card_name,dispute_status
+            ch_1,2025-05-01 00:00,80.00,30.00,gbp,30.00,Paid,true,Ines,
+            ch_2,2025-05-02 00:00,15.00,0.00,gbp,0.00,Paid,true,Jon,lost
+            """).items(""))
+                .containsExactly(
+                        "Ines GBP 80.00 2025-05-01 #ch_1",
+                        "refund GBP 30.00 2025-05-01 of ch_1",
+                        "Jon GBP 15.00 2025-05-02 #ch_2",
+                        "refund GBP 15.00 2025-05-02 of ch_2");
+    }
+
+    @Test
+    void paypalWithoutACurrencyColumnAsksOnlyForTheCurrency() {
+        Readings file = Readings.of(folder, """
+            Date,Time,Time Zone,Name,Type,Status,Amount,Receipt ID
+            06/21/2025,00:00:00,GMT,Ines,Donation Received,Completed,$5.00,
+            06/21/2025,00:00:00,GMT,Bank,Add Funds from a Bank Account,Completed,$9.00,
+            06/21/2025,00:00:00,GMT,Shop,Recurring Payment Sent,Completed,-$9.00,
+            """);
+
+        assertThat(file.answered("", "currency"))
+                .containsExactly(
+                        "Ines USD 5.00 2025-06-21",
+                        "out: Type is Add Funds from a Bank Account USD 9.00",
+                        "out: money paid out USD -9.00");
+    }
+
+    @Test
+    void adyensRefundsNameTheirPayments() {
+        assertThat(Readings.of(folder, """
+            Psp Reference,Creation Date,TimeZone,Type,Modification Reference,Gross Currency,Gross Debit (GC),\
+            Gross Credit (GC),Net Debit (NC)
+            P1,2025-01-02 01:00:00,CET,Settled,M1,EUR,,40,
+            P1,2025-01-03 01:00:00,CET,Refunded,M2,EUR,15.5,,15.5
+            ,2025-01-04 01:00:00,CET,MerchantPayout,batch 1,,,,24
+            """).items(""))
+                .containsExactly(
+                        "Anonymous EUR 40.00 2025-01-02 #P1",
+                        "refund EUR 15.50 2025-01-03 #M2 of P1",
+                        "out: Type is MerchantPayout");
+    }
+
+    @Test
     void aLedgersExportNeedsNoOptions() {
         assertThat(Readings.of(folder, """
             id,donor,amount,currency,region,time,zakat,source,refund_of,reason

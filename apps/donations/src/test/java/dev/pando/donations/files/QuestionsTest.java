@@ -57,6 +57,8 @@ class QuestionsTest {
         donor,amount,Type~A,3,Gift~A,2,Refund~B,1,Payout | where | \
         A EUR 3.00 ~ refund EUR 2.00 ~ out: Type is Payout EUR 1.00
         donor,amount,Af Bij~A,1,Bij~B,2,Af | where | A EUR 1.00 ~ out: Af Bij is Af EUR 2.00
+        donor,amount,Soll/Haben~A,1,S | where | out: Soll/Haben is S EUR 1.00
+        donor,amount,In/Out~A,1,I~B,2,O | where | A EUR 1.00 ~ out: In/Out is O EUR 2.00
         donor,amount,is_test~A,1,0~B,2,1 | where | A EUR 1.00 ~ out: is_test is 1 EUR 2.00
         donor,amount,Refund amount~A,5,2 | refunded-column | A EUR 5.00 ~ refund EUR 2.00
         donor,amount,Employer match~A,5,2~B,,3 | amount | A EUR 5.00 ~ A EUR 2.00 ~ B EUR 3.00
@@ -80,6 +82,10 @@ class QuestionsTest {
     @CsvSource(delimiter = '|', textBlock = """
         donor,amount,Status~A,1,Paid~B,2,paid | A EUR 1.00 ~ B EUR 2.00
         donor,amount,Card type~A,1,credit~B,2,debit | A EUR 1.00 ~ B EUR 2.00
+        donor,amount,Account type~A,1,Household~B,2,Company | A EUR 1.00 ~ B EUR 2.00
+        donor,amount,Entity~A,1,I~B,2,O | A EUR 1.00 ~ B EUR 2.00
+        donor,amount~A,5~A,€(2.00) | A EUR 5.00 ~ refund EUR 2.00
+        donor,amount~A,-5 | refund EUR 5.00
         donor,amount,Net amount,Fee~A,5,4,1 | A EUR 5.00
         donor,amount,debit~A,5,~B,,9 | A EUR 5.00 ~ out: money paid out
         donor,amount~A,5~Suma,70~Soma Das,9 | A EUR 5.00 ~ Suma EUR 70.00 ~ Soma Das EUR 9.00
@@ -91,6 +97,75 @@ class QuestionsTest {
         """)
     void anOrdinaryFileRaisesNoQuestion(String content, String expected) {
         assertThat(file(content).items(EUR)).containsExactly(items(expected));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Withdrawal, Deposit",
+        "Gross Debit (GC), Gross Credit (GC)",
+        "Betrag ausgehend, Betrag eingehend",
+        "Outflow, Inflow"
+    })
+    void theSuggestedAmountIsTheCreditAndNotTheDebit(String debit, String credit) {
+        Readings file = file("donor," + debit + "," + credit + ",Balance~Shop,7.00,,3.00~A,,5.00,8.00");
+
+        assertThat(file.answered(EUR, "amount")).containsExactly("out: money paid out", "A EUR 5.00");
+    }
+
+    @Test
+    void aBalanceIsNotSuggestedForLackOfCredits() {
+        assertThat(file("donor,Withdrawal,Balance~Shop,7.00,3.00").questions(EUR))
+                .singleElement()
+                .matches(question -> question.suggested().isEmpty());
+        assertThat(file("donor,Withdrawal,Deposit,Balance~Shop,7.00,,3.00").answered(EUR, "amount"))
+                .containsExactly("out: money paid out");
+    }
+
+    @Test
+    void aStrayValueDoesNotHideADebitColumn() {
+        Readings file = file("donor,amount,x~A,1,C~" + "Shop,2,D~".repeat(9) + "Shop,4,EUR");
+
+        assertThat(file.answered(EUR, "where"))
+                .filteredOn(item -> !item.startsWith("out"))
+                .containsExactly("A EUR 1.00");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Ada,5,I~Shop,2,O | where
+        Ada,5~Ada,-2~Shop,-1 | negative
+        """)
+    void aStatementWithoutAHeaderRaisesAQuestionWithoutASuggestion(String content, String option) {
+        assertThat(file(content).questions(EUR + "donor = 1; amount = 2"))
+                .singleElement()
+                .matches(question ->
+                        question.option().equals(option) && question.suggested().isEmpty());
+    }
+
+    @Test
+    void aHeadingWithAHyphenIsNoAmount() {
+        assertThat(file("Vorgangs-ID,Wer,Eingang~1,Ada Byron,5.00").preview(EUR).columns())
+                .containsExactly("Vorgangs-ID", "Wer", "Eingang");
+    }
+
+    @Test
+    void accountDetailsAboveAStatementAreNoHeader() {
+        Readings file = file("Bank: A,Branch: B,Owner: C~Date,Label,Debit,Credit~2025-01-02,Ada Byron,,5.00");
+
+        assertThat(file.answered(EUR, "donor", "amount")).containsExactly("Ada Byron EUR 5.00");
+    }
+
+    @Test
+    void anAccountNumberIsNotSuggestedAsTheDonor() {
+        assertThat(file("amount,Counterparty,Name~5,NL00BANK0123456789,Ada").answered(EUR, "donor"))
+                .containsExactly("Ada EUR 5.00");
+    }
+
+    @Test
+    void aColumnThatIsAlmostEmptyIsNotSuggestedAsTheDonor() {
+        assertThat(file("Username,From,amount~owner,Ada,1~" + ",Ada,1~".repeat(4))
+                        .answered(EUR, "donor"))
+                .containsOnly("Ada EUR 1.00");
     }
 
     @Test
