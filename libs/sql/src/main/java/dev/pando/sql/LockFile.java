@@ -3,11 +3,15 @@ package dev.pando.sql;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -21,14 +25,18 @@ final class LockFile implements AutoCloseable {
     /// the file. Threads take their turns in the order of their arrival.
     private static final Map<Path, Semaphore> TURNS = new ConcurrentHashMap<>();
 
+    private final Path database;
     private final Path file;
     private final Semaphore turn;
     private boolean hasTurn;
     private @Nullable FileChannel channel;
 
-    /// @param file without symbolic links; it is created if it is missing, and never deleted
-    LockFile(Path file) {
-        this.file = file;
+    /// A file beside a database. It is created if it is missing, and never deleted.
+    ///
+    /// @param database without symbolic links
+    LockFile(Path database, String suffix) {
+        this.database = database;
+        this.file = Path.of(database + suffix);
         this.turn = TURNS.computeIfAbsent(file, _ -> new Semaphore(1, true));
     }
 
@@ -40,8 +48,10 @@ final class LockFile implements AutoCloseable {
 
     /// Waits for other processes. Call [#awaitTurn] first.
     boolean lock(Duration timeout) throws IOException, SQLException, InterruptedException {
-        FileChannel opened = FileChannel.open(
-                file, EnumSet.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), OwnerOnly.file(file));
+        if (!Files.exists(file)) {
+            create();
+        }
+        FileChannel opened = FileChannel.open(file, StandardOpenOption.WRITE);
         channel = opened;
         return Deadline.after(timeout).poll(() -> {
             try {
@@ -51,6 +61,25 @@ final class LockFile implements AutoCloseable {
                 return false;
             }
         });
+    }
+
+    /// The file gets the owner of the database, as SQLite's own files do. Otherwise one command run by root would lock
+    /// the service's user out.
+    private void create() throws IOException {
+        try {
+            Files.createFile(file, OwnerOnly.file(file));
+        } catch (FileAlreadyExistsException _) {
+            return;
+        }
+        PosixFileAttributeView view =
+                Files.getFileAttributeView(file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+        if (view != null) {
+            try {
+                view.setOwner(Files.getOwner(database));
+            } catch (FileSystemException _) {
+                // Only root may give a file away.
+            }
+        }
     }
 
     @Override

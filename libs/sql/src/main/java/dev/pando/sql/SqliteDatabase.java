@@ -47,15 +47,27 @@ public final class SqliteDatabase implements DataSource {
     /// The database in a file. A missing file and its missing folders are created, for their owner only. SQLite gives
     /// the file's permissions to the `-wal` and `-shm` files beside it.
     ///
-    /// @throws UncheckedIOException if the file cannot be created
+    /// @throws UncheckedIOException if the file cannot be created, or is missing or empty beside a `-wal` file with
+    ///     commits, which SQLite would delete
     public static SqliteDatabase at(Path file) {
         Path absolute = file.toAbsolutePath();
         try {
+            requireNoOrphanedLog(absolute);
             create(absolute);
         } catch (IOException e) {
             throw new UncheckedIOException("the database " + absolute + " cannot be created: " + e, e);
         }
         return new SqliteDatabase(absolute);
+    }
+
+    /// Reads the log's size first, because another JVM that creates the database fills it before the log.
+    private static void requireNoOrphanedLog(Path file) throws IOException {
+        Path log = SqliteFiles.log(file);
+        if (Files.isRegularFile(log) && SqliteFiles.size(log) > 0 && SqliteFiles.size(file) == 0) {
+            String problem = "the database " + file + " is missing or empty, but " + log.getFileName()
+                    + " has its latest commits. Move the database back, or use another folder";
+            throw new UncheckedIOException(problem, new IOException(problem));
+        }
     }
 
     /// Synchronized, so that no thread locks the file before its creator has closed it.
@@ -82,7 +94,7 @@ public final class SqliteDatabase implements DataSource {
     /// Callers in all JVMs take turns, and a waiting virtual thread does not pin its carrier.
     ///
     /// @param connection to any SQLite file, not in auto-commit mode, with no statement since its last commit
-    /// @throws SQLException if the database stays locked for the timeout
+    /// @throws SQLException if the database stays locked for the timeout, or one of its files was deleted or replaced
     public static void beginWrite(Connection connection, Duration timeout) throws SQLException {
         if (connection.getAutoCommit()) {
             throw new IllegalStateException("beginWrite needs a transaction: call setAutoCommit(false) first");
@@ -104,6 +116,7 @@ public final class SqliteDatabase implements DataSource {
 
     @Override
     public Connection getConnection() throws SQLException {
+        SqliteLibrary.load();
         var config = new SQLiteConfig();
         // An empty database must not take the place of a deleted one.
         config.resetOpenMode(SQLiteOpenMode.CREATE);

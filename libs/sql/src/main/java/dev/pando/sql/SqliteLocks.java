@@ -1,8 +1,6 @@
 package dev.pando.sql;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -12,6 +10,7 @@ import java.sql.SQLTransientException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,7 +42,7 @@ final class SqliteLocks {
     /// Class 57, "resource not available". It is no conflict, because smaller batches would not help.
     private static final String UNAVAILABLE = "57000";
 
-    private static final String NO_DATABASE = "3D000";
+    static final String NO_DATABASE = "3D000";
 
     /// The size of each log that a reader has kept from being truncated, at the last attempt.
     private static final Map<Path, Long> BLOCKED_LOGS = new ConcurrentHashMap<>();
@@ -73,13 +72,28 @@ final class SqliteLocks {
     /// Switching to WAL needs an exclusive lock, for which SQLite does not call the busy handler.
     void switchToWal() throws SQLException {
         Deadline deadline = Deadline.after(SqliteDatabase.BUSY_TIMEOUT);
-        awaitWithoutBusyHandler(
-                SqliteDatabase.BUSY_TIMEOUT, () -> deadline.poll(() -> tryTo("pragma journal_mode = wal")));
+        awaitWithoutBusyHandler(SqliteDatabase.BUSY_TIMEOUT, () -> openLog(deadline));
         if (!Dialect.text(connection, "pragma journal_mode").equals("wal")) {
             throw new SQLNonTransientException(
                     file + " cannot use a write-ahead log; put it on a local disk, and remove options from its URL",
                     NO_DATABASE);
         }
+    }
+
+    private boolean openLog(Deadline deadline) throws IOException, SQLException, InterruptedException {
+        if (SqliteFiles.areNoted(connection)) {
+            return deadline.poll(() -> tryTo("pragma journal_mode = wal"));
+        }
+        Optional<Path> lost = SqliteFiles.lostByAny(file);
+        if (lost.isPresent()) {
+            throw outage(lost.get());
+        }
+        // A database that has just been switched opens its log with the next read.
+        boolean opened = deadline.poll(() -> tryTo("pragma journal_mode = wal") && tryTo("pragma schema_version"));
+        if (opened) {
+            SqliteFiles.note(connection, file);
+        }
+        return opened;
     }
 
     /// Replaces the driver's empty, deferred transaction by one that has the write lock.
@@ -97,11 +111,8 @@ final class SqliteLocks {
     }
 
     private boolean beginInTurn(Deadline deadline) throws IOException, SQLException, InterruptedException {
-        // SQLite would go on writing into a deleted file.
-        if (Files.notExists(file)) {
-            throw new SQLTransientException(file + " was deleted or moved", UNAVAILABLE);
-        }
-        try (var turnstile = new LockFile(Path.of(file + "-writer.lock"))) {
+        requireSameFiles();
+        try (var turnstile = new LockFile(file, "-writer.lock")) {
             if (!turnstile.awaitTurn(deadline.left())) {
                 return false;
             }
@@ -109,6 +120,23 @@ final class SqliteLocks {
             limitLog();
             return deadline.poll(() -> tryTo("begin immediate"));
         }
+    }
+
+    private void requireSameFiles() throws IOException, SQLException {
+        Optional<Path> lost = SqliteFiles.lostBy(connection, file);
+        if (lost.isEmpty()) {
+            return;
+        }
+        // The commits in a deleted log exist only while it is open. A checkpoint saves them, but would corrupt the
+        // database if another process had written to a new log.
+        if (lost.get().equals(SqliteFiles.log(file)) && logSize() == 0) {
+            var _ = tryTo("pragma wal_checkpoint(passive)");
+        }
+        throw outage(lost.get());
+    }
+
+    private static SQLException outage(Path lost) {
+        return new SQLTransientException(lost + " was deleted or moved while it was in use", UNAVAILABLE);
     }
 
     /// SQLite restarts the log only when no reader uses it, which never happens if readers overlap. So writers
@@ -129,11 +157,7 @@ final class SqliteLocks {
     }
 
     private long logSize() throws IOException {
-        try {
-            return Files.size(Path.of(file + "-wal"));
-        } catch (NoSuchFileException _) {
-            return 0;
-        }
+        return SqliteFiles.size(SqliteFiles.log(file));
     }
 
     /// The first column says whether the checkpoint was blocked.
@@ -148,7 +172,7 @@ final class SqliteLocks {
     /// Holds no connection, because the migration may need the only one of a pool.
     static void migrate(Path file, Runnable migration) throws SQLException {
         await(file, MIGRATION_TIMEOUT, () -> {
-            try (var mutex = new LockFile(Path.of(file + "-migration.lock"))) {
+            try (var mutex = new LockFile(file, "-migration.lock")) {
                 boolean locked = mutex.awaitTurn(MIGRATION_TIMEOUT) && mutex.lock(MIGRATION_TIMEOUT);
                 if (locked) {
                     migration.run();

@@ -14,6 +14,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Several JVMs on the embedded store of one folder.
@@ -75,6 +77,20 @@ final class SharedSqliteFileIT {
         }
     }
 
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aKilledJvmLeavesNoNativeLibraryBehind() throws Exception {
+        Process jvm = start("alpha");
+        try {
+            awaitMoreWrites("alpha", List.of(jvm));
+        } finally {
+            jvm.destroyForcibly();
+        }
+
+        assertThat(jvm.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("data", "alpha.out");
+    }
+
     private void awaitMoreWrites(String writer, List<Process> jvms) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + LIMIT.toNanos();
         int before = confirmed(writer).size();
@@ -97,7 +113,6 @@ final class SharedSqliteFileIT {
                         "-Xmx128m",
                         "-XX:TieredStopAtLevel=1",
                         "--enable-native-access=ALL-UNNAMED",
-                        // A killed JVM leaves its copy of the native library behind.
                         "-Dorg.sqlite.tmpdir=" + folder,
                         "-cp",
                         System.getProperty("java.class.path"),

@@ -2,6 +2,7 @@ package dev.pando.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.pando.core.NodeName;
 import dev.pando.core.StateStore;
@@ -10,6 +11,7 @@ import dev.pando.core.Token;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.sqlite.SQLiteDataSource;
 
 /// Settings, locks and outages that only SQLite has. The contract tests have what all databases promise.
@@ -148,6 +151,74 @@ final class SqliteDatabaseTest {
                     .isThrownBy(() -> SqliteDatabase.beginWrite(connection, LIMIT))
                     .withMessageContaining("was deleted or moved");
         }
+    }
+
+    @ParameterizedTest
+    @DisabledOnOs(OS.WINDOWS)
+    @ValueSource(strings = {"pando.db", "pando.db-wal", "pando.db-shm"})
+    void aReplacedFileStopsWritesAndNewConnectionsUntilItIsBack(String name) throws Exception {
+        SqliteDatabase database = database();
+        Path file = folder.resolve(name);
+        try (Connection connection = database.getConnection()) {
+            connection.setAutoCommit(false);
+            Path aside = Files.move(file, folder.resolve("aside"));
+            Files.createFile(file);
+
+            assertThatExceptionOfType(SQLException.class)
+                    .isThrownBy(() -> SqliteDatabase.beginWrite(connection, LIMIT))
+                    .withMessageContaining(name + " was deleted or moved");
+            assertThatExceptionOfType(SQLException.class)
+                    .isThrownBy(database::getConnection)
+                    .withMessageContaining(name + " was deleted or moved");
+
+            Files.delete(file);
+            Files.move(aside, file);
+            SqliteDatabase.beginWrite(connection, LIMIT);
+        }
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void theCommitsOfADeletedLogAreSavedBeforeTheConnectionCloses() throws Exception {
+        try (Connection connection = writing()) {
+            Dialect.execute(connection, "create table gift as select 42 as cents");
+            connection.commit();
+            Files.delete(folder.resolve("pando.db-wal"));
+
+            assertThatExceptionOfType(SQLException.class)
+                    .isThrownBy(() -> SqliteDatabase.beginWrite(connection, LIMIT));
+
+            Path afterKill = Files.copy(folder.resolve("pando.db"), folder.resolve("copy.db"));
+            try (Connection copy = SqliteDatabase.at(afterKill).getConnection()) {
+                assertThat(Dialect.text(copy, "select cents from gift")).isEqualTo("42");
+            }
+        }
+    }
+
+    @Test
+    void aLogWithoutItsDatabaseIsRefusedAndKept() throws IOException {
+        Path log = Files.write(folder.resolve("pando.db-wal"), new byte[4096]);
+
+        assertThatExceptionOfType(StateStoreException.class)
+                .isThrownBy(() -> SqlStateStore.at(folder))
+                .withMessageContaining("pando.db-wal has its latest commits");
+        assertThat(log).hasSize(4096);
+        assertThat(folder.resolve("pando.db")).doesNotExist();
+    }
+
+    @Test
+    void lockFilesThatRootCreatesBelongToTheOwnerOfTheDatabase() throws IOException {
+        assumeTrue(System.getProperty("user.name").equals("root"), "only root can give a file away");
+        UserPrincipal service =
+                folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody");
+        Files.setOwner(Files.createFile(folder.resolve("pando.db")), service);
+
+        try (SqlStateStore store = SqlStateStore.at(folder)) {
+            assertThat(write(store, "a", 1)).isTrue();
+        }
+
+        assertThat(Files.getOwner(folder.resolve("pando.db-writer.lock"))).isEqualTo(service);
+        assertThat(Files.getOwner(folder.resolve("pando.db-migration.lock"))).isEqualTo(service);
     }
 
     /// A thread in SQLite's busy handler would stay `RUNNABLE`.
