@@ -14,6 +14,11 @@
   <logger name="org.jgroups" level="${pando.log.engine:-OFF}"/>
   <!-- So does the algorithm of the voters with each election and each change of them. -->
   <logger name="io.microraft" level="${pando.log.raft:-OFF}"/>
+  <!-- These add a stack trace to a failure that dev.pando reports in one line: a port in use, a temporary folder that
+       is mounted noexec, and each retry on a broken database. -->
+  <logger name="io.helidon.webserver.LoomServer" level="OFF"/>
+  <logger name="org.sqlite.SQLiteJDBCLoader" level="OFF"/>
+  <logger name="com.zaxxer.hikari.pool.ProxyConnection" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="STDERR"/>
   </root>

@@ -77,7 +77,8 @@ public final class LedgerServer implements AutoCloseable {
 
     /// Whether a directory has a ledger of either kind, so that [#at] would not create one.
     public static boolean holdsLedger(Path directory) {
-        return Files.exists(directory.resolve(SQLITE_FILE)) || H2LedgerServer.isIn(directory);
+        // SQLite takes a truncated file for a new database.
+        return directory.resolve(SQLITE_FILE).toFile().length() > 0 || H2LedgerServer.isIn(directory);
     }
 
     /// The ledger in a directory, created and migrated as needed. A donation is on the disk when [Ledger#record]

@@ -86,8 +86,9 @@ public final class CommandLedger {
         if (LedgerOptions.isUrl(place)) {
             return new LedgerDatabase(options.server(place, file), Optional.empty(), LedgerOptions.shown(place));
         }
+        Path folder = LedgerOptions.folder(place);
         try {
-            LedgerServer server = place.use(folder -> folders.apply(Path.of(folder)));
+            LedgerServer server = place.use(_ -> folders.apply(folder));
             return new LedgerDatabase(server.config(), Optional.of(server), place.value());
         } catch (LedgerException e) {
             throw place.refused(e);
@@ -112,13 +113,13 @@ public final class CommandLedger {
     }
 
     private static boolean hasLedger(Given<String> place) {
-        return LedgerServer.holdsLedger(place.use(Path::of));
+        return LedgerServer.holdsLedger(LedgerOptions.folder(place));
     }
 
     private static boolean hasLedger(Given<String> place, LedgerConfig config) {
         Optional<Path> file = config.sqliteFile();
         if (file.isPresent()) {
-            return Files.isRegularFile(file.get());
+            return Files.isRegularFile(file.get()) && file.get().toFile().length() > 0;
         }
         try (Connection connection = DriverManager.getConnection(config.url(), config.user(), config.password());
                 Statement statement = connection.createStatement()) {

@@ -33,7 +33,8 @@ public final class LedgerOptions {
             paramLabel = "FOLDER|URL",
             description =
                     "The ledger: a folder of this machine, or the JDBC URL of a PostgreSQL or H2 server. A cluster"
-                            + " needs a server. Default: ~/.pando/ledger.")
+                            + " needs a server, but nodes of one machine can share jdbc:sqlite:PATH. Default:"
+                            + " ~/.pando/ledger.")
     @Nullable
     String ledger;
 
@@ -77,13 +78,27 @@ public final class LedgerOptions {
         return place.value().startsWith(URL) || place.value().contains("://");
     }
 
+    /// Refuses a folder that would look empty only because this user cannot enter it.
+    static Path folder(Given<String> place) {
+        Path folder = place.use(Path::of);
+        if (Files.isRegularFile(folder)) {
+            throw place.refused(folder + " is a file; give the ledger's folder");
+        }
+        if (Files.isDirectory(folder) && !Files.isExecutable(folder)) {
+            throw place.refused("the user " + System.getProperty("user.name") + " may not open " + folder
+                    + "; run the command as the folder's owner, or change the owner with chown -R");
+        }
+        return folder;
+    }
+
     private static OpenLedger ofFolder(Given<String> place, boolean hasCluster) {
         if (hasCluster) {
             throw place.refused(place.value() + " is a folder of this machine, and all nodes of a cluster need the same"
                     + " ledger; give a URL such as jdbc:postgresql://db.example.org/donations, or"
                     + " jdbc:sqlite:FOLDER/ledger.db if all nodes run on this machine");
         }
-        LedgerServer server = place.use(folder -> LedgerServer.at(Path.of(folder)));
+        Path folder = folder(place);
+        LedgerServer server = place.use(_ -> LedgerServer.at(folder));
         return new OpenLedger(Ledger.open(settings(server.config())), Optional.of(server), place.value());
     }
 

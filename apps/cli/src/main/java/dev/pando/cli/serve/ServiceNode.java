@@ -18,6 +18,7 @@ import dev.pando.core.Strategy;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
 import dev.pando.donations.DonationRouter;
+import dev.pando.donations.LedgerException;
 import dev.pando.donations.Workers;
 import dev.pando.donations.service.DonationService;
 import dev.pando.donations.service.LedgerCheck;
@@ -134,9 +135,22 @@ record ServiceNode(
     private ChildSpec sign(URI address) {
         ProcessBody sign = () -> {
             out.println(node.name() + " takes donations on " + address + " and records them in " + open.place());
+            if (ledgerIsEmpty()) {
+                out.println("the ledger has no donations yet");
+            }
             out.flush();
         };
         return ChildSpec.of("sign", sign).restart(Restart.TEMPORARY);
+    }
+
+    /// A mistyped folder or a volume that is not mounted gives a new ledger, which the operator should notice.
+    private boolean ledgerIsEmpty() {
+        try {
+            return open.ledger().totals().isEmpty();
+        } catch (LedgerException _) {
+            // The readiness check reports an outage.
+            return false;
+        }
     }
 
     static Tokens<dev.pando.observer.console.Role> consoleTokens(ServiceConfig config) {

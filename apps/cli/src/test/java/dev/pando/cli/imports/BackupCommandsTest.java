@@ -45,6 +45,23 @@ class BackupCommandsTest {
                 .isEqualTo(Outcome.of("totals", "--ledger", ledger).out());
     }
 
+    @Test
+    void aTruncatedLedgerIsNotBackedUpAsAnEmptyOne() throws IOException {
+        Path file = Files.createFile(folder.resolve("ledger.db"));
+        Path backup = folder.resolve("ledger.backup");
+
+        assertRefused(Outcome.of("backup", backup, "--ledger", folder), "there is no ledger");
+        assertRefused(Outcome.of("backup", backup, "--ledger", "jdbc:sqlite:" + file), "there is no ledger");
+        assertThat(file).isEmptyFile();
+    }
+
+    @Test
+    void theFileOfALedgerIsNotTakenForItsFolder() throws IOException {
+        Path file = Files.createFile(folder.resolve("ledger.db"));
+
+        assertRefused(Outcome.of("totals", "--ledger", file), "give the ledger's folder");
+    }
+
     private static void assertRefused(Outcome outcome, String reason) {
         assertThat(outcome.exit()).isEqualTo(2);
         assertThat(outcome.err()).hasLineCount(1).contains(reason);

@@ -52,11 +52,11 @@ record Nginx(Process process) implements AutoCloseable {
         }
     }
 
-    /// The text of `examples/nginx/pando.conf`.
+    /// The text of `examples/nginx/pando.conf`, with its log in the folder of [#start].
     static String shipped() throws IOException {
         String shipped = Files.readString(Path.of("../../examples/nginx/pando.conf"));
         assertThat(shipped).containsOnlyOnce("listen ").contains("listen 443 ssl;", "server 127.0.0.1:8080;");
-        return shipped;
+        return shipped.replace("/var/log/nginx/", "");
     }
 
     @Override

@@ -160,6 +160,18 @@ class NginxIT {
         assertThat(send(HttpRequest.newBuilder(location(created))).statusCode()).isEqualTo(401);
     }
 
+    @Test
+    void theAccessLogHasNoNameFromASearch() throws Exception {
+        send(request(SHIPPED.resolve("donations?donor=Babbage")));
+        // nginx logs a request after its response, but before it reads the next one.
+        send(request(SHIPPED.resolve("live")));
+
+        assertThat(folder.resolve("pando.log"))
+                .content()
+                .contains("GET /pando/donations")
+                .doesNotContain("Babbage");
+    }
+
     @ParameterizedTest
     @MethodSource("proxies")
     void theConsoleLoadsAndItsStreamIsNotBuffered(URI proxy) throws Exception {

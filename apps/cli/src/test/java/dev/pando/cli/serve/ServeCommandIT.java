@@ -110,6 +110,7 @@ class ServeCommandIT {
         Terminal terminal = serve(0);
         terminal.says("see the cluster at http://127.0.0.1:" + ports.getFirst() + "/console/");
         terminal.says("takes donations on http://127.0.0.1:" + ports.getFirst());
+        terminal.says("the ledger has no donations yet");
 
         Path launcher = Files.writeString(
                 folder.resolve("launcher"),

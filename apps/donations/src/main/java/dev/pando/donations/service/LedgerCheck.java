@@ -9,6 +9,9 @@ import java.util.Optional;
 public record LedgerCheck(Ledger ledger) implements ReadinessCheck {
 
     private static final String CHECK_SERVER = "Check its server and the network to it";
+    private static final String STOP_AND_RESTORE = "stop the node, keep the folder, and restore a backup into a new one";
+    private static final String RESTART = "Restart the node gracefully, and check the latest donations";
+    private static final String RECOVERY = "; nodes recover without a restart";
 
     @Override
     public Optional<String> problem() {
@@ -18,7 +21,7 @@ public record LedgerCheck(Ledger ledger) implements ReadinessCheck {
         String problem = ledger.outageCause()
                 .map(message -> "the database is unavailable for writes (" + message + "). " + remedy(message))
                 .orElse("the database does not answer. " + CHECK_SERVER);
-        return Optional.of(problem + "; nodes recover without a restart");
+        return Optional.of(problem.contains(STOP_AND_RESTORE) || problem.contains(RESTART) ? problem : problem + RECOVERY);
     }
 
     /// The advice for a message of PostgreSQL, SQLite or H2.
@@ -36,8 +39,14 @@ public record LedgerCheck(Ledger ledger) implements ReadinessCheck {
         if (text.contains("another connection has kept")) {
             return "Resume or end the process that holds the lock";
         }
+        if (text.contains("-wal was deleted or moved") || text.contains("-shm was deleted or moved")) {
+            return RESTART;
+        }
         if (text.contains("was deleted or moved")) {
-            return "Move the file back, or stop the node and restore a backup";
+            return "Move the file back, or " + STOP_AND_RESTORE;
+        }
+        if (text.contains("sqlite_corrupt")) {
+            return "The file is damaged: " + STOP_AND_RESTORE;
         }
         return text.contains("[sqlite_") ? "Check the disk and the files of the ledger's folder" : CHECK_SERVER;
     }

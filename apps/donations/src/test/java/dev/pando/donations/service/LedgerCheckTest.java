@@ -15,6 +15,8 @@ final class LedgerCheckTest {
         the database is read-only                                                          | standby
         another connection has kept /data/ledger.db locked for 3000 ms                     | holds the lock
         /data/ledger.db was deleted or moved                                               | restore a backup
+        /data/ledger.db-wal was deleted or moved                                           | Restart the node
+        [SQLITE_CORRUPT] The database disk image is malformed                              | restore a backup
         [SQLITE_IOERR_FSYNC] I/O error in the VFS layer (disk I/O error)                   | Check the disk
         Connection to db:5432 refused                                                      | its server
         """)
