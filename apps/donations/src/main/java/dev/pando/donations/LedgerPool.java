@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.SQLExceptionOverride;
 import com.zaxxer.hikari.pool.HikariPool.PoolInitializationException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -20,7 +21,7 @@ final class LedgerPool {
         H2Loopback.prefer();
         try {
             return new HikariDataSource(settings(config));
-        } catch (PoolInitializationException e) {
+        } catch (PoolInitializationException | UncheckedIOException e) {
             throw LedgerException.of(config, "cannot be opened", e);
         }
     }
