@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -147,6 +149,13 @@ class ServeCommandIT {
         assertThat(get(0, "/totals").body()).isEqualTo(totals.body());
         assertThat(donate(0, "1").statusCode()).isEqualTo(200);
         assertThat(folder.resolve(".pando").resolve("ledger")).isDirectory();
+    }
+
+    @Test
+    void aPortInUseIsAUsageErrorAndNoCrash() throws Exception {
+        try (var _ = new ServerSocket(ports.getFirst(), 1, InetAddress.getLoopbackAddress())) {
+            assertThat(serve(0).exit()).isEqualTo(2);
+        }
     }
 
     @Tag("thorough")

@@ -171,6 +171,10 @@ public final class DonationService implements Supervisable {
         node.grant(Self.pid(), server, node.nextToken(), server::stop);
         try {
             server.start();
+            // Helidon only logs a failure to bind.
+            if (!server.isRunning()) {
+                throw new IllegalStateException("the port is in use, or the address is not available");
+            }
         } catch (UncheckedIOException | IllegalStateException e) {
             throw new IllegalStateException(
                     "http: cannot listen on " + config.address().getHostString() + ":"
