@@ -94,7 +94,7 @@ public final class SqliteDatabase implements DataSource {
     /// Callers in all JVMs take turns, and a waiting virtual thread does not pin its carrier.
     ///
     /// @param connection to any SQLite file, not in auto-commit mode, with no statement since its last commit
-    /// @throws SQLException if the database stays locked for the timeout, or one of its files was deleted or replaced
+    /// @throws SQLException if the database stays locked for the timeout, or a file of it was deleted or replaced
     public static void beginWrite(Connection connection, Duration timeout) throws SQLException {
         if (connection.getAutoCommit()) {
             throw new IllegalStateException("beginWrite needs a transaction: call setAutoCommit(false) first");

@@ -9,7 +9,8 @@ import java.util.Optional;
 public record LedgerCheck(Ledger ledger) implements ReadinessCheck {
 
     private static final String CHECK_SERVER = "Check its server and the network to it";
-    private static final String STOP_AND_RESTORE = "stop the node, keep the folder, and restore a backup into a new one";
+    private static final String STOP_AND_RESTORE =
+            "stop the node, keep the folder, and restore a backup into a new one";
     private static final String RESTART = "Restart the node gracefully, and check the latest donations";
     private static final String RECOVERY = "; nodes recover without a restart";
 
@@ -21,7 +22,8 @@ public record LedgerCheck(Ledger ledger) implements ReadinessCheck {
         String problem = ledger.outageCause()
                 .map(message -> "the database is unavailable for writes (" + message + "). " + remedy(message))
                 .orElse("the database does not answer. " + CHECK_SERVER);
-        return Optional.of(problem.contains(STOP_AND_RESTORE) || problem.contains(RESTART) ? problem : problem + RECOVERY);
+        return Optional.of(
+                problem.contains(STOP_AND_RESTORE) || problem.contains(RESTART) ? problem : problem + RECOVERY);
     }
 
     /// The advice for a message of PostgreSQL, SQLite or H2.
