@@ -47,8 +47,11 @@ final class Survey {
     private final List<Integer> amountCandidates;
     private final List<Integer> currencyCandidates;
 
-    /// The candidates that have another amount, or another currency, than a donation in their row.
+    /// The candidates that have another amount than a donation in their row.
     private final Set<Integer> differing = new HashSet<>();
+
+    /// The candidates that have another currency. `Amount Currency` is a candidate of both kinds.
+    private final Set<Integer> otherCurrencies = new HashSet<>();
 
     private boolean allWhole = true;
     private boolean hasNegative;
@@ -135,7 +138,7 @@ final class Survey {
                 .filter(place -> CurrencyMarks.find(row.cell(place))
                         .filter(unit -> !unit.equals(amount.getCurrencyUnit()))
                         .isPresent())
-                .forEach(differing::add);
+                .forEach(otherCurrencies::add);
         String currency = amount.getCurrencyUnit().getCode();
         if (plan.given().has("currency") && !plan.given().is("currency", currency)) {
             findings.note(row, "read in the currency that the row names, not in the given one");
@@ -178,7 +181,7 @@ final class Survey {
         categories.forEach(column -> column.question(file, hasRefundRows).ifPresent(questions::add));
         headingCurrency().ifPresent(questions::add);
         currencyCandidates.stream()
-                .filter(differing::contains)
+                .filter(otherCurrencies::contains)
                 .limit(1)
                 .map(this::otherCurrency)
                 .forEach(questions::add);

@@ -64,7 +64,7 @@ enum Vocabulary {
         fee|fees|* fee|tariffa|gebühr|\
         *iban*|*balance|*saldo*|solde*|buchungstag|buchungstext|verwendungszweck|wertstellung|valutadatum|\
         value date|posting date|booking date|sort code|tegenrekening|libellé|kontostand|counterparty*|\
-        local amount|funding source\
+        local amount|funding source|bank account|partner name\
         """),
     STATUS("""
         *status*|result|outcome|statut*|état|estado|stato|situação|stav|durum|tila|статус*|الحالة|ステータス|状态|상태\

@@ -65,6 +65,8 @@ class QuestionsTest {
         donor,amount,Match Amount~A,5,5 | amount | A EUR 5.00 ~ A EUR 5.00
         donor,amount,category~A,5,Gift~B,2,Expense | where | A EUR 5.00 ~ out: category is Expense EUR 2.00
         donor,amount,status~A,5,Refunded~A,-5,Paid | where | A EUR 5.00 ~ refund EUR 5.00
+        donor,amount,Amount Currency~A,5,7 | amount | A EUR 5.00
+        donor,amount,Bank Account~A,5,1~B,-2,2 | negative | A EUR 5.00 ~ out: money paid out EUR -2.00
         donor,amount,Devise~A,5,CHF | currency-column | A CHF 5.00
         id,donor,amount~ch_1,A,1999 | units | A EUR 19.99
         donor,amount~A,1.0051 | round | A EUR 1.01
