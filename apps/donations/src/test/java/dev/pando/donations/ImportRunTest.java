@@ -87,6 +87,28 @@ class ImportRunTest {
         assertThat(books.totals()).isEqualTo("2: EUR 35.00");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"America/New_York", "Europe/Berlin", "Asia/Kathmandu", "Pacific/Auckland"})
+    void overlappingStatementsAreRecognizedWhenOnlyOneIsReadInATimeZone(String zone) throws Exception {
+        books.importing(DATED, HEADER + JANUARY);
+
+        answering(DATED + " zone=" + zone, HEADER + JANUARY + FEBRUARY);
+        assertThat(books.totals()).isEqualTo("4: EUR 85.00");
+
+        answering(DATED, HEADER + FEBRUARY + MARCH);
+        assertThat(books.totals()).isEqualTo("5: EUR 95.00");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTC", "Europe/Berlin"})
+    void equalGiftsOnConsecutiveDaysInOneTimeZoneRaiseNoQuestion(String zone) throws Exception {
+        for (String day : List.of("2025-02-01", "2025-01-31", "2025-02-02")) {
+            books.importing(DATED + " zone=" + zone, HEADER + "Ada,10.00," + day + "\n");
+        }
+
+        assertThat(books.totals()).isEqualTo("3: EUR 30.00");
+    }
+
     @Test
     void overlappingFilesInOneImportCountTheirCommonRowsOnce() throws Exception {
         String refund = "Cy,-4.00,2025-02-22\n";

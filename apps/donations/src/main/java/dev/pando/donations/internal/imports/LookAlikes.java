@@ -2,6 +2,7 @@ package dev.pando.donations.internal.imports;
 
 import dev.pando.donations.Donation;
 import dev.pando.donations.files.TableRow.Gift;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.BitSet;
@@ -11,10 +12,17 @@ import org.joda.money.Money;
 
 /// Recorded donations that may be rows of the files, imported with other options. A look-alike has the row's donor
 /// and amount, and its day unless one of the two has no time. Region and id may differ.
+///
+/// Days are those of UTC. A plain date that is read in a zone east of UTC falls on the previous one, so such a
+/// midnight and the next midnight in UTC also count as the same day.
 final class LookAlikes {
 
     private static final String NO_DAY = "none";
     private static final String ANY_DAY = "any";
+    private static final String UTC_MIDNIGHT = "utc ";
+    private static final String EASTERN_MIDNIGHT = "east ";
+    private static final Duration MAX_ZONE_OFFSET = Duration.ofHours(14);
+    private static final Duration ZONE_OFFSET_STEP = Duration.ofMinutes(15);
 
     /// A Bloom filter of the files' donors and amounts, so that memory does not grow with the ledger.
     static final class Filter {
@@ -55,6 +63,11 @@ final class LookAlikes {
         } else {
             recorded.add(key(donor, donation.amount(), day(donation.time())));
             recorded.add(key(donor, donation.amount(), ANY_DAY));
+            if (isUtcMidnight(donation.time())) {
+                recorded.add(key(donor, donation.amount(), UTC_MIDNIGHT + day(donation.time())));
+            } else if (isEasternMidnight(donation.time())) {
+                recorded.add(key(donor, donation.amount(), EASTERN_MIDNIGHT + day(donation.time())));
+            }
         }
     }
 
@@ -73,11 +86,34 @@ final class LookAlikes {
         if (recorded.isEmpty()) {
             return false;
         }
-        Optional<String> day = gift.time().map(LookAlikes::day);
-        if (day.isPresent()) {
-            return (take(gift, day.get(), taken) && take(gift, ANY_DAY, taken)) || take(gift, NO_DAY, taken);
+        Optional<Instant> time = gift.time();
+        if (time.isPresent()) {
+            boolean hasDay = take(gift, day(time.get()), taken) || takeFromOtherZone(gift, time.get(), taken);
+            return (hasDay && take(gift, ANY_DAY, taken)) || take(gift, NO_DAY, taken);
         }
         return take(gift, NO_DAY, taken) || take(gift, ANY_DAY, taken);
+    }
+
+    private boolean takeFromOtherZone(Gift gift, Instant time, HashCounts taken) {
+        if (isUtcMidnight(time)) {
+            String previous = day(time.minus(1, ChronoUnit.DAYS));
+            return take(gift, EASTERN_MIDNIGHT + previous, taken) && take(gift, previous, taken);
+        }
+        if (isEasternMidnight(time)) {
+            String next = day(time.plus(1, ChronoUnit.DAYS));
+            return take(gift, UTC_MIDNIGHT + next, taken) && take(gift, next, taken);
+        }
+        return false;
+    }
+
+    private static boolean isUtcMidnight(Instant time) {
+        return time.equals(time.truncatedTo(ChronoUnit.DAYS));
+    }
+
+    private static boolean isEasternMidnight(Instant time) {
+        Duration offset =
+                Duration.between(time, time.truncatedTo(ChronoUnit.DAYS).plus(1, ChronoUnit.DAYS));
+        return offset.compareTo(MAX_ZONE_OFFSET) <= 0 && offset.toNanos() % ZONE_OFFSET_STEP.toNanos() == 0;
     }
 
     private boolean take(Gift gift, String day, HashCounts taken) {
