@@ -13,7 +13,7 @@ export const Zone = createContext({ zone: "UTC", setZone: (_: string) => {} });
 
 export const useZone = () => useContext(Zone).zone;
 
-/** UTC until the user chooses: a file's plain dates are midnight in UTC, and would be a day early west of it. */
+/** UTC until the user chooses: by default a file's plain dates are midnight in UTC, a day early west of it. */
 export function useStoredZone() {
     const [zone, set] = useState(() => ZONES.find((each) => each === localStorage.getItem(KEY)) ?? "UTC");
     const setZone = (next: string) => {

@@ -5,9 +5,10 @@ import { link } from "@shared/route";
 import { Name } from "../parts/table";
 import { counted, sentence } from "../text";
 import type { ImportStatus } from "../types";
+import { Dates } from "./dates";
 import type { Flow, Run } from "./flow";
 import { OptionsDialog } from "./options";
-import { DateColumn, Previews } from "./preview";
+import { Previews } from "./preview";
 import { Questions } from "./questions";
 import { Report } from "./report";
 
@@ -16,6 +17,8 @@ export function CurrentImport({ run, flow }: { run: Run; flow: Flow }) {
     const [editing, setEditing] = useState(false);
     const questions = status?.questions ?? [];
     const isDone = status?.state === "done";
+    // Unread dates are a common cause of the question about overlap.
+    const offersDates = dryRun && (isDone || questions.some(({ option }) => option === "overlap"));
     const problem = questions.length > 0 ? undefined : (run.error?.message ?? status?.problem);
 
     // Each step replaces the button that had the focus.
@@ -55,8 +58,8 @@ export function CurrentImport({ run, flow }: { run: Run; flow: Flow }) {
                     </button>
                 </div>
             )}
+            {offersDates && status?.previews && <Dates previews={status.previews} options={options} onChange={(next) => flow.check(file, next)} />}
             {questions.length > 0 && <Questions questions={questions} options={options} onAnswer={(next) => flow.check(file, next)} />}
-            {isDone && status.previews && <DateColumn previews={status.previews} onChoose={(column) => flow.check(file, { ...options, "time-column": [column] })} />}
             {isDone && <Report status={status} dryRun={dryRun} />}
             {ended && status?.previews && <Previews previews={status.previews} isTentative={questions.length > 0} />}
             {isDone && (dryRun ? <Confirm status={status} onConfirm={() => flow.record(file, options)} /> : <a href={link("")}>See the totals</a>)}

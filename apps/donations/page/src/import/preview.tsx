@@ -4,29 +4,6 @@ import { sentence } from "../text";
 import { useZone, when } from "../time";
 import type { Preview, PreviewRow } from "../types";
 
-/** Donations without a date belong to no month, so a dry run that has read no dates offers the unread columns. */
-export function DateColumn({ previews, onChoose }: { previews: Preview[]; onChoose: (column: string) => void }) {
-    const undated = previews.filter(({ first }) => first.every((row) => !row.time));
-    const columns = [...new Set(undated.flatMap(({ ignored }) => ignored))];
-    if (columns.length === 0) return null;
-    const submit = (event: SubmitEvent) => {
-        event.preventDefault();
-        onChoose(new FormData(event.currentTarget as HTMLFormElement).get("column") as string);
-    };
-    return (
-        <form class="notice warning dates" onSubmit={submit}>
-            <label for="date-column">These donations have no date, so they would count in no month. Does a column have it?</label>
-            <select id="date-column" name="column" required>
-                <option value="">Choose a column…</option>
-                {columns.map((column) => (
-                    <option value={column}>{column}</option>
-                ))}
-            </select>
-            <button type="submit">Read the dates</button>
-        </form>
-    );
-}
-
 /** @param isTentative whether the rows were read with the suggested answers to open questions */
 export function Previews({ previews, isTentative }: { previews: Preview[]; isTentative: boolean }) {
     const zone = useZone();

@@ -73,7 +73,7 @@ function Field({ question, name, known, showsFile }: { question: Question; name:
             <legend>{HEADINGS[question.option] ?? sentence(text)}</legend>
             {question.option in HEADINGS && <p class="quiet">{sentence(text)}</p>}
             {showsFile && file && <Name>{`In ${file}`}</Name>}
-            {places.length > 0 && <Name>{`For example: ${places.join(", ")}`}</Name>}
+            {places.some((place) => !text.includes(place)) && <Name>{`For example: ${places.join(", ")}`}</Name>}
             {choices.map((choice, index) => (
                 <label class="choice">
                     {radio(String(index))}

@@ -48,6 +48,7 @@ export function Report({ status, dryRun }: { status: ImportStatus; dryRun: boole
                             </li>
                         ))}
                     </ul>
+                    {rejected > 0 && <p>Correct the rejected rows in the file, then import the whole file again with the same answers.</p>}
                 </div>
             )}
         </div>

@@ -38,7 +38,7 @@ export function usePeriod(params: URLSearchParams): { from?: string; until?: str
 }
 
 export function Filters({ params, search, children }: { params: URLSearchParams; search?: ComponentChildren; children?: ComponentChildren }) {
-    const { zone, setZone } = useContext(Zone);
+    const zone = useZone();
     const period = params.get("period") ?? "";
     const { from, to } = days(params, zone);
     const choose = (next: string) => setParams({ period: next, from: next === CUSTOM ? from : "", to: next === CUSTOM ? to : "" });
@@ -54,17 +54,7 @@ export function Filters({ params, search, children }: { params: URLSearchParams;
                     <option value={CUSTOM}>Other dates…</option>
                 </select>
             </label>
-            <label>
-                Time zone
-                <select name="zone" value={zone} onChange={(event) => setZone(event.currentTarget.value)}>
-                    {ZONES.map((each) => (
-                        <option value={each}>
-                            {each.replaceAll("_", " ")}
-                            {each === LOCAL_ZONE && each !== "UTC" ? " (yours)" : ""}
-                        </option>
-                    ))}
-                </select>
-            </label>
+            <ZoneSelect />
             {period === CUSTOM && (
                 <>
                     <Day title="First day" name="from" params={params} />
@@ -78,6 +68,23 @@ export function Filters({ params, search, children }: { params: URLSearchParams;
                 </p>
             )}
         </div>
+    );
+}
+
+export function ZoneSelect() {
+    const { zone, setZone } = useContext(Zone);
+    return (
+        <label>
+            Time zone
+            <select name="zone" value={zone} onChange={(event) => setZone(event.currentTarget.value)}>
+                {ZONES.map((each) => (
+                    <option value={each}>
+                        {each.replaceAll("_", " ")}
+                        {each === LOCAL_ZONE && each !== "UTC" ? " (yours)" : ""}
+                    </option>
+                ))}
+            </select>
+        </label>
     );
 }
 

@@ -128,6 +128,39 @@ final class TreasurerPageIT {
         }
     }
 
+    @Test
+    void aStatementsDatesAreReadInTheChosenTimeZoneAndItsCorrectionAddsOnlyTheRejectedRow() throws Exception {
+        String statement = "date,donor,amount,currency,region\n2025-01-01,Ada,10.00,USD,x\n2025-01-02,Ben,%s,USD,x\n";
+        try (Terminal node = serveWithoutTokens()) {
+            node.shows("takes donations on");
+            browser.open(URI.create("http://" + deployment.address(1) + "/"), "");
+
+            drop("bank.csv", statement.formatted("2O.00"));
+            click(".dates option[value='America/New_York']", "");
+            readDates(".report", "Correct the rejected rows");
+            click(".confirm button", "Import 1 donation");
+            click(".current button", "Import another file");
+
+            drop("bank.csv", statement.formatted("20.00"));
+            browser.find(".questions", "with another time");
+            readDates(".questions", "are in the ledger already");
+            click(".questions .choice", "these are the same");
+            click(".questions button", "Continue");
+            click(".confirm button", "Import 1 donation");
+            browser.find(".current h2", "Imported");
+
+            assertTotals(Map.of("USD", "30.00"));
+            assertThat(browser.all("table[aria-label='USD by month'] tbody tr")).hasSize(1);
+        }
+    }
+
+    private void readDates(String selector, String expected) {
+        click("#date-column option", "date");
+        click(".dates button", "Read the dates");
+        browser.find(".preview", "2025");
+        browser.find(selector, expected);
+    }
+
     private Terminal serveWithoutTokens() throws IOException {
         String url = deployment.postgres.url(PostgresServer.USER);
         return Terminal.start(
