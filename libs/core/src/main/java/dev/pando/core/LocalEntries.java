@@ -143,7 +143,7 @@ abstract sealed class LocalEntries permits LocalRegistry, DuplicateRegistry {
         listeners.remove(listener);
     }
 
-    // ---- values of the registry itself
+    // ---- registry metadata
 
     /// A value of the registry as a whole, such as a setting that its users share.
     public Optional<Object> meta(Object key) {

@@ -98,7 +98,7 @@ public abstract sealed class ReplicatedEntries implements Supervisable permits H
         names().unlisten(listener);
     }
 
-    // ---- values of the registry itself
+    // ---- registry metadata
 
     /// A value that belongs to the registry itself, such as a setting that its users share.
     public Optional<Object> meta(Object key) {

@@ -57,8 +57,8 @@ public final class SocketPoller {
         }
     }
 
-    /// The poller of this JVM. There is none unless [JdkThreads#areOpen] and there are enough carriers, see
-    /// [MinRunnable].
+    /// Returns the JVM's socket poller. It exists only if the JDK's thread internals are accessible
+    /// ([JdkThreads#areOpen]) and the JVM has enough carrier threads ([MinRunnable]).
     public static Optional<SocketPoller> ofJvm() {
         return Optional.ofNullable(OF_JVM);
     }

@@ -6,7 +6,7 @@
 ///
 /// A *carrier* is a platform thread on which the JDK runs virtual threads.
 ///
-/// Interfaces of a host
+/// The interfaces that `Host` holds
 /// - `Scheduler` starts, parks and wakes processes, and has the timers.
 /// - `Clock` is the time, `Entropy` the randomness.
 /// - `Shutdown` runs hooks when the JVM ends.

@@ -59,7 +59,8 @@ final class Definition {
                 shape.tag(), type, members, shape, indexes, content, opening(shape.tag(), content), required);
     }
 
-    /// A definition from a stored state, which this codec writes back without knowing all its members.
+    /// Recreates a type definition that a stored state contained, so that the codec can write back members that this
+    /// build does not know.
     static Definition kept(int tag, String type, List<String> members) {
         byte[] content = content(type, members);
         return new Definition(tag, type, members, null, new int[members.size()], content, opening(tag, content), null);

@@ -245,7 +245,7 @@ public abstract sealed class ReplicatedNames permits UniqueNames, DuplicateNames
         return node.call(server, new RegistryProtocol.Status());
     }
 
-    // ---- values of the registry as a whole
+    // ---- registry metadata
 
     public final Optional<Object> meta(Object key) {
         return metas.get(key);
