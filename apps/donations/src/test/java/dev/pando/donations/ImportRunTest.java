@@ -201,11 +201,12 @@ class ImportRunTest {
         assertThat(books.totals()).isEqualTo("2: EUR 35.00 - 5.00");
     }
 
-    @Test
-    void aLaterDownloadWithAHigherRefundedAmountRecordsTheDifference() throws Exception {
-        String options = UNDATED + " id=no refunded-column=back";
+    @ParameterizedTest
+    @ValueSource(strings = {"id=no", "overlap=SAME"})
+    void aLaterDownloadWithAHigherRefundedAmountRecordsTheDifference(String identity) throws Exception {
+        String options = UNDATED + " refunded-column=back " + identity;
         for (String back : List.of("10.00", "25.00", "25.00", "10.00")) {
-            books.importing(options, "no,donor,amount,back\nch_1,Ada,30.00," + back + "\n");
+            books.importing(options, "no,donor,amount,back\nch_1,Ada,90.00," + back + "\nch_2,Ada,90.00,0\n");
         }
 
         assertThat(books.refunds())

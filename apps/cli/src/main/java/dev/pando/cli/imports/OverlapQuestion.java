@@ -6,15 +6,12 @@ import dev.pando.donations.ImportResult.Question;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// Asks what it means that the ledger has some of the rows, and prints the command with the most likely answer.
 final class OverlapQuestion {
 
     private static final String OPTION = "--overlap";
-    private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{M}\\p{N}_./:=+,@%-]+");
 
     private OverlapQuestion() {}
 
@@ -42,8 +39,6 @@ final class OverlapQuestion {
                 words.add(word);
             }
         }
-        return words.stream()
-                .map(word -> PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'")
-                .collect(Collectors.joining(" "));
+        return Questions.line(words.stream());
     }
 }

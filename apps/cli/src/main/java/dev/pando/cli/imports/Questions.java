@@ -115,7 +115,7 @@ public final class Questions {
     }
 
     /// For a POSIX shell. The words come from files, so whatever a shell could interpret is quoted.
-    private static String line(Stream<String> words) {
+    static String line(Stream<String> words) {
         return words.map(word -> PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'")
                 .collect(Collectors.joining(" "));
     }

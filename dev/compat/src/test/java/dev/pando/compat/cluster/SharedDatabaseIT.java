@@ -7,6 +7,9 @@ import dev.pando.compat.Waits;
 import dev.pando.core.Call;
 import dev.pando.core.ExitException;
 import dev.pando.core.NodeName;
+import dev.pando.donations.DonationQuery;
+import dev.pando.donations.PeriodTotals;
+import dev.pando.donations.TotalsQuery;
 import dev.pando.postgres.PostgresServer;
 import dev.pando.postgres.SharedPostgres;
 import dev.pando.testkit.FreePorts;
@@ -18,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -132,6 +136,13 @@ class SharedDatabaseIT {
         donations++;
         assertThat(Stream.of(one, other).map(node -> ask(node, new Teller.CountDonations())))
                 .containsOnly((long) donations);
+        PeriodTotals months =
+                bank().ledger().totals(new TotalsQuery(DonationQuery.all(), TotalsQuery.By.MONTH, ZoneOffset.UTC));
+        assertThat(Stream.concat(months.totals().stream(), months.undated().stream())
+                        .mapToLong(total -> total.sums().donations())
+                        .sum())
+                .as("the months have the donations of both releases")
+                .isEqualTo(donations);
     }
 
     private void post(NodeName through, String text) {

@@ -198,19 +198,23 @@ public final class ContentMatcher {
                 .map(match -> match.verdict().isNew() && pass.isAlike(match) ? match.as(Verdict.ALIKE) : match);
     }
 
-    /// The ids of the recorded donations that rows without an id were paired with.
+    /// The recorded donations that rows without an id were paired with.
     ///
     /// @param recorded all entries of the source
-    Stream<String> pairedIds(Stream<Entry> recorded) {
+    Stream<Entry> paired(Stream<Entry> recorded) {
         var taken = new HashCounts();
         return recorded.filter(entry -> {
-                    Parsed id = parse(entry);
-                    int count = id.number() == 0 ? 0 : files.count(id.hash());
-                    return count > 0
-                            && (workers.contains(entry.worker())
-                                    || (files.overlap() != Overlap.OTHER
-                                            && taken.add(id.hash()) <= count - own.count(id.hash())));
-                })
-                .map(entry -> entry.donation().id());
+            Parsed id = parse(entry);
+            int count = id.number() == 0 ? 0 : files.count(id.hash());
+            return count > 0
+                    && (workers.contains(entry.worker())
+                            || (files.overlap() != Overlap.OTHER
+                                    && taken.add(id.hash()) <= count - own.count(id.hash())));
+        });
+    }
+
+    /// The hash that the row of a recorded donation has in the files.
+    long hash(Entry entry) {
+        return parse(entry).hash();
     }
 }

@@ -2,6 +2,7 @@ package dev.pando.donations.internal.imports;
 
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.joda.money.Money;
 
 /// A refund of a file, without the cells of its row.
@@ -9,6 +10,7 @@ import org.joda.money.Money;
 /// @param donor [normalised][GiftIds#normalised]
 /// @param payment the id that the file gives to the refunded donation
 /// @param cumulative whether the amount is all that was refunded of the donation so far
+/// @param rowHash the hash of the donation in the same row, if the amount is cumulative and the row has no id
 /// @param isRepeated whether an earlier file of the import has the same refund
 record FileRefund(
         int file,
@@ -20,6 +22,7 @@ record FileRefund(
         Optional<String> id,
         Optional<String> payment,
         boolean cumulative,
+        OptionalLong rowHash,
         String source,
         String reason,
         boolean isRepeated) {}

@@ -24,6 +24,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -72,6 +73,7 @@ public final class ImportFiles {
         private ContentHash donations = ContentHash.ZERO;
         private ContentHash cells = ContentHash.ZERO;
         private long line;
+        private long lastHash;
 
         Pass(DonationFile file) {
             this.file = file;
@@ -127,6 +129,7 @@ public final class ImportFiles {
         private void add(Gift gift) {
             hasIds |= gift.id().isPresent();
             ContentHash hash = hash(gift);
+            lastHash = hash.high();
             donations = donations.plus(hash);
             filter.add(gift);
             count(hash, gift.id().isEmpty() && gift.time().isPresent());
@@ -160,6 +163,9 @@ public final class ImportFiles {
                     refund.id().map(id -> ExportCells.exact(file, row, "id", id)),
                     refund.payment().map(id -> ExportCells.exact(file, row, "refund_of", id)),
                     refund.cumulative(),
+                    refund.cumulative() && refund.payment().isEmpty()
+                            ? OptionalLong.of(lastHash)
+                            : OptionalLong.empty(),
                     refund.payment()
                             .flatMap(_ -> ExportCells.text(file, row, "source"))
                             .orElse(source),

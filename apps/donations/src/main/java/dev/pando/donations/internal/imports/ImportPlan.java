@@ -57,7 +57,7 @@ public final class ImportPlan {
                 matcher.see(match);
             });
         }
-        this.refunds = matcher.plan(new IdMatcher(files, history.erasedIds()), this::refundable);
+        this.refunds = matcher.plan(content, new IdMatcher(files, history.erasedIds()), this::refundable);
     }
 
     /// A new donation has the donor of its file here, like its refund, even if it is recorded as erased.
@@ -100,7 +100,10 @@ public final class ImportPlan {
 
     /// The ids of the recorded donations that rows without an id were paired with. Close the stream.
     public Stream<String> pairedIds() {
-        return expected.known.count() == 0 ? Stream.empty() : content.pairedIds(ledger.entries(files.source()));
+        return expected.known.count() == 0
+                ? Stream.empty()
+                : content.paired(ledger.entries(files.source()))
+                        .map(entry -> entry.donation().id());
     }
 
     public ContentMatcher content() {

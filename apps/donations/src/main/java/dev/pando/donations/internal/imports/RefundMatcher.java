@@ -38,6 +38,7 @@ final class RefundMatcher {
     private final LedgerView ledger;
     private final History history;
     private final RecordedRefunds recorded;
+    private final RowDonations rowDonations;
     private final RefundPlan plan = new RefundPlan();
 
     /// The ids by which refunds name donations, each as `source\nid` …
@@ -58,6 +59,7 @@ final class RefundMatcher {
         this.files = files;
         this.ledger = ledger;
         this.history = history;
+        this.rowDonations = new RowDonations(files);
         this.recorded = new RecordedRefunds(files.refunds().isEmpty() ? LedgerView.EMPTY : ledger);
         files.refunds().forEach(refund -> reference(refund).ifPresent(references::add));
     }
@@ -68,6 +70,7 @@ final class RefundMatcher {
 
     /// To be called with each donation of the files before [#plan].
     void see(Match match) {
+        rowDonations.see(match);
         if (references.isEmpty() || match.entry().isEmpty()) {
             return;
         }
@@ -83,13 +86,19 @@ final class RefundMatcher {
     }
 
     /// @param donations the new donations of the files and those of the ledger, each time that it is called
-    RefundPlan plan(IdMatcher ids, Supplier<Stream<Donation>> donations) {
+    RefundPlan plan(ContentMatcher content, IdMatcher ids, Supplier<Stream<Donation>> donations) {
         findPayments(ids);
+        if (rowDonations.hasKnown()) {
+            try (Stream<Entry> paired = content.paired(ledger.entries(files.source()))) {
+                rowDonations.findKnown(paired, content::hash, this::left);
+            }
+        }
         List<FileRefund> rest = new ArrayList<>();
         Set<String> seen = new HashSet<>();
         // Ids first, so that no other row takes a recorded refund by its content.
         for (FileRefund refund : files.refunds()) {
-            boolean isRepeated = refund.isRepeated()
+            boolean isRepeated = (refund.isRepeated()
+                            && payment(refund).filter(_ -> refund.cumulative()).isEmpty())
                     || refund.id()
                             .filter(id -> !seen.add(refund.source() + "\n" + id + "\n" + refund.amount()))
                             .isPresent();
@@ -141,7 +150,7 @@ final class RefundMatcher {
     }
 
     private Optional<Donation> payment(FileRefund refund) {
-        return reference(refund).map(payments::get);
+        return reference(refund).map(payments::get).or(() -> rowDonations.of(refund));
     }
 
     private Optional<Recorded> pairById(FileRefund refund) {
