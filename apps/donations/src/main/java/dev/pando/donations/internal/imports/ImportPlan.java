@@ -67,7 +67,9 @@ public final class ImportPlan {
                 .map(match -> GiftIds.donation(
                         match.donated().gift(),
                         match.entry().orElseThrow().donation().id()));
-        return Stream.concat(missing, ledger.entries(files.source()).map(Entry::donation));
+        // Stream.concat would buffer a whole file for a consumer that may stop early.
+        return Stream.of(missing, ledger.entries(files.source()).map(Entry::donation))
+                .flatMap(donations -> donations);
     }
 
     /// All donations of the files, in their order. Close the stream.
