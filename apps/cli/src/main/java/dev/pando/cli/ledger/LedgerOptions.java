@@ -33,8 +33,9 @@ public final class LedgerOptions {
             paramLabel = "FOLDER|URL",
             description =
                     "The ledger: a folder of this machine, or the JDBC URL of a PostgreSQL or H2 server. A cluster"
-                            + " needs a server, but nodes of one machine can share jdbc:sqlite:PATH. Default:"
-                            + " ~/.pando/ledger.")
+                            + " needs a server, but nodes of one machine can share jdbc:sqlite:PATH. Default: none for"
+                            + " import, which needs this option, --config, --to or --dry-run; ~/.pando/ledger for other"
+                            + " commands.")
     @Nullable
     String ledger;
 
