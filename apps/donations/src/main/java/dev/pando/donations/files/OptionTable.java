@@ -54,7 +54,7 @@ final class OptionTable {
         one("region-column", "COLUMN", "Column of the region. Default: region, unless a region is given.");
         one("time", "TIME", "Time of all donations, such as 2025-01-31.");
         many("time-column", "COLUMN", "Column of the time. Repeat it for date and time of day. Default: none.");
-        one("zone", "ZONE", "Time zone of times without an offset, such as Europe/Berlin. Default: UTC.");
+        one("zone", "ZONE", "Time zone where neither time nor heading names one, such as Europe/Berlin. Default: UTC.");
         one("zone-column", "COLUMN", "Column of the time zone.");
         choice("calendar", "Calendar of the dates. Default: gregorian.", "gregorian", "hijri", "buddhist");
         one("id", "COLUMN", "Column of the id. Default: ids are derived from the source and the content.");

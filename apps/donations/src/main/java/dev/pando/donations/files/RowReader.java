@@ -41,6 +41,8 @@ final class RowReader {
     private final TotalRows totals;
     private final List<Integer> debitColumns;
     private final Optional<Instant> fixedTime;
+    private final String timeHeadingZone;
+    private final String refundHeadingZone;
     private final boolean negativeIsExpense;
 
     /// @throws IllegalArgumentException if the option `time` is invalid
@@ -52,12 +54,23 @@ final class RowReader {
         amounts = new RowAmounts(plan);
         totals = new TotalRows(columns, plan.layout().isPresent());
         debitColumns = plan.header().among(Vocabulary.DEBIT_COLUMN);
+        timeHeadingZone = headingZone(plan.header(), columns.time());
+        refundHeadingZone =
+                headingZone(plan.header(), columns.refundTime().stream().toList());
         negativeIsExpense = plan.options().is("negative", "expense");
         try {
             fixedTime = plan.options().get("time").flatMap(plan.times()::time);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(plan.file().name() + ": " + e.getMessage() + ". Pass another --time", e);
         }
+    }
+
+    /// The zone that the heading of one of these columns names; empty if none does.
+    private static String headingZone(Header header, List<Integer> places) {
+        return places.stream()
+                .flatMap(place -> Zones.inHeading(header.name(place)).stream())
+                .findFirst()
+                .orElse("");
     }
 
     /// What a row is; nothing if it is empty.
@@ -214,7 +227,8 @@ final class RowReader {
             return;
         }
         String region = region(row);
-        Optional<Instant> time = time(row, columns.time(row), amount).or(() -> fixedTime);
+        Optional<Instant> time =
+                time(row, columns.time(row), timeHeadingZone, amount).or(() -> fixedTime);
         if (amount.isNegative() || verdict.refund()) {
             Optional<String> id = columns.refundId().or(columns::id).flatMap(place -> text(row, place));
             Optional<String> payment = columns.refundOf().flatMap(place -> text(row, place));
@@ -247,18 +261,19 @@ final class RowReader {
                 back,
                 region,
                 columns.refundTime()
-                        .flatMap(place -> time(row, row.cell(place), amount))
+                        .flatMap(place -> time(row, row.cell(place), refundHeadingZone, amount))
                         .or(() -> time),
                 Optional.empty(),
                 id,
                 true)));
     }
 
-    private Optional<Instant> time(FileRow row, String text, Money amount) {
+    /// A zone column may describe the donor, so a heading that names a zone takes precedence over it.
+    private Optional<Instant> time(FileRow row, String text, String headingZone, Money amount) {
         return plan.times()
                 .time(
                         text,
-                        columns.zone().map(row::cell).orElse(""),
+                        headingZone.isEmpty() ? columns.zone().map(row::cell).orElse("") : headingZone,
                         amount.getCurrencyUnit().equals(CurrencyUnit.USD));
     }
 

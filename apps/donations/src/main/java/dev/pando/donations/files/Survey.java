@@ -44,6 +44,7 @@ final class Survey {
 
     private final Set<Integer> ignored;
     private final List<MixedColumn> categories;
+    private final List<Payouts> payouts;
     private final List<Integer> amountCandidates;
     private final List<Integer> currencyCandidates;
 
@@ -69,6 +70,10 @@ final class Survey {
                 .toList();
         categories =
                 unread.stream().map(place -> new MixedColumn(header, place)).toList();
+        payouts = plan.columns().donor().stream()
+                .filter(place -> plan.layout().isEmpty() && !ignored.contains(place))
+                .map(place -> new Payouts(header, place))
+                .toList();
         amountCandidates = unread.stream()
                 .filter(place -> isRefunded(place)
                         ? plan.columns().refunded().isEmpty() && !Vocabulary.TIME.has(header.name(place))
@@ -129,6 +134,7 @@ final class Survey {
                     && !filter.judge(refund.row()).refund();
         }
         if (item instanceof Donated donated) {
+            payouts.forEach(column -> column.see(row));
             see(row, donated.gift().amount());
         }
     }
@@ -179,6 +185,7 @@ final class Survey {
         // Debit rows are left out, and refunds with them.
         boolean hasRefundRows = hasNegative && categories.stream().noneMatch(MixedColumn::isDirection);
         categories.forEach(column -> column.question(file, hasRefundRows).ifPresent(questions::add));
+        payouts.forEach(column -> column.question(file).ifPresent(questions::add));
         headingCurrency().ifPresent(questions::add);
         currencyCandidates.stream()
                 .filter(otherCurrencies::contains)

@@ -74,7 +74,7 @@ final class TimeColumn {
 
     /// The time; nothing if the cell is empty.
     ///
-    /// @param zoneCell the row's time zone, if it has a column for it
+    /// @param zoneCell the time zone that the heading or the row's zone column names, if any
     /// @param american whether to suggest that the month comes first
     /// @throws Doubt if the cell has two meanings
     /// @throws IllegalArgumentException if it has none

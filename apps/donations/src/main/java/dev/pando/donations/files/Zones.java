@@ -28,6 +28,11 @@ final class Zones {
         """;
 
     private static final Pattern OFFSET = Pattern.compile("(?:utc|gmt)? ?([+-])([0-9]{1,2})(?::?([0-9]{2}))?");
+
+    /// A word of its own, also in `createdUtc`, but not in `Mgmt` or `Outcome`.
+    private static final Pattern IN_HEADING = Pattern.compile(
+            "(?:(?<!\\p{L})|(?<=\\p{Ll})(?=\\p{Lu}))(?i:utc|gmt)(?!\\p{Ll})(?: ?[+-][0-9]{1,2}(?::?[0-9]{2})?)?");
+
     private static final Map<String, ZoneId> NAMES = names();
 
     private Zones() {}
@@ -62,6 +67,12 @@ final class Zones {
         } catch (DateTimeException _) {
             return Optional.empty();
         }
+    }
+
+    /// The zone as a heading such as `created_utc` or `Date (GMT+1)` writes it.
+    static Optional<String> inHeading(String heading) {
+        Matcher zone = IN_HEADING.matcher(heading);
+        return zone.find() ? Optional.of(zone.group()) : Optional.empty();
     }
 
     static boolean isAmbiguous(String text) {

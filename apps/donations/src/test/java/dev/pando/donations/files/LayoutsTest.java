@@ -135,6 +135,22 @@ class LayoutsTest {
     }
 
     @Test
+    void stripesTimesStayInUtcWhateverZoneIsGiven() {
+        Readings file = Readings.of(
+                folder, STRIPE + "ch_1,2025-05-01 00:00,8.00,3.00,gbp,true,Live,2025-06-01 00:00,Paid,,Ines,\n");
+
+        assertThat(file.items("zone = America/New_York"))
+                .containsExactly("Ines GBP 8.00 2025-05-01 #ch_1", "refund GBP 3.00 2025-06-01 of ch_1");
+    }
+
+    @Test
+    void aProvidersOwnExportRaisesNoQuestionAboutPayouts() {
+        Readings file = Readings.of(folder, STRIPE + "ch_1,2025-05-01 00:00,8.00,0,gbp,true,Live,,Paid,,Stripe Inc,\n");
+
+        assertThat(file.items("")).containsExactly("Stripe Inc GBP 8.00 2025-05-01 #ch_1");
+    }
+
+    @Test
     void stripesBalanceGivesADonationTheIdOfItsCharge() {
         assertThat(Readings.of(folder, """
             balance_transaction_id,created_utc,currency,gross,fee,net,reporting_category,source_id,charge_id

@@ -39,6 +39,39 @@ class QuestionsTest {
                 .containsExactly("Jörg Weiß EUR 10.00", "out: Status is storniert EUR 5.00");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "PAYPAL TRANSFER",
+        "STRIPE PAYOUT",
+        "PayPal Europe S.a.r.l.",
+        "PayPal",
+        "PAYPAL 1043",
+        "ACH 77 STRIPE TRANSFER ST-X1"
+    })
+    void aPayoutOfAPaymentProviderRaisesAQuestion(String payer) {
+        Readings file = file("Payer,amount~" + payer + ",90~PayPal Giving Fund,5");
+
+        assertThat(file.answered(EUR + "donor = Payer", "skip"))
+                .containsExactly("out: Payer is " + payer + " EUR 90.00", "PayPal Giving Fund EUR 5.00");
+        assertThat(file.items(EUR + "donor = Payer; ignore = Payer"))
+                .containsExactly(payer + " EUR 90.00", "PayPal Giving Fund EUR 5.00");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PayPal Giving Fund", "Pinstripe Ltd", "Anna Stripe", "anna@paypal.example"})
+    void aDonorWhoResemblesAPaymentProviderIsNoPayout(String payer) {
+        assertThat(file("Payer,amount~" + payer + ",5").items(EUR + "donor = Payer"))
+                .containsExactly(payer + " EUR 5.00");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"created_utc,02", "createdUtc,02", "Date (GMT),02", "Date (UTC+1),01", "Mgmt date,07", "Date,07"})
+    void aZoneInTheHeadingTakesPrecedenceOverTheGivenZone(String heading, String hour) {
+        assertThat(file("donor,amount," + heading + "~A,5,2025-01-01 02:00")
+                        .items(EUR + "zone = America/New_York; time-column = " + heading))
+                .containsExactly("A EUR 5.00 2025-01-01T" + hour + ":00:00Z");
+    }
+
     @Test
     void filesAreNotHandedOutWhileThereAreQuestions() {
         try (Reading reading = file("donor,amount~Ada,1").open("")) {
