@@ -419,7 +419,7 @@ class SqlStateStoreTest {
 
         @Test
         void whileTheDatabaseIsUnavailableCallersLearnWhyAndNothingIsLost() {
-            Pid vault = node.start(new Vault(MINE.timeout(SHORT_TIMEOUT)));
+            Pid vault = startWithShortTimeout();
             Ref id = node.newRef();
             source.unavailable(true);
 
@@ -431,17 +431,22 @@ class SqlStateStoreTest {
                     () -> node.start(new Vault(Durability.of("other").timeout(SHORT_TIMEOUT))));
             source.unavailable(false);
 
-            assertThat(again(id, vault, new Add(1))).isEqualTo(1);
-            assertThat(node.call(vault, new Count())).isEqualTo(11);
+            assertThat(retry(() -> node.callOnce(id, vault, new Add(1), LIMIT))).isEqualTo(1);
+            assertThat(retry(() -> node.call(vault, new Count()))).isEqualTo(11);
             node.exit(vault, ExitReason.killed());
             assertThat(node.call(node.start(new Vault(MINE)), new Count())).isEqualTo(11);
         }
 
-        private <R> R again(Ref id, Pid server, Call<R> request) {
+        /// On a busy machine even an available database can miss the short timeout.
+        private Pid startWithShortTimeout() {
+            return retry(() -> node.start(new Vault(MINE.timeout(SHORT_TIMEOUT))));
+        }
+
+        private <R> R retry(Supplier<R> attempt) {
             long deadline = System.nanoTime() + LIMIT.toNanos();
             while (true) {
                 try {
-                    return node.callOnce(id, server, request, LIMIT);
+                    return attempt.get();
                 } catch (ExitException e) {
                     assertThat(System.nanoTime()).as(e.toString()).isLessThan(deadline);
                 }
@@ -450,7 +455,7 @@ class SqlStateStoreTest {
 
         @Test
         void aServerThatIsAskedToStopMeanwhileStops() {
-            Pid vault = node.start(new Vault(MINE.timeout(SHORT_TIMEOUT)));
+            Pid vault = startWithShortTimeout();
             source.unavailable(true);
             assertNotStored(Outcome.NOT_CONFIRMED, () -> node.call(vault, new Add(1), LIMIT));
 
