@@ -45,10 +45,10 @@ public final class JdkThreads {
         if (Thread.class.getModule().isOpen(Thread.class.getPackageName(), JdkThreads.class.getModule())) {
             log.warn(
                     "Pando does not know the virtual threads of JDK {}, and uses the JDK's scheduler: calls between"
-                            + " processes can take up to four times as long. Use JDK 25, or a newer Pando",
+                            + " processes can take four times as long. Use JDK 25, or a newer Pando",
                     Runtime.version());
         } else {
-            log.info("Pando uses the JDK's scheduler: calls between processes can take up to four times as long. To use"
+            log.info("Pando uses the JDK's scheduler: calls between processes can take four times as long. To use"
                     + " its own, start the JVM with --add-opens java.base/java.lang=ALL-UNNAMED");
         }
     }
