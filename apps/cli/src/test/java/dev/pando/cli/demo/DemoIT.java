@@ -208,15 +208,15 @@ class DemoIT {
     }
 
     @Test
-    void whatCannotBeUsedIsOneLine() throws IOException {
+    void badInputGetsOneLineOrQuestionsWithACommand() throws IOException {
         Path file = folder.resolve("gifts.csv");
         Files.writeString(file, "who,amount\nAda,1\n");
         Path broken = folder.resolve("latin1.csv");
         Files.write(broken, new byte[] {'d', 'o', 'n', 'o', 'r', ',', 'a', '\n', (byte) 0xE9, ',', '1', '\n'});
 
         assertOneLine(pando("demo", "--input", folder.resolve("no.csv").toString(), "--source", "s"), "no.csv");
-        assertOneLine(pando("demo", "--input", file.toString(), "--source", "s"), "donor");
-        assertOneLine(
+        assertQuestions(pando("demo", "--input", file.toString(), "--source", "s"), "--donor who");
+        assertQuestions(
                 pando(
                         "demo",
                         "--input",
@@ -236,6 +236,12 @@ class DemoIT {
         assertOneLine(pando("demo", "--ledger", file.toString()), "--ledger");
         assertOneLine(
                 pando("demo", "--resume", "--ledger", folder.resolve("none").toString()), "none");
+    }
+
+    private static void assertQuestions(Outcome outcome, String answer) {
+        assertThat(outcome.exit()).as(outcome.err()).isEqualTo(2);
+        assertThat(outcome.err()).contains("nothing was recorded");
+        assertThat(outcome.err().lines().toList().getLast()).contains("pando demo --input", answer);
     }
 
     private static void assertOneLine(Outcome outcome, String named) {
