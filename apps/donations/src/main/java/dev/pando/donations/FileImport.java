@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /// ```
 ///
 /// Equal rows are distinct donations, so they are counted: a ledger that has two of them lacks the third. An import
-/// holds its refunds in memory, and 20 to 80 bytes for each distinct donation. Not thread-safe.
+/// holds its refunds in memory, and a hash of each distinct donation in temporary files. Not thread-safe.
 ///
 /// [#compare] and [#missing] serve a program that records the donations itself. It gets no refunds, no history and
 /// no undo that way, and fewer checks against recording a file twice.

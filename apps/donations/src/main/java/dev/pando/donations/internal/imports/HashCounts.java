@@ -1,12 +1,29 @@
 package dev.pando.donations.internal.imports;
 
-/// How often each number was seen: an open-addressing table of about 20 bytes per distinct number, since a file may
-/// have many millions of rows. The numbers are expected to be hashes, that is, well spread.
+import static java.lang.foreign.ValueLayout.JAVA_INT_UNALIGNED;
+import static java.lang.foreign.ValueLayout.JAVA_LONG_UNALIGNED;
+
+import java.lang.foreign.MemorySegment;
+
+/// How often each number was seen: an open-addressing table in [ScratchMemory], since a file may have many millions
+/// of rows. The numbers are expected to be hashes, that is, well spread.
 final class HashCounts {
 
-    private long[] numbers = new long[1 << 10];
-    private int[] counts = new int[1 << 10];
-    private int distinct;
+    /// A number, then its count. A count of 0 marks a free slot.
+    private static final int SLOT_BYTES = Long.BYTES + Integer.BYTES;
+
+    private long slots;
+    private MemorySegment table;
+    private long distinct;
+
+    HashCounts() {
+        this(1 << 10);
+    }
+
+    private HashCounts(long slots) {
+        this.slots = slots;
+        this.table = ScratchMemory.allocate(slots * SLOT_BYTES);
+    }
 
     /// Counts a number and returns how often it has been seen, this time included.
     int add(long number) {
@@ -15,27 +32,28 @@ final class HashCounts {
 
     /// Sets the count of a number unless it is higher already, and returns the count.
     int raise(long number, int count) {
-        if (distinct > numbers.length / 3 * 2) {
+        if (distinct > slots / 3 * 2) {
             grow();
         }
-        int slot = slot(number);
-        if (counts[slot] == 0) {
-            numbers[slot] = number;
+        long slot = slot(number);
+        int before = countAt(slot);
+        if (before == 0) {
+            table.set(JAVA_LONG_UNALIGNED, slot * SLOT_BYTES, number);
             distinct++;
         }
-        counts[slot] = Math.max(counts[slot], count);
-        return counts[slot];
+        int after = Math.max(before, count);
+        table.set(JAVA_INT_UNALIGNED, slot * SLOT_BYTES + Long.BYTES, after);
+        return after;
     }
 
     /// How often a number was seen.
     int count(long number) {
-        return counts[slot(number)];
+        return countAt(slot(number));
     }
 
     HashCounts copy() {
-        var copy = new HashCounts();
-        copy.numbers = numbers.clone();
-        copy.counts = counts.clone();
+        var copy = new HashCounts(slots);
+        copy.table.copyFrom(table);
         copy.distinct = distinct;
         return copy;
     }
@@ -44,27 +62,32 @@ final class HashCounts {
         return distinct == 0;
     }
 
-    /// Where the number stands, or the free place where it belongs.
-    private int slot(long number) {
-        int mask = numbers.length - 1;
-        int slot = (int) number & mask;
-        while (counts[slot] != 0 && numbers[slot] != number) {
+    /// The slot that has the number, or the free slot where it belongs.
+    private long slot(long number) {
+        long mask = slots - 1;
+        long slot = number & mask;
+        while (countAt(slot) != 0 && numberAt(slot) != number) {
             slot = (slot + 1) & mask;
         }
         return slot;
     }
 
+    private long numberAt(long slot) {
+        return table.get(JAVA_LONG_UNALIGNED, slot * SLOT_BYTES);
+    }
+
+    private int countAt(long slot) {
+        return table.get(JAVA_INT_UNALIGNED, slot * SLOT_BYTES + Long.BYTES);
+    }
+
     private void grow() {
-        long[] oldNumbers = numbers;
-        int[] oldCounts = counts;
-        numbers = new long[oldNumbers.length * 2];
-        counts = new int[oldCounts.length * 2];
-        for (int i = 0; i < oldNumbers.length; i++) {
-            if (oldCounts[i] != 0) {
-                int slot = slot(oldNumbers[i]);
-                numbers[slot] = oldNumbers[i];
-                counts[slot] = oldCounts[i];
+        var larger = new HashCounts(slots * 2);
+        for (long slot = 0; slot < slots; slot++) {
+            if (countAt(slot) != 0) {
+                larger.raise(numberAt(slot), countAt(slot));
             }
         }
+        slots = larger.slots;
+        table = larger.table;
     }
 }
