@@ -33,8 +33,6 @@ public final class DonationsScenario extends Scenario {
     private static final Duration TIME_BEFORE_FAULT = Duration.ofSeconds(1);
     /// How long the clients may take to finish without a fault; each gives up after two minutes.
     private static final Duration FINISH_TIMEOUT = Duration.ofMinutes(5);
-    /// How long the database delays its writes with the injected bug `commit-late`.
-    private static final int LAZY_MILLIS = 3_000;
     /// For how many wrong donations all requests are printed.
     private static final int TOLD = 5;
 
@@ -78,7 +76,7 @@ public final class DonationsScenario extends Scenario {
     /// Sends all donations. Ends early when a node accepts none any more.
     @Override
     protected void run(Report report) throws IOException, InterruptedException {
-        Site site = own(new Site(nodes, quorum, bug() == InjectedBug.COMMIT_LATE ? LAZY_MILLIS : 0, logLevel()));
+        Site site = own(new Site(nodes, quorum, bug() == InjectedBug.COMMIT_LATE, logLevel()));
         Books books = new Books(count, nodes, number -> Gift.of(seed(), number));
         DonationsFaults injector = new DonationsFaults(site, books);
         site.open();

@@ -1,7 +1,11 @@
 package dev.pando.proof.chaos.donations;
 
 import dev.pando.cli.NodeJvm;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -19,6 +23,7 @@ record LedgerDatabase(Path folder, String address, String password) {
     /// The server prints this when it accepts connections.
     static final String SIGN = "TCP server running";
 
+    private static final int LOST_BYTES = 128 * 1024;
     private static final int PORT = 9092;
     private static final String NAME = "ledger";
 
@@ -53,11 +58,18 @@ record LedgerDatabase(Path folder, String address, String password) {
     /// Where the nodes find it, with the settings that a ledger on an H2 server needs. Each URL has to have them,
     /// since H2 forgets them when it is started again. Without them it writes a commit to its file up to half a
     /// second later, and during a shutdown, it opens the database again for clients that come back.
-    ///
-    /// @param delayMillis how long after a commit it is in the file, at most
-    String url(int delayMillis) {
-        return "jdbc:h2:tcp://" + address + ":" + PORT + "/" + NAME + ";DB_CLOSE_ON_EXIT=FALSE;WRITE_DELAY="
-                + delayMillis;
+    String url() {
+        return "jdbc:h2:tcp://" + address + ":" + PORT + "/" + NAME + ";DB_CLOSE_ON_EXIT=FALSE;WRITE_DELAY=0";
+    }
+
+    /// Removes the end of the file, as a disk that ignores `fsync` would. The ledger forces each commit, so no setting
+    /// of H2 can lose one.
+    void loseLastCommits() {
+        try (var file = FileChannel.open(folder.resolve(NAME + ".mv.db"), StandardOpenOption.WRITE)) {
+            file.truncate(file.size() - LOST_BYTES);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// Reads the files after the server has ended.

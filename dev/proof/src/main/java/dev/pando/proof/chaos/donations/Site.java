@@ -30,7 +30,7 @@ final class Site implements AutoCloseable {
 
     private final int nodes;
     private final boolean quorum;
-    private final int delayMillis;
+    private final boolean losesCommits;
     private final String logLevel;
     private final Network network;
     private final TemporaryFolder folder;
@@ -42,11 +42,11 @@ final class Site implements AutoCloseable {
     private final Map<Integer, Program> programs = new ConcurrentSkipListMap<>();
 
     /// @param quorum whether a node needs a majority of all nodes to take donations
-    /// @param delayMillis see [LedgerDatabase#url]
-    Site(int nodes, boolean quorum, int delayMillis, String logLevel) throws IOException {
+    /// @param losesCommits whether the database has lost its last commits when it restarts
+    Site(int nodes, boolean quorum, boolean losesCommits, String logLevel) throws IOException {
         this.nodes = nodes;
         this.quorum = quorum;
-        this.delayMillis = delayMillis;
+        this.losesCommits = losesCommits;
         this.logLevel = logLevel;
         this.network = new Network(nodes + 2);
         this.folder = TemporaryFolder.create("chaos");
@@ -109,6 +109,9 @@ final class Site implements AutoCloseable {
 
     private void launch(int number) {
         boolean isLedger = number == database();
+        if (isLedger && losesCommits && programs.containsKey(number)) {
+            ledger.loseLastCommits();
+        }
         launch(
                 number,
                 isLedger ? "the database" : "node" + number,
@@ -135,7 +138,7 @@ final class Site implements AutoCloseable {
                 "--name=node" + node,
                 "--http=" + Network.address(node) + ":" + HTTP_PORT,
                 "--tokens=" + file("tokens"),
-                "--ledger=" + ledger.url(delayMillis),
+                "--ledger=" + ledger.url(),
                 "--ledger-user=" + LedgerDatabase.USER,
                 "--ledger-password-file=" + file("password"),
                 "--cookie-file=" + file("cookie"),
