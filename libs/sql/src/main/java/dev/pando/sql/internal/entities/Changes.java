@@ -1,0 +1,38 @@
+package dev.pando.sql.internal.entities;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// What one commit of an entity writes. The components apply in their order.
+///
+/// @param row replaces the entity's row
+/// @param settled the outcomes of items of this entity, each item at most once
+/// @param cancelsAllTimers deletes all timers of the entity, dead letters too
+/// @param cancelledTimers the names of timers to delete, dead letters too
+/// @param timers with distinct names. Each replaces the timer of its name, and is a new item with a new number
+/// @param messages in the order in which they were sent
+/// @param answers with distinct keys. Each replaces an expired answer under its key
+public record Changes(
+        Optional<Row> row,
+        List<Settlement> settled,
+        boolean cancelsAllTimers,
+        List<String> cancelledTimers,
+        List<Timer> timers,
+        List<Message> messages,
+        List<Action> actions,
+        List<Answer> answers) {
+
+    @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+    public record Timer(String name, Instant due, byte[] payload) {}
+
+    @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+    public record Message(Key receiver, byte[] payload) {}
+
+    @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+    public record Action(String id, byte[] payload) {}
+
+    /// The answer to a request with an idempotency key.
+    @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+    public record Answer(String idempotencyKey, byte[] content, Instant expires) {}
+}

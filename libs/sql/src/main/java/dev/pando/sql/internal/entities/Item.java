@@ -1,0 +1,26 @@
+package dev.pando.sql.internal.entities;
+
+import java.time.Instant;
+
+/// A stored message, timer or action. It belongs to the entity that will handle it: a message to its receiver, a
+/// timer or an action to the entity that created it.
+///
+/// An item is *available* unless it is a dead letter, or has to wait:
+///
+/// - A timer waits until it is due. New messages and actions never wait for a clock.
+/// - An item that has failed or was postponed waits until the time given then.
+/// - A message waits while an earlier one with the same sender and receiver is not available.
+///
+/// @param number unique, never reused, and rising in the order in which one entity creates items
+/// @param name the sender of a message as [Key#toString], the name of a timer, or the id of an action
+/// @param due the due time of a timer; otherwise the time of the commit
+/// @param attempts how many attempts have failed
+@SuppressWarnings("ArrayRecordComponent") // nobody compares them
+public record Item(long number, Type type, String name, Instant due, byte[] payload, int attempts) {
+
+    public enum Type {
+        MESSAGE,
+        TIMER,
+        ACTION
+    }
+}

@@ -1,0 +1,55 @@
+package dev.pando.sql.internal.entities;
+
+import java.util.List;
+
+/// One part of a transaction, see [EntityStore#execute].
+public sealed interface Operation {
+
+    /// An operation that needs the current fencing token of its shard. With any other token it changes nothing,
+    /// and its result is [Result.Fenced].
+    sealed interface Guarded extends Operation {
+
+        int shard();
+
+        long token();
+    }
+
+    /// Takes a shard that is free, that this holder has already, or whose holder's lease has ended. Each success
+    /// raises the shard's token, and starts or renews this holder's lease. It never waits long for a lock of
+    /// another holder. Gives [Result.Acquired] or [Result.Refused].
+    record Acquire(int shard) implements Operation {}
+
+    /// Frees a shard and raises its token, if this holder has it. Gives [Result.Done].
+    record Release(int shard) implements Operation {}
+
+    /// Only checks the token, without a write. Gives [Result.Done].
+    record Check(int shard, long token) implements Guarded {}
+
+    /// Reads what is stored for an entity, without a write. Gives [Result.Loaded].
+    ///
+    /// @param row whether to read the row
+    /// @param inbox whether to read the available items
+    /// @param idempotencyKeys the answers to read, unless they have expired
+    record Load(Key key, long token, boolean row, boolean inbox, List<String> idempotencyKeys) implements Guarded {
+
+        /// How many items of each type are read at most.
+        public static final int ITEMS_MAX = 100;
+
+        @Override
+        public int shard() {
+            return key.shard();
+        }
+    }
+
+    /// Writes the changes of an entity. Gives [Result.Done].
+    record Commit(Key key, long token, Changes changes) implements Guarded {
+
+        @Override
+        public int shard() {
+            return key.shard();
+        }
+    }
+
+    /// Records the outcome of an action, which needs no token. Gives [Result.Done].
+    record Settle(Settlement settlement) implements Operation {}
+}

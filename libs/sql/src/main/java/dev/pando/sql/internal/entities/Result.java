@@ -1,0 +1,25 @@
+package dev.pando.sql.internal.entities;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The outcome of an [Operation].
+public sealed interface Result {
+
+    record Done() implements Result {}
+
+    /// The shard has another token.
+    record Fenced() implements Result {}
+
+    /// @param token positive
+    /// @param since the token with which this holder took the shard, after which it has held it without a break
+    record Acquired(long token, long since) implements Result {}
+
+    /// @param node the name of the node that holds the shard
+    record Refused(String node) implements Result {}
+
+    /// @param inbox the first available timers by due time and number, then messages by number, then actions
+    /// @param answers by idempotency key
+    record Loaded(Optional<Row> row, List<Item> inbox, Map<String, byte[]> answers) implements Result {}
+}
