@@ -50,6 +50,13 @@
       <groupId>com.fasterxml.jackson.datatype</groupId>
       <artifactId>jackson-datatype-jdk8</artifactId>
     </dependency>
+    <!-- The console uses it if the application has excluded Jackson 2. -->
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>3.1.9</version>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>dev.pando</groupId>
       <artifactId>pando-testkit</artifactId>

@@ -8,6 +8,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.RegistryEntry;
 import dev.pando.core.RemoteName;
 import dev.pando.core.wire.Feature;
+import dev.pando.global.GlobalRegistry;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Quorum;
 import dev.pando.observer.http.PathHandler.Answer;
@@ -209,9 +210,12 @@ final class Api {
         String search = request.parameter("search").orElse("").toLowerCase(Locale.ROOT);
         int offset = number(request, "offset", 0, Integer.MAX_VALUE);
         int limit = number(request, "limit", LIMIT, LIMIT_MAX);
+        List<OfName> global = new ArrayList<>();
+        for (GlobalRegistry registry : parts.registries()) {
+            registry.entries().forEach(entry -> global.add(name(registry.name(), entry)));
+        }
         List<OfName> fitting = Stream.concat(
-                        parts.registries().stream()
-                                .flatMap(one -> one.entries().stream().map(entry -> name(one.name(), entry))),
+                        global.stream(),
                         parts.replicated().stream()
                                 .flatMap(one -> one.select(_ -> true).stream().map(entry -> name(one.name(), entry))))
                 .filter(one -> one.key().toLowerCase(Locale.ROOT).contains(search)
@@ -278,11 +282,12 @@ final class Api {
                     .replies()
                     .forEach((from, reports) -> told.put(((RemoteName) from).node(), reports));
         }
-        return new Registries(Stream.concat(
-                        parts.registries().stream().map(one -> voting(one.name(), told)),
-                        parts.supervisors().stream()
-                                .flatMap(one -> one.quorum().map(quorum -> voting(one, quorum)).stream()))
-                .toList());
+        List<Voting> votings = new ArrayList<>();
+        for (GlobalRegistry registry : parts.registries()) {
+            votings.add(voting(registry.name(), told));
+        }
+        parts.supervisors().forEach(one -> one.quorum().ifPresent(quorum -> votings.add(voting(one, quorum))));
+        return new Registries(votings);
     }
 
     /// The voters of a supervisor elect no leader and keep no log.

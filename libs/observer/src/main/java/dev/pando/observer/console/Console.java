@@ -132,6 +132,21 @@ public final class Console implements PathHandler, Supervisable {
         return guarded(handled(request));
     }
 
+    /// Answers a client that the application's own security has admitted. Tokens and the client's address play no part.
+    public Answer answer(Request request, Tokens.Client<Role> client) throws IOException {
+        try {
+            return guarded(routed(new Api(parts, false), request, client));
+        } catch (Problem e) {
+            return guarded(e.answer());
+        }
+    }
+
+    private static Answer routed(Api api, Request request, Tokens.Client<Role> client) throws IOException, Problem {
+        return request.path().startsWith("/api/")
+                ? api.answer(request, request.path().substring("/api/".length()), client)
+                : file(request);
+    }
+
     private Answer handled(Request request) throws IOException {
         try {
             Optional<Tokens.Client<Role>> client = tokens.sender(request, Role.READ);
@@ -139,9 +154,7 @@ public final class Console implements PathHandler, Supervisable {
             if (client.isEmpty() && (!tokens.areNeeded() || request.path().startsWith("/api/"))) {
                 throw refused();
             }
-            return request.path().startsWith("/api/") && client.isPresent()
-                    ? api.answer(request, request.path().substring("/api/".length()), client.get())
-                    : file(request);
+            return client.isPresent() ? routed(api, request, client.get()) : file(request);
         } catch (Problem e) {
             return e.answer();
         }

@@ -1,64 +1,45 @@
 package dev.pando.observer.console;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
-import dev.pando.core.NodeName;
-import dev.pando.core.Pid;
-import dev.pando.observer.http.HealthProblem;
 import java.io.IOException;
-import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
+import org.jspecify.annotations.Nullable;
 
 /// The JSON of the console: the components of records, without those that are empty.
+///
+/// This module depends on Jackson 2. An application that has Jackson 3 may exclude that, as the Spring Boot starter
+/// does. Both versions read the same annotations.
 final class Json {
 
     private static final int MILLIS = 3;
-    private static final DateTimeFormatter TIME =
+
+    static final DateTimeFormatter TIME =
             new DateTimeFormatterBuilder().appendInstant(MILLIS).toFormatter();
 
-    static final ObjectMapper MAPPER = JsonMapper.builder()
-            .addModule(new Jdk8Module())
-            .addModule(new SimpleModule()
-                    .addSerializer(NodeName.class, ToStringSerializer.instance)
-                    .addSerializer(Pid.class, ToStringSerializer.instance)
-                    .addSerializer(HealthProblem.Severity.class, new Label())
-                    .addSerializer(Instant.class, new Time()))
-            .defaultPropertyInclusion(
-                    JsonInclude.Value.construct(JsonInclude.Include.NON_ABSENT, JsonInclude.Include.NON_ABSENT))
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .build();
+    private static final Mapper MAPPER =
+            Json.class.getClassLoader().getResource("com/fasterxml/jackson/datatype/jdk8/Jdk8Module.class") != null
+                    ? new Jackson2()
+                    : new Jackson3();
 
-    private static final class Time extends JsonSerializer<Instant> {
-        @Override
-        public void serialize(Instant value, JsonGenerator to, SerializerProvider provider) throws IOException {
-            to.writeString(TIME.format(value));
-        }
-    }
+    /// What the console needs of either version.
+    interface Mapper {
+        byte[] write(Object value) throws IOException;
 
-    private static final class Label extends JsonSerializer<HealthProblem.Severity> {
-        @Override
-        public void serialize(HealthProblem.Severity value, JsonGenerator to, SerializerProvider provider)
-                throws IOException {
-            to.writeString(value.label());
-        }
+        /// Parses into maps, lists, strings, numbers and booleans.
+        @Nullable
+        Object read(byte[] json) throws IOException;
     }
 
     static byte[] bytes(Object value) {
         try {
-            return MAPPER.writeValueAsBytes(value);
-        } catch (JsonProcessingException e) {
+            return MAPPER.write(value);
+        } catch (IOException e) {
             throw new IllegalStateException("a record of the console has no JSON: " + value.getClass(), e);
         }
+    }
+
+    static @Nullable Object parse(byte[] json) throws IOException {
+        return MAPPER.read(json);
     }
 
     private Json() {}

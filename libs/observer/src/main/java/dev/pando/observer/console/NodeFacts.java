@@ -14,6 +14,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.ProcessInfo;
 import dev.pando.core.ProcessRelations;
 import dev.pando.core.Supervisor;
+import dev.pando.global.GlobalRegistry;
 import dev.pando.global.GlobalStatus;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.SupervisorMembers;
@@ -283,18 +284,18 @@ record NodeFacts(Parts parts, HealthChecks checks) {
     // ---- registries
 
     List<RegistryReport> registries() {
-        return parts.registries().stream()
-                .map(registry -> {
-                    GlobalStatus status = registry.status();
-                    return new RegistryReport(
-                            registry.name(),
-                            status.voters(),
-                            status.leader(),
-                            status.term(),
-                            status.commitIndex(),
-                            status.leaseLeft());
-                })
-                .toList();
+        List<RegistryReport> reports = new ArrayList<>();
+        for (GlobalRegistry registry : parts.registries()) {
+            GlobalStatus status = registry.status();
+            reports.add(new RegistryReport(
+                    registry.name(),
+                    status.voters(),
+                    status.leader(),
+                    status.term(),
+                    status.commitIndex(),
+                    status.leaseLeft()));
+        }
+        return reports;
     }
 
     // ---- actions

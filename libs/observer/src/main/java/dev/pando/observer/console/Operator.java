@@ -1,6 +1,5 @@
 package dev.pando.observer.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.pando.core.Cast;
 import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
@@ -14,7 +13,9 @@ import dev.pando.horde.DistributedSupervisor;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,11 +81,10 @@ final class Operator {
                 .forEach(other -> node.cast(Feed.NAME.on(other), acted));
     }
 
-    private static JsonNode read(InputStream body) throws Problem {
+    private static Map<?, ?> read(InputStream body) throws Problem {
         try {
-            JsonNode read = Json.MAPPER.readTree(body.readNBytes(BODY_MAX));
-            if (read.isObject()) {
-                return read;
+            if (Json.parse(body.readNBytes(BODY_MAX)) instanceof Map<?, ?> fields) {
+                return fields;
             }
         } catch (IOException e) {
             // Reported below, without repeating the request.
@@ -92,7 +92,7 @@ final class Operator {
         throw new Problem(Problem.BAD_REQUEST, "the body is no JSON object, such as {\"node\":\"node1@localhost\"}");
     }
 
-    private Action action(String name, JsonNode body) throws Problem {
+    private Action action(String name, Map<?, ?> body) throws Problem {
         return switch (name) {
             case "drain" -> drain(node(text(body, "node")));
             case "undrain" -> undrain(node(text(body, "node")));
@@ -111,12 +111,11 @@ final class Operator {
 
     // ---- what is asked for
 
-    private static String text(JsonNode body, String field) throws Problem {
-        JsonNode value = body.path(field);
-        if (!value.isTextual() || value.asText().isEmpty()) {
+    private static String text(Map<?, ?> body, String field) throws Problem {
+        if (!(body.get(field) instanceof String value) || value.isEmpty()) {
             throw new Problem(Problem.BAD_REQUEST, field + ": is missing, or no text");
         }
-        return value.asText();
+        return value;
     }
 
     private static NodeName name(String text) throws Problem {
@@ -136,7 +135,7 @@ final class Operator {
         return found;
     }
 
-    private DistributedSupervisor supervisor(JsonNode body) throws Problem {
+    private DistributedSupervisor supervisor(Map<?, ?> body) throws Problem {
         String name = text(body, "supervisor");
         return parts.supervisor(name)
                 .orElseThrow(() -> new Problem(
@@ -147,15 +146,16 @@ final class Operator {
                                         .toList()));
     }
 
-    private GlobalRegistry registry(JsonNode body) throws Problem {
+    private GlobalRegistry registry(Map<?, ?> body) throws Problem {
         String name = text(body, "registry");
-        return parts.registry(name)
-                .orElseThrow(() -> new Problem(
-                        Problem.NOT_FOUND,
-                        "the console knows no registry '" + name + "'; it knows "
-                                + parts.registries().stream()
-                                        .map(GlobalRegistry::name)
-                                        .toList()));
+        List<String> known = new ArrayList<>();
+        for (GlobalRegistry registry : parts.registries()) {
+            if (registry.name().equals(name)) {
+                return registry;
+            }
+            known.add(registry.name());
+        }
+        throw new Problem(Problem.NOT_FOUND, "the console knows no registry '" + name + "'; it knows " + known);
     }
 
     private static Child child(DistributedSupervisor supervisor, String id) throws Problem {

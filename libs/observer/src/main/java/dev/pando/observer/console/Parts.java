@@ -19,6 +19,8 @@ import java.util.TreeSet;
 
 /// The components of a node that its console shows.
 ///
+/// @param registries read them with loops: a lambda would load their class, and an application may exclude
+///     `pando-global`
 /// @param health the node's checks; empty if the application has given none
 /// @param meters where the figures of the charts are read
 record Parts(
@@ -117,7 +119,9 @@ record Parts(
     SortedSet<NodeName> voters() {
         SortedSet<NodeName> voters = new TreeSet<>();
         supervisors.forEach(one -> one.quorum().ifPresent(quorum -> voters.addAll(quorum.voters())));
-        registries.forEach(one -> voters.addAll(one.status().voters()));
+        for (GlobalRegistry registry : registries) {
+            voters.addAll(registry.status().voters());
+        }
         return voters;
     }
 
@@ -142,9 +146,5 @@ record Parts(
 
     Optional<DistributedSupervisor> supervisor(String name) {
         return supervisors.stream().filter(one -> one.name().equals(name)).findFirst();
-    }
-
-    Optional<GlobalRegistry> registry(String name) {
-        return registries.stream().filter(one -> one.name().equals(name)).findFirst();
     }
 }

@@ -119,12 +119,12 @@ final class ConsoleIT {
         HttpResponse<String> refused = shop.post(0, "drain", Shop.BEN, "{\"node\":\"n1\"}");
 
         assertThat(refused.statusCode()).isEqualTo(403);
-        assertThat(Json.MAPPER.readTree(refused.body()).path("error").asText())
+        assertThat(Jackson2.MAPPER.readTree(refused.body()).path("error").asText())
                 .isEqualTo("ben may only look; actions need a token with the role operate");
         assertThat(shop.get(0, "api/actions/drain", Shop.ADA).statusCode()).isEqualTo(405);
         assertThat(shop.json(1, "api/session"))
                 .isEqualTo(
-                        Json.MAPPER.readTree(
+                        Jackson2.MAPPER.readTree(
                                 "{\"node\":\"n2@localhost\",\"cluster\":\"\",\"user\":\"ben\",\"role\":\"read\",\"loopback\":false}"));
     }
 
@@ -272,7 +272,7 @@ final class ConsoleIT {
     private static JsonNode acts(String action, String body) throws Exception {
         HttpResponse<String> answer = shop.post(0, action, Shop.ADA, body);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        return Json.MAPPER.readTree(answer.body());
+        return Jackson2.MAPPER.readTree(answer.body());
     }
 
     @Test
@@ -372,7 +372,7 @@ final class ConsoleIT {
         for (String[] request : requests) {
             HttpResponse<String> answer = shop.post(0, request[0], Shop.ADA, request[1]);
             assertThat(answer.statusCode()).as(answer.body()).isEqualTo(Integer.parseInt(request[2]));
-            assertThat(Json.MAPPER.readTree(answer.body()).path("error").asText())
+            assertThat(Jackson2.MAPPER.readTree(answer.body()).path("error").asText())
                     .contains(request[3]);
         }
     }

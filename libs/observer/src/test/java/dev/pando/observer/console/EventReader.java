@@ -44,7 +44,7 @@ final class EventReader implements AutoCloseable {
                 } else if (line.startsWith("event: ")) {
                     name = line.substring("event: ".length());
                 } else if (line.startsWith("data: ")) {
-                    items.add(new Item(name, id, Json.MAPPER.readTree(line.substring("data: ".length()))));
+                    items.add(new Item(name, id, Jackson2.MAPPER.readTree(line.substring("data: ".length()))));
                     id = "";
                 }
             }

@@ -123,7 +123,7 @@ final class Shop implements AutoCloseable {
         if (answer.statusCode() != 200) {
             throw new AssertionError(path + ": " + answer.statusCode() + " " + answer.body());
         }
-        return Json.MAPPER.readTree(answer.body());
+        return Jackson2.MAPPER.readTree(answer.body());
     }
 
     HttpResponse<String> post(int member, String action, String token, String body) throws Exception {
