@@ -5,6 +5,7 @@ import dev.pando.cluster.internal.jgroups.JGroupsVersion;
 import dev.pando.cluster.internal.sessions.Sessions;
 import dev.pando.cluster.spi.Engine;
 import dev.pando.cluster.spi.Firewall;
+import dev.pando.cluster.spi.NodeDirectory;
 import dev.pando.cluster.spi.Refusal;
 import dev.pando.core.Call;
 import dev.pando.core.ChildSpec;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /// Connects a node to others, so that its processes can talk to theirs.
 ///
@@ -47,6 +49,7 @@ public final class Cluster implements Supervisable {
     private final Node node;
     private final Sessions sessions;
     private final Supplier<Engine> engines;
+    private final int bindAttempts;
     private final String name;
     private final Duration failureTimeout;
 
@@ -54,6 +57,7 @@ public final class Cluster implements Supervisable {
             Node node,
             String name,
             Supplier<Engine> engines,
+            int bindAttempts,
             SortedMap<String, String> labels,
             Set<Feature> features,
             int messageBytesMax,
@@ -62,6 +66,7 @@ public final class Cluster implements Supervisable {
         this.sessions = new Sessions(node, labels, features, messageBytesMax, failureTimeout);
         this.failureTimeout = failureTimeout;
         this.engines = engines;
+        this.bindAttempts = bindAttempts;
         this.name = name;
         node.addProtocols(Member.PROTOCOLS);
         node.attach(sessions);
@@ -80,6 +85,28 @@ public final class Cluster implements Supervisable {
                 node,
                 config.cluster(),
                 () -> new JGroupsEngine(checked.forEngine(), Firewall.open()),
+                1,
+                config.labels(),
+                Feature.all(),
+                config.messageBytesMax(),
+                config.failureTimeout());
+    }
+
+    /// A cluster over JGroups whose nodes register in a directory. Applications use `DatabaseCluster`.
+    ///
+    /// @param settings changes the defaults. If it keeps their port, the node listens on any free port
+    /// @hidden
+    public static Cluster of(
+            Node node, NodeDirectory directory, ClusterConfig defaults, UnaryOperator<ClusterConfig> settings) {
+        JGroupsVersion.check();
+        var engines =
+                new DirectoryEngines(directory, defaults, settings, node.host().entropy());
+        ClusterConfig config = engines.config();
+        return new Cluster(
+                node,
+                config.cluster(),
+                engines,
+                engines.bindAttempts(),
                 config.labels(),
                 Feature.all(),
                 config.messageBytesMax(),
@@ -101,7 +128,7 @@ public final class Cluster implements Supervisable {
     public static Cluster of(
             Node node, Supplier<Engine> engines, SortedMap<String, String> labels, Set<Feature> features) {
         return new Cluster(
-                node, "", engines, labels, features, ClusterConfig.MESSAGE_BYTES_MAX, ClusterConfig.FAILURE_TIMEOUT);
+                node, "", engines, 1, labels, features, ClusterConfig.MESSAGE_BYTES_MAX, ClusterConfig.FAILURE_TIMEOUT);
     }
 
     /// A JGroups engine behind a firewall, for tests of partitions; pass it to [#of(Node, Supplier)]. You may
@@ -293,6 +320,6 @@ public final class Cluster implements Supervisable {
     }
 
     private Member member() {
-        return new Member(sessions, engines);
+        return new Member(sessions, engines, bindAttempts);
     }
 }

@@ -1,5 +1,6 @@
 package dev.pando.cluster;
 
+import dev.pando.cluster.internal.jgroups.PortTakenException;
 import dev.pando.cluster.internal.sessions.Sessions;
 import dev.pando.cluster.spi.Engine;
 import dev.pando.core.Call;
@@ -18,7 +19,10 @@ import java.util.function.Supplier;
 
 /// The process that represents a node's membership. It owns the engine while it lives, and answers requests that
 /// are addressed to the node as a whole.
-record Member(Sessions sessions, Supplier<Engine> engines) implements GenServer<Member.Request, Engine> {
+///
+/// @param bindAttempts how many engines may try to bind a port; more than 1 if each picks another one
+record Member(Sessions sessions, Supplier<Engine> engines, int bindAttempts)
+        implements GenServer<Member.Request, Engine> {
 
     static final Name NAME = new Name("pando.cluster");
 
@@ -36,6 +40,13 @@ record Member(Sessions sessions, Supplier<Engine> engines) implements GenServer<
     @Override
     public Engine init() {
         Self.trapExits(true);
+        for (int attempt = 1; attempt < bindAttempts; attempt++) {
+            try {
+                return sessions.join(engines);
+            } catch (PortTakenException _) {
+                // Another process has bound the port since it was found free.
+            }
+        }
         return sessions.join(engines);
     }
 

@@ -14,7 +14,7 @@ public final class Tls {
 
     private final TlsContext context;
 
-    private Tls(TlsContext context) {
+    Tls(TlsContext context) {
         this.context = context;
     }
 

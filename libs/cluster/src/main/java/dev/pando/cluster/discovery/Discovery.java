@@ -23,6 +23,10 @@ public interface Discovery extends AutoCloseable {
         return Collections.emptySortedMap();
     }
 
+    /// Withdraws what this node has published about itself. Called before [#close] when the topology stops, and
+    /// not when a failed discovery is replaced. It may block for 2 seconds.
+    default void deregister() {}
+
     /// Stops any background work.
     @Override
     default void close() {}

@@ -23,9 +23,14 @@ public interface DiscoveryStrategy {
     /// The name of the strategy in logs.
     String name();
 
-    /// The time between a successful lookup and the next one. After a failure the delay grows with jitter, from 1
-    /// second to this interval or 30 seconds, whichever is longer.
+    /// The time between a successful lookup and the next one.
     Duration interval();
+
+    /// After a failed lookup the delay grows with jitter, from 1 second to this limit or the [#interval], whichever
+    /// is longer. The default is 30 seconds.
+    default Duration backoffMax() {
+        return Duration.ofSeconds(30);
+    }
 
     /// Whether the results are candidates to probe, most of which may have no node. The log then does not warn
     /// about endpoints that do not answer.

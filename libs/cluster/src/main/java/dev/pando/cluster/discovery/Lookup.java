@@ -6,6 +6,7 @@ import dev.pando.core.Self;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +83,19 @@ final class Lookup {
 
     /// Closes the discovery and ends a running lookup. The next lookup needs a new instance.
     void close() {
+        end().ifPresent(Discovery::close);
+    }
+
+    /// As [#close], when no lookup will follow.
+    void stop() {
+        end().ifPresent(last -> {
+            try (last) {
+                last.deregister();
+            }
+        });
+    }
+
+    private Optional<Discovery> end() {
         Pid running = asking;
         if (running != null) {
             Self.unlink(running);
@@ -93,8 +107,6 @@ final class Lookup {
             last = opened;
             opened = null;
         }
-        if (last != null) {
-            last.close();
-        }
+        return Optional.ofNullable(last);
     }
 }

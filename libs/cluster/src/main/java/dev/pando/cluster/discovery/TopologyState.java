@@ -27,7 +27,6 @@ final class TopologyState {
     private static final Logger log = LoggerFactory.getLogger(Topology.class);
     private static final Duration TICK = Duration.ofMillis(500);
     private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
-    private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
     private static final int DOUBLINGS_MAX = 5;
     /// The log warns after this many consecutive failed attempts. They take about half a minute, which is enough
     /// for nodes that start together to find each other.
@@ -95,7 +94,7 @@ final class TopologyState {
     }
 
     void stop() {
-        source.close();
+        source.stop();
     }
 
     // ---- looking
@@ -171,7 +170,8 @@ final class TopologyState {
 
     private Duration pauseAfterFailure() {
         Duration interval = topology.strategy().interval();
-        Duration longest = interval.compareTo(PAUSE_MAX) > 0 ? interval : PAUSE_MAX;
+        Duration limit = topology.strategy().backoffMax();
+        Duration longest = interval.compareTo(limit) > 0 ? interval : limit;
         Duration grown = PAUSE_MIN.multipliedBy(1L << Math.min(failures, DOUBLINGS_MAX));
         return grown.compareTo(longest) < 0 ? grown : longest;
     }

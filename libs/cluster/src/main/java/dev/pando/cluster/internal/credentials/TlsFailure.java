@@ -23,8 +23,7 @@ public record TlsFailure(String text, boolean isCertain) {
         return new byte[] {21, 3, 3, 0, 2, 2, 49};
     }
 
-    /// @param own this node's certificate
-    static TlsFailure of(IOException failure, TlsIdentity own) {
+    static TlsFailure of(IOException failure, TlsCredentials own) {
         StringBuilder messages = new StringBuilder();
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateException) {
@@ -46,14 +45,10 @@ public record TlsFailure(String text, boolean isCertain) {
         return new TlsFailure("it ends the TLS handshake (" + said + "); does it speak TLS at all?", false);
     }
 
-    private static TlsFailure ofAlert(String alert, TlsIdentity own) {
+    private static TlsFailure ofAlert(String alert, TlsCredentials own) {
         return switch (alert) {
             case "certificate_expired", "certificate_unknown", "bad_certificate", "unknown_ca" ->
-                new TlsFailure(
-                        "it refuses this node's certificate (" + alert + "): " + own + ", and is signed by "
-                                + own.certificate().getIssuerX500Principal()
-                                + (own.isValidNow() ? "; have both nodes trust the same CA" : "; renew it"),
-                        true);
+                new TlsFailure("it refuses this node's certificate (" + alert + "): " + own.whyRefused(), true);
             case "access_denied" -> new TlsFailure(NO_TLS, true);
             case "protocol_version" -> new TlsFailure("it does not speak TLS 1.3", true);
             default -> new TlsFailure("it ends the TLS handshake: " + alert, false);

@@ -1,9 +1,11 @@
 package dev.pando.cluster.internal.jgroups;
 
 import dev.pando.cluster.Cluster;
+import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +27,7 @@ public final class ConnectionFailures {
 
     private final String self;
     private final Predicate<Object> wanted;
+    private final Consumer<InetSocketAddress> closedPorts;
     /// How often each reason has come, by address and reason.
     private final Map<Reason, Integer> reasons = new LinkedHashMap<>();
     private long nextLogNanos = System.nanoTime();
@@ -33,9 +36,16 @@ public final class ConnectionFailures {
 
     /// @param self where this node listens
     /// @param wanted whether a node is one of this node's configured hosts
-    ConnectionFailures(String self, Predicate<Object> wanted) {
+    /// @param closedPorts gets the addresses that have refused a TLS connection because nothing listens there
+    ConnectionFailures(String self, Predicate<Object> wanted, Consumer<InetSocketAddress> closedPorts) {
+        this.closedPorts = closedPorts;
         this.self = self;
         this.wanted = wanted;
+    }
+
+    /// Not logged: the node there may have shut down, or may not have started yet.
+    void portClosed(InetSocketAddress address) {
+        closedPorts.accept(address);
     }
 
     /// Logs a failure that lasts until an operator acts.

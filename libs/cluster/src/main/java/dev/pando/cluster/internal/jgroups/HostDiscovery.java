@@ -33,13 +33,27 @@ final class HostDiscovery extends TCPPING {
     /// How many hosts a member asks that is not the first one.
     static final int ASKED = 2;
 
+    private final Runnable beforeJoin;
+
     HostDiscovery() {
+        this(() -> {});
+    }
+
+    /// @param beforeJoin runs when this member listens, and has not yet asked any host
+    HostDiscovery(Runnable beforeJoin) {
+        this.beforeJoin = beforeJoin;
         setId(ClassConfigurator.getProtocolId(TCPPING.class));
     }
 
     @Override
     public String getName() {
         return TCPPING.class.getSimpleName();
+    }
+
+    @Override
+    public void handleConnect() {
+        super.handleConnect();
+        beforeJoin.run();
     }
 
     /// @param missing members whose addresses are not known; `null` to find other groups

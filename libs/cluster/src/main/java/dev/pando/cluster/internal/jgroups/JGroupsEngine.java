@@ -2,6 +2,7 @@ package dev.pando.cluster.internal.jgroups;
 
 import dev.pando.cluster.spi.Engine;
 import dev.pando.cluster.spi.Firewall;
+import dev.pando.cluster.spi.NodeDirectory;
 import dev.pando.cluster.spi.Refusal;
 import dev.pando.core.spi.SocketPoller;
 import java.net.BindException;
@@ -57,6 +58,9 @@ public final class JGroupsEngine implements Engine {
     /// How many heartbeats a member misses before it suspects their sender.
     private static final int HEARTBEATS = 5;
 
+    /// How long a joining node waits for the coordinator's answer before it forms a group of its own.
+    private static final int JOIN_TIMEOUT_MILLIS = 300;
+
     static {
         RateLimitedLog.install();
         SafeObjectMessage.install();
@@ -74,6 +78,10 @@ public final class JGroupsEngine implements Engine {
     private final TransportSocketFactory sockets;
     private final PeerBundler bundler = new PeerBundler(BUNDLE_BYTES);
     private final Seeds seeds;
+    private final @Nullable NodeDirectory directory;
+    /// The nodes that the directory listed when this one registered.
+    private List<InetSocketAddress> listed = List.of();
+
     private int seconds;
     private boolean hasLooked;
 
@@ -89,9 +97,22 @@ public final class JGroupsEngine implements Engine {
     }
 
     public JGroupsEngine(EngineConfig config, Firewall firewall, Seeds seeds) {
+        this(config, firewall, seeds, null);
+    }
+
+    /// An engine that registers in a directory before it joins.
+    public JGroupsEngine(EngineConfig config, NodeDirectory directory) {
+        this(config, Firewall.open(), new Seeds(config.hosts()), directory);
+    }
+
+    private JGroupsEngine(EngineConfig config, Firewall firewall, Seeds seeds, @Nullable NodeDirectory directory) {
+        this.directory = directory;
         this.config = config;
         this.seeds = seeds;
-        contacts = new ConnectionFailures(config.host() + ":" + config.port(), this::isSought);
+        contacts = new ConnectionFailures(
+                config.host() + ":" + config.port(),
+                this::isSought,
+                directory == null ? _ -> {} : directory::portClosed);
         tcp = new TcpTransport(this::refused, firewall, contacts, config.timeouts());
         poller = config.tls().isPresent() ? null : SocketPoller.ofJvm().orElse(null);
         sockets = new TransportSocketFactory(
@@ -132,7 +153,7 @@ public final class JGroupsEngine implements Engine {
         tcp.setBundler(bundler);
         tcp.setBufferedOutputStreamSize(BUNDLE_BYTES + 1536);
 
-        TCPPING hosts = new HostDiscovery();
+        TCPPING hosts = new HostDiscovery(this::register);
         hosts.setInitialHosts(List.copyOf(seeds.lookUp()));
         hosts.setPortRange(0);
         hosts.asyncDiscovery(true);
@@ -164,7 +185,7 @@ public final class JGroupsEngine implements Engine {
         multicast.logDiscardMessages(false);
 
         GMS membership = new Membership(tcp.links(), timeouts);
-        membership.setJoinTimeout(timeouts.millis(300));
+        membership.setJoinTimeout(timeouts.millis(JOIN_TIMEOUT_MILLIS));
         membership.setViewAckCollectionTimeout(timeouts.millis(2_000));
         membership.setMergeTimeout(timeouts.millis(5_000));
         membership.printLocalAddress(false);
@@ -216,10 +237,29 @@ public final class JGroupsEngine implements Engine {
             close();
             throw cannotJoin(e);
         }
+        // From here on a topology seeks them, for as long as they are listed.
+        listed.forEach(this::forget);
         var _ = tcp.getTimer().scheduleWithFixedDelay(this::everySecond, 1, 1, TimeUnit.SECONDS);
         if (seeds.hasNames()) {
             long period = Seeds.PERIOD.toMillis();
             var _ = tcp.getTimer().scheduleWithFixedDelay(this::refreshSeeds, period, period, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /// Runs between binding the ports and joining, so a listed address with a closed port belongs to a dead node.
+    private void register() {
+        if (directory == null) {
+            return;
+        }
+        listed = directory.register(new InetSocketAddress(config.address(), config.port()));
+        TCPPING known = channel.getProtocolStack().findProtocol(TCPPING.class);
+        List<PhysicalAddress> hosts = new ArrayList<>(known.getInitialHosts());
+        listed.forEach(address -> hosts.add(new IpAddress(address.getAddress(), address.getPort())));
+        known.setInitialHosts2(hosts);
+        if (hosts.isEmpty()) {
+            // Nobody can answer.
+            GMS membership = channel.getProtocolStack().findProtocol(GMS.class);
+            membership.setJoinTimeout(1);
         }
     }
 
@@ -287,20 +327,24 @@ public final class JGroupsEngine implements Engine {
         String what =
                 "cannot join cluster '" + config.cluster() + "' from " + config.host() + ":" + config.port() + ": ";
         String why = failure.getMessage();
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof NodeDirectory.Unavailable) {
+                return new IllegalStateException(what + cause.getMessage(), cause.getCause());
+            }
+        }
         if (failure instanceof BindException) {
-            return withoutTrace(
+            return portTaken(
                     what + "port " + config.port() + " is taken, or the address is not of this machine (" + why + ")");
         }
         String both = what + why + " (port " + config.port() + " and port "
                 + (config.port() + EngineConfig.DETECTOR_OFFSET) + " must be free)";
-        return failure.getCause() instanceof BindException
-                ? withoutTrace(both)
-                : new IllegalStateException(both, failure);
+        return failure.getCause() instanceof BindException ? portTaken(both) : new IllegalStateException(both, failure);
     }
 
     /// The message says all: where this is logged, a stack trace would only hide it.
-    private static IllegalStateException withoutTrace(String message) {
-        IllegalStateException plain = new IllegalStateException(message);
+    private IllegalStateException portTaken(String message) {
+        IllegalStateException plain =
+                directory == null ? new IllegalStateException(message) : new PortTakenException(message);
         plain.setStackTrace(new StackTraceElement[0]);
         return plain;
     }

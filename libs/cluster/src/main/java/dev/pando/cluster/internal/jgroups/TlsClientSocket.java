@@ -6,6 +6,8 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketException;
@@ -35,7 +37,12 @@ final class TlsClientSocket extends Socket {
     /// Returns after the handshake.
     @Override
     public void connect(SocketAddress endpoint, int timeoutMillis) throws IOException {
-        super.connect(endpoint, timeoutMillis);
+        try {
+            super.connect(endpoint, timeoutMillis);
+        } catch (ConnectException e) {
+            contacts.portClosed((InetSocketAddress) endpoint);
+            throw e;
+        }
         try {
             setSoTimeout(HANDSHAKE_MILLIS);
             secured = tls.client(this);
