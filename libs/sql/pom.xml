@@ -23,6 +23,12 @@
       <groupId>dev.pando</groupId>
       <artifactId>pando-core</artifactId>
     </dependency>
+    <!-- For DatabaseCluster and DatabaseDiscovery only; an application with a cluster already has it. -->
+    <dependency>
+      <groupId>dev.pando</groupId>
+      <artifactId>pando-cluster</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- For SqlMeters only; an application that uses meters already has it. -->
     <dependency>
       <groupId>io.micrometer</groupId>
@@ -58,6 +64,12 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Tests use a pool of one connection. -->
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -59,13 +59,16 @@ public final class Rules {
             .and(notWithin("dev\\.pando\\.core\\.internal\\.(Mailbox|ProducerEnd|ReplySlot)"))
             .and(notWithin("dev\\.pando\\.core\\.spi\\.JdkThreads"))
             .and(notWithin("dev\\.pando\\.testkit\\.SimulatedClusterExtension"))
+            // A proxy of `java.sql.Connection`, which has over 50 methods.
+            .and(notWithin("dev\\.pando\\.sql\\.SharedConnection"))
             .should()
             .dependOnClassesThat(resideInAPackage("java.lang.reflect..")
                     .or(named("java.lang.invoke.MethodHandles$Lookup", "java.lang.invoke.VarHandle")))
             .orShould()
             .accessTargetWhere(target("java.lang.Class", Rules::reflects))
             .as("only core.wire reflects, only Mailbox, ProducerEnd and ReplySlot hold a VarHandle, only JdkThreads"
-                    + " opens the JDK, and only the JUnit extension looks at tests (and JMH's own code at its"
+                    + " opens the JDK, only SharedConnection is a proxy,"
+                    + " and only the JUnit extension looks at tests (and JMH's own code at its"
                     + " parameters)");
 
     /// Internal packages may use the public types of their module, as `horde.internal.registry` uses those of

@@ -1,0 +1,106 @@
+package dev.pando.sql;
+
+import dev.pando.cluster.Cluster;
+import dev.pando.cluster.ClusterConfig;
+import dev.pando.cluster.discovery.Endpoint;
+import dev.pando.cluster.discovery.TableDirectory;
+import dev.pando.cluster.discovery.Topologies;
+import dev.pando.cluster.discovery.Topology;
+import dev.pando.core.ChildSpec;
+import dev.pando.core.Node;
+import dev.pando.core.Supervisable;
+import java.net.InetAddress;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
+
+/// Forms a cluster of the nodes that share a database, with mutual TLS and no further configuration.
+///
+/// ```java
+/// Node node = Node.start("shop-" + ProcessHandle.current().pid());
+/// DatabaseCluster shop = DatabaseCluster.of(node, SqliteDatabase.at(Path.of("data", "shop.db")), "shop");
+/// node.start(Supervisor.of(Strategy.REST_FOR_ONE, shop.cluster(), shop));
+/// shop.awaitPeers(Duration.ofSeconds(15));
+/// IO.println(shop.cluster().nodes());
+/// ```
+///
+/// The node generates a key, listens on a free port, and writes its address and the key's fingerprint to the table
+/// `pando_node`. It connects to the nodes that are listed there, and accepts only listed keys. **Whoever can write
+/// that table can join the cluster.** Each node needs a name of its own.
+///
+/// The table does not decide membership. While the database is unavailable, sessions continue, and nodes accept the
+/// keys that they have read before. A new node cannot start.
+///
+/// It works on PostgreSQL, also behind PgBouncer, on SQLite and on H2, and needs `pando-cluster` on the class path. To
+/// take only addresses from the database, use [DatabaseDiscovery].
+public final class DatabaseCluster implements Supervisable {
+
+    private final TableDirectory directory;
+    private final Topologies topologies;
+
+    private DatabaseCluster(TableDirectory directory, Cluster cluster) {
+        this.directory = directory;
+        this.topologies = Topologies.of(cluster, Topology.of("database", directory.strategy()));
+    }
+
+    /// A node of the cluster with this name. Creates the table if it is missing.
+    ///
+    /// @throws IllegalStateException if the database is unavailable, or the node already has a cluster
+    public static DatabaseCluster of(Node node, DataSource source, String name) {
+        return of(node, source, name, UnaryOperator.identity());
+    }
+
+    /// As [#of(Node, DataSource, String)], with settings that take precedence over the defaults.
+    ///
+    /// | setting | default |
+    /// |---|---|
+    /// | host | loopback for a database that only this machine can reach; otherwise this machine's address |
+    /// | port | any free one from 20000 to 29999, as long as the settings leave it unchanged |
+    /// | `tls` | a generated key. With configured certificates, the CA decides who may join |
+    /// | `cookie` | none |
+    ///
+    /// @param settings changes the defaults, for example `config -> config.listen(config.host(), 7800)`
+    public static DatabaseCluster of(Node node, DataSource source, String name, UnaryOperator<ClusterConfig> settings) {
+        SqlNodeTable.checkName(name);
+        InetAddress address;
+        try {
+            address = new Transactions(node.host(), source).read(ListenAddress::choose);
+            SqlNodeTable.MIGRATION.run(source);
+        } catch (SQLException | RuntimeException e) {
+            throw new IllegalStateException(
+                    node.name() + " cannot use the database for the cluster '" + name + "': " + e.getMessage(), e);
+        }
+        var directory = new TableDirectory(node, new SqlNodeTable(node.host(), source, () -> {}));
+        ClusterConfig defaults = ClusterConfig.of(name).listen(address.getHostAddress(), Endpoint.PORT);
+        return new DatabaseCluster(directory, Cluster.of(node, directory, defaults, settings));
+    }
+
+    /// The cluster. Its child writes the node's row and joins; start it before [#childSpec].
+    public Cluster cluster() {
+        return topologies.cluster();
+    }
+
+    /// Renews the node's row every 2 seconds and connects to the listed nodes. Deletes the row when it stops.
+    @Override
+    public ChildSpec childSpec() {
+        return ChildSpec.of("discovery", topologies.childSpec().behaviour());
+    }
+
+    /// The status of the discovery, for a console or a readiness check. [#childSpec] starts it.
+    public Topologies topologies() {
+        return topologies;
+    }
+
+    /// Waits until this node is connected to the nodes that were running when it joined. Call it after both children
+    /// have started.
+    ///
+    /// Returns at once if there were none. The row of a killed node delays it only if that node's machine does not
+    /// answer, and then for about 10 seconds at most.
+    ///
+    /// @return `false` after the timeout or an interrupt. The log names the missing nodes, and the attempts continue
+    /// @throws IllegalStateException if the cluster's child has not been started
+    public boolean awaitPeers(Duration timeout) {
+        return directory.awaitPeers(cluster(), timeout);
+    }
+}

@@ -1,0 +1,145 @@
+package dev.pando.sql;
+
+import dev.pando.cluster.discovery.Endpoint;
+import dev.pando.cluster.discovery.NodeTable;
+import dev.pando.core.spi.Host;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The table `pando_node`. Each statement is a transaction of its own, so nodes cannot deadlock, and hold no
+/// connection in between.
+final class SqlNodeTable implements NodeTable {
+
+    static final Migration MIGRATION = new Migration("node", "pando_node_history", 1);
+
+    private static final Logger log = LoggerFactory.getLogger(DatabaseDiscovery.class);
+    private static final int CLUSTER_LENGTH_MAX = 255;
+    private static final String COLUMNS = "pando_node (cluster_name, host, port, node, fingerprint, renewed_at)";
+
+    private final Transactions transactions;
+    private final Runnable migration;
+
+    /// @param migration runs before each renewal
+    SqlNodeTable(Host host, DataSource source, Runnable migration) {
+        this.transactions = new Transactions(host, source);
+        this.migration = migration;
+    }
+
+    /// @throws IllegalArgumentException if the table cannot hold the name
+    static void checkName(String cluster) {
+        if (cluster.isBlank() || cluster.length() > CLUSTER_LENGTH_MAX) {
+            throw new IllegalArgumentException("cluster: the name must not be blank, and may have at most "
+                    + CLUSTER_LENGTH_MAX + " characters; give all nodes the same one");
+        }
+    }
+
+    @Override
+    public List<Listed> renew(Row own) throws SQLException {
+        migration.run();
+        var _ = transactions.run((connection, dialect) -> upsert(connection, dialect, own));
+        List<Listed> rows = read(own.cluster());
+        if (rows.stream().anyMatch(listed -> listed.age().compareTo(EXPIRES_AFTER) > 0)) {
+            deleteExpired(own.cluster());
+        }
+        return rows;
+    }
+
+    private static int upsert(Connection connection, Dialect dialect, Row own) throws SQLException {
+        String values = " values (?, ?, ?, ?, ?, " + now(dialect) + ")";
+        String sql = dialect instanceof H2Dialect
+                ? "merge into " + COLUMNS + " key (cluster_name, host, port)" + values
+                : "insert into " + COLUMNS + values + " on conflict (cluster_name, host, port) do update set"
+                        + " node = excluded.node, fingerprint = excluded.fingerprint, renewed_at = excluded.renewed_at";
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, own);
+            statement.setString(5, own.fingerprint().orElse(null));
+            return statement.executeUpdate();
+        }
+    }
+
+    @Override
+    public List<Listed> read(String cluster) throws SQLException {
+        return transactions.read((connection, dialect) -> {
+            try (PreparedStatement statement = connection.prepareStatement("select host, port, node, fingerprint,"
+                    + " renewed_at, " + now(dialect) + " as read_at from pando_node where cluster_name = ?")) {
+                statement.setString(1, cluster);
+                List<Listed> rows = new ArrayList<>();
+                try (ResultSet row = statement.executeQuery()) {
+                    while (row.next()) {
+                        listed(cluster, row, dialect).ifPresent(rows::add);
+                    }
+                }
+                return rows;
+            }
+        });
+    }
+
+    private static Optional<Listed> listed(String cluster, ResultSet row, Dialect dialect) throws SQLException {
+        Endpoint endpoint;
+        try {
+            endpoint = new Endpoint(row.getString("host"), row.getInt("port"));
+        } catch (IllegalArgumentException e) {
+            log.debug("pando_node has a row that no node has written", e);
+            return Optional.empty();
+        }
+        Instant renewed = dialect.time(row, "renewed_at").orElseThrow();
+        // A row from the future, after the database's clock was set back, is stale as well.
+        Duration age = Duration.between(renewed, dialect.time(row, "read_at").orElseThrow())
+                .abs();
+        var fingerprint = Optional.ofNullable(row.getString("fingerprint"));
+        return Optional.of(new Listed(new Row(cluster, endpoint, row.getString("node"), fingerprint), age));
+    }
+
+    private void deleteExpired(String cluster) {
+        try {
+            var _ = transactions.run((connection, dialect) -> {
+                long seconds = EXPIRES_AFTER.toSeconds();
+                String span =
+                        dialect instanceof SqliteDialect ? seconds + " * 1000000" : "interval '" + seconds + "' second";
+                try (PreparedStatement statement =
+                        connection.prepareStatement("delete from pando_node where cluster_name = ? and renewed_at not"
+                                + " between " + now(dialect) + " - " + span + " and " + now(dialect) + " + " + span)) {
+                    statement.setString(1, cluster);
+                    return statement.executeUpdate();
+                }
+            });
+        } catch (SQLException e) {
+            // Nodes ignore expired rows, and the next renewal tries again.
+            log.debug("cannot delete the expired rows of pando_node", e);
+        }
+    }
+
+    @Override
+    public void delete(Row own) throws SQLException {
+        var _ = transactions.run((connection, _) -> {
+            try (PreparedStatement statement = connection.prepareStatement(
+                    "delete from pando_node where cluster_name = ? and host = ? and port = ? and node = ?")) {
+                bind(statement, own);
+                return statement.executeUpdate();
+            }
+        });
+    }
+
+    private static void bind(PreparedStatement statement, Row row) throws SQLException {
+        statement.setString(1, row.cluster());
+        statement.setString(2, row.endpoint().host());
+        statement.setInt(3, row.endpoint().port());
+        statement.setString(4, row.node());
+    }
+
+    private static String now(Dialect dialect) {
+        return dialect instanceof SqliteDialect
+                ? "cast(unixepoch('subsec') * 1000000 as integer)"
+                : "current_timestamp";
+    }
+}
