@@ -17,7 +17,7 @@ import picocli.CommandLine;
 class LauncherTest {
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launcher is a shell script")
     void theLauncherPassesJavaOptsToTheJvm() throws Exception {
         var launch = new ProcessBuilder("../../build/launch", "none").redirectErrorStream(true);
         launch.environment().put("JAVA_OPTS", "-Dpando.sample=* -XshowSettings:properties -version");

@@ -342,7 +342,7 @@ class BackupFileTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "checks POSIX file permissions")
     void aBackupIsForItsOwnerOnlyAndReplacesNoFile() throws SQLException, IOException {
         try (LedgerPlace place = LedgerPlace.sqlite()) {
             Ledger.migrate(place.config());

@@ -39,7 +39,7 @@ final class SqliteLedgerTest {
     private Path folder;
 
     @ParameterizedTest
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows allows no question mark in a file name")
     @ValueSource(strings = {"new folder/ledger", "what?mode=memory#1", "100%25;a=b", "Spenden für 王伟"})
     void aNewFolderOfAnyNameGetsSqliteAndIsSharedByTwoOpeners(String name) {
         assumeTrue(

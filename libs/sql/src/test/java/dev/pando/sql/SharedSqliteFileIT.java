@@ -78,7 +78,7 @@ final class SharedSqliteFileIT {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot delete a loaded library")
     void aKilledJvmLeavesNoNativeLibraryBehind() throws Exception {
         Process jvm = start("alpha");
         try {

@@ -141,7 +141,7 @@ final class SqliteDatabaseTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot delete an open file")
     void noWriteIsConfirmedIntoADeletedFile() throws Exception {
         try (Connection connection = database().getConnection()) {
             connection.setAutoCommit(false);
@@ -154,7 +154,7 @@ final class SqliteDatabaseTest {
     }
 
     @ParameterizedTest
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot delete an open file")
     @ValueSource(strings = {"pando.db", "pando.db-wal", "pando.db-shm"})
     void aReplacedFileStopsWritesAndNewConnectionsUntilItIsBack(String name) throws Exception {
         SqliteDatabase database = database();
@@ -178,7 +178,7 @@ final class SqliteDatabaseTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot delete an open file")
     void theCommitsOfADeletedLogAreSavedBeforeTheConnectionCloses() throws Exception {
         try (Connection connection = writing()) {
             Dialect.execute(connection, "create table gift as select 42 as cents");

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// `-Dpando.page=ledger` selects pages by a pattern.
 @Tag("thorough")
 @ExtendWith(SomeCases.class)
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the pages show commands for a POSIX shell")
 class OperatorPagesIT {
 
     static List<String> pages() throws IOException {
