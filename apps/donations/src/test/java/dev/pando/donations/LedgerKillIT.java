@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// A ledger whose process is killed while it records donations, and while H2 compacts its file.
 final class LedgerKillIT {
@@ -39,13 +39,21 @@ final class LedgerKillIT {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @Test
     @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void noConfirmedDonationIsLost(boolean onH2) throws Exception {
-        if (onH2) {
-            H2LedgerServer.at(folder).close();
-        }
+    void noConfirmedDonationIsLostOnSqlite() throws Exception {
+        requireThatKillsLoseNothing();
+    }
+
+    @Tag("thorough")
+    @Test
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void noConfirmedDonationIsLostOnH2() throws Exception {
+        H2LedgerServer.at(folder).close();
+        requireThatKillsLoseNothing();
+    }
+
+    private void requireThatKillsLoseNothing() throws Exception {
         Set<String> confirmed = new LinkedHashSet<>();
         for (int kill = 0; kill < KILLS; kill++) {
             recordAndKill("run" + kill, confirmed);

@@ -13,6 +13,7 @@ import org.jetbrains.lincheck.datastructures.IntGen;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What threads do at the same time with a mailbox, the table of processes and a link looks as if done in a row.
@@ -76,6 +77,7 @@ public final class ProcessLincheckTest {
                         .after("has 1", "hasNextTo 1", "has 2"));
     }
 
+    @Tag("thorough")
     @Test
     void aLinkReportsAnExitOnceAndNotAfterItIsTakenBack() {
         Interleavings.check(
@@ -96,6 +98,7 @@ public final class ProcessLincheckTest {
     }
 
     /// The threads of a server are run by a thread of the program, so that it becomes idle while others wake it.
+    @Tag("thorough")
     @Test
     void aServerThatBecomesIdleMissesNothingAndRunsOnOneThread() {
         Interleavings.check(

@@ -8,10 +8,12 @@ import dev.pando.tools.LoggedProgram;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A node that is told to stop by a signal while its children are called.
+@Tag("thorough")
 class DrainIT {
 
     private static final int CHILDREN = 3000;

@@ -15,11 +15,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The bank of `docs/guide/durable-state.md` keeps its balance when it is killed.
+@Tag("thorough")
 final class DurableStateGuideIT {
 
     private static final Pattern SAMPLE = Pattern.compile("```java\n(import .*?)```", Pattern.DOTALL);

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -48,6 +49,7 @@ final class SharedSqliteFileIT {
         }
     }
 
+    @Tag("thorough")
     @Test
     void jvmsThatStartAtOnceMigrateTakeTurnsAndLoseNothingInAKill() throws Exception {
         List<Process> jvms = new ArrayList<>();

@@ -58,6 +58,7 @@ class NodeCommandIT {
         return terminal;
     }
 
+    @Tag("thorough")
     @Test
     void twoTerminalsFormAClusterAndOneRunsSomethingInTheOther() throws Exception {
         Terminal one = node("node1", 0);
@@ -147,6 +148,7 @@ class NodeCommandIT {
         }
     }
 
+    @Tag("thorough")
     @Test
     void aNodeIsReadyOnceItHasMetTheOthersAndStaysSoWithoutThem() throws Exception {
         Terminal one = node("node1", 0);
@@ -169,6 +171,7 @@ class NodeCommandIT {
         assertThat(two.exit()).isZero();
     }
 
+    @Tag("thorough")
     @Test
     void aNodeIsReadyWhileAMajorityOfTheVotersIsThere() throws Exception {
         String http = "127.0.0.1:" + ports.get(3);

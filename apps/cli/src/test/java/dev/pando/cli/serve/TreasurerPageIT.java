@@ -128,6 +128,7 @@ final class TreasurerPageIT {
         }
     }
 
+    @Tag("thorough")
     @Test
     void aStatementsDatesAreReadInTheChosenTimeZoneAndItsCorrectionAddsOnlyTheRejectedRow() throws Exception {
         String statement = "date,donor,amount,currency,region\n2025-01-01,Ada,10.00,USD,x\n2025-01-02,Ben,%s,USD,x\n";

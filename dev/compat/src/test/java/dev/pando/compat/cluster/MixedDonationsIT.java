@@ -24,10 +24,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.joda.money.Money;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Idempotency keys of clients in a cluster of release 0.2 and today's build.
+@Tag("thorough")
 class MixedDonationsIT {
 
     private static final int DONATIONS = 32;

@@ -28,6 +28,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -94,6 +95,7 @@ class SharedDatabaseIT {
 
     /// Release 0.2 migrates the durable states, but only opens the ledger. Its `Ledger.migrate` needs Flyway's default
     /// history table, which a new ledger leaves to the application.
+    @Tag("thorough")
     @Test
     void release02JoinsADatabaseThatTodaysBuildHasCreated() throws Exception {
         startNew();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.horde.Child;
 import dev.pando.testkit.Simulation;
+import dev.pando.tools.TestEffort;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /// one of them run twice.
 class PartitionedQuorumTest {
 
-    private static final int SEEDS = 10;
+    private static final int SEEDS = TestEffort.of(2, 10);
     private static final List<String> IDS =
             IntStream.range(0, 12).mapToObj(i -> "child-" + i).toList();
     /// By then a node that is cut off has stopped its children; others have not taken them over yet.

@@ -25,7 +25,7 @@ import picocli.CommandLine;
 final class SimulateCommandTest {
 
     private static final String SOUND_SEEDS =
-            Integer.toString(Integer.getInteger("pando.seeds", TestEffort.of(5, 300)));
+            Integer.toString(Integer.getInteger("pando.seeds", TestEffort.of(2, 300)));
 
     private record Run(int exit, String out, String err) {}
 
@@ -117,6 +117,7 @@ final class SimulateCommandTest {
     }
 
     /// No seed is pinned, since a change to any module changes these runs.
+    @Tag("thorough")
     @ParameterizedTest
     @CsvSource({
         "SPLIT_COMMIT, the timer of request",

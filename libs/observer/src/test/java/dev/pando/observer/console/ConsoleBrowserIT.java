@@ -8,6 +8,7 @@ import dev.pando.core.Self;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import org.openqa.selenium.Keys;
 
 /// An operator at the page of a real cluster. `ConsolePageIT` has what needs no nodes.
 @Timeout(120)
+@Tag("thorough")
 final class ConsoleBrowserIT {
 
     private static final int CHILDREN = 30;
