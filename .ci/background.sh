@@ -1,21 +1,26 @@
 # Source this from Bash. `in_background COMMAND...` starts a command with the lowest priority, so that it uses the processors
-# while tests wait. `await_background` prints its output, and fails if it has failed.
+# while tests wait. `await_background` prints the output of all such commands, and fails if one has failed.
+
+# Installs Maven before two commands ask for it at once.
+./mvnw --version
+
+background_logs=$(mktemp -d)
+background_pids=()
+trap 'kill -- "${background_pids[@]/#/-}" 2>/dev/null || true; rm -rf "$background_logs"' EXIT
 
 in_background() {
-    # Installs Maven before two commands ask for it at once.
-    ./mvnw --version
-    background_log=$(mktemp)
     # In a process group of its own, so that what it starts ends with it.
     set -m
-    nice -n 19 "$@" </dev/null >"$background_log" 2>&1 &
-    background_pid=$!
+    nice -n 19 "$@" </dev/null >"$background_logs/${#background_pids[@]}" 2>&1 &
+    background_pids+=($!)
     set +m
-    trap 'kill -- "-$background_pid" 2>/dev/null || true; rm -f "$background_log"' EXIT
 }
 
 await_background() {
-    local status=0
-    wait "$background_pid" || status=$?
-    cat "$background_log"
+    local job status=0
+    for job in "${!background_pids[@]}"; do
+        wait "${background_pids[job]}" || status=$?
+        cat "$background_logs/$job"
+    done
     return "$status"
 }
