@@ -15,6 +15,7 @@ import dev.pando.core.Step;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisor;
 import dev.pando.core.TimerStore.Timer;
+import dev.pando.tools.SomeCases;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -30,6 +31,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -90,6 +92,7 @@ class TimerDrainTest {
 
     @Tag("thorough")
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    @ExtendWith(SomeCases.class)
     @ParameterizedTest
     @CsvSource({
         "100000, 1, false",

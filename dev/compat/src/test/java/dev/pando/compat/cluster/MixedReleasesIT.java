@@ -15,6 +15,7 @@ import dev.pando.core.Token;
 import dev.pando.core.wire.Feature;
 import dev.pando.testkit.FreePorts;
 import dev.pando.tools.LoggedProgram;
+import dev.pando.tools.TestEffort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class MixedReleasesIT {
 
     private static final int MORE = 100;
-    private static final int ROUNDS = 2;
+    private static final int ROUNDS = TestEffort.of(1, 1, 2);
 
     @TempDir
     private Path folder;

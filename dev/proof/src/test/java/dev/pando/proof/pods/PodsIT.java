@@ -56,7 +56,7 @@ final class PodsIT {
     @Test
     @Timeout(2700)
     void manyRollingRestartsAndScalingLoseNoDonation() throws Exception {
-        int rounds = Integer.getInteger("pando.rounds", 2);
+        int rounds = Integer.getInteger("pando.rounds", TestEffort.of(1, 1, 2));
 
         assertThat(new Stage(folder, image).restarts(rounds).scales(5, 2, 3).run())
                 .contains("each recorded once");

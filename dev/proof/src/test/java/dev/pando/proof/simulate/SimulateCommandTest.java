@@ -16,6 +16,7 @@ import java.io.StringWriter;
 import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,7 +26,7 @@ import picocli.CommandLine;
 final class SimulateCommandTest {
 
     private static final String SOUND_SEEDS =
-            Integer.toString(Integer.getInteger("pando.seeds", TestEffort.of(2, 300)));
+            Integer.toString(Integer.getInteger("pando.seeds", TestEffort.of(2, 20, 300)));
 
     private record Run(int exit, String out, String err) {}
 
@@ -151,6 +152,7 @@ final class SimulateCommandTest {
 
     /// A kilobyte in each run would show.
     @Tag("thorough")
+    @DisabledIfSystemProperty(named = "pando.slice", matches = ".+", disabledReason = "a slice has too few runs")
     @Test
     void manyRunsLeaveNoThreadAndNoMemory() throws IOException {
         JsonNode footprints = All.report().get("footprints");
