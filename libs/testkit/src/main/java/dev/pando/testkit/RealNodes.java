@@ -68,8 +68,9 @@ final class RealNodes<A> extends TestCluster<A> {
         }
 
         /// Closes the node in the background. It stays connected until it has left.
-        void shutDown() {
+        void shutDown(Runnable close) {
             ending = Thread.ofVirtual().start(() -> {
+                close.run();
                 end();
                 off = true;
             });
@@ -256,7 +257,7 @@ final class RealNodes<A> extends TestCluster<A> {
     @Override
     void beginShutDown(Member<A> member) {
         note(member.name(), "shuts down", "");
-        run(member.name()).shutDown();
+        run(member.name()).shutDown(() -> closeGracefully(member));
     }
 
     private Run run(String name) {

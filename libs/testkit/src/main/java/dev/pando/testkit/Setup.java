@@ -24,6 +24,10 @@ public interface Setup<A> extends Boot<A> {
         return true;
     }
 
+    /// Runs in [TestCluster#shutDown] before the node closes, if it has booted: the graceful shutdown of your
+    /// service. It may close the node itself. Does nothing by default.
+    default void shutDown(A app) {}
+
     /// A setup of its parts.
     static <A> Setup<A> of(Protocols protocols, Supplier<Resources> resources, Boot<A> boot) {
         return new Setup<>() {

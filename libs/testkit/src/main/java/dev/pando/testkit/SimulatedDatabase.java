@@ -4,7 +4,10 @@ import dev.pando.core.Self;
 import dev.pando.core.StateStoreException;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -13,22 +16,31 @@ import java.util.random.RandomGenerator;
 /// object's lock, and nothing waits there.
 ///
 /// A caller that is no process, such as the test itself, meets neither latency nor faults.
-final class SimulatedDatabase {
+///
+/// @hidden
+public final class SimulatedDatabase {
 
     private static final Duration NETWORK_DELAY_MAX = Duration.ofMillis(1);
     private static final Duration DISK_DELAY_MAX = Duration.ofMillis(5);
+    private static final Duration LATE_COMMIT_MAX = Duration.ofSeconds(3);
     private static final int NANOS_PER_MICRO = 1_000;
 
     enum Fault {
         SILENT,
         HUNG,
         READ_ONLY,
-        LOSES_ANSWERS
+        LOSES_ANSWERS,
+        COMMITS_LATE
     }
 
     private final LongSupplier clock;
     private final RandomGenerator random;
     private final Map<Fault, Long> faultEndNanos = new EnumMap<>(Fault.class);
+    private final Map<String, Long> disconnectionEndNanos = new HashMap<>();
+
+    /// The transactions that their callers have given up, by the time at which they commit.
+    private final NavigableMap<Long, Supplier<?>> lateCommits = new TreeMap<>();
+
     private int crashes;
 
     /// @param clock in nanoseconds, from 0
@@ -37,7 +49,7 @@ final class SimulatedDatabase {
         this.random = random;
     }
 
-    long nanos() {
+    public long nanos() {
         return clock.getAsLong();
     }
 
@@ -45,10 +57,16 @@ final class SimulatedDatabase {
         faultEndNanos.merge(fault, nanos() + time.toNanos(), Math::max);
     }
 
+    synchronized void disconnect(String node, Duration time) {
+        disconnectionEndNanos.merge(node, nanos() + time.toNanos(), Math::max);
+    }
+
     /// Breaks all connections.
     ///
     /// @param recovery undoes what was not on the disk
     synchronized void crash(Duration down, Runnable recovery) {
+        applyLateCommits();
+        lateCommits.clear();
         crashes++;
         inject(Fault.SILENT, down);
         recovery.run();
@@ -58,14 +76,23 @@ final class SimulatedDatabase {
         for (Fault fault : Fault.values()) {
             faultEndNanos.remove(fault);
         }
+        disconnectionEndNanos.clear();
     }
 
     /// Runs work at once, whatever the faults.
-    synchronized <T> T atomically(Supplier<T> work) {
+    public synchronized <T> T atomically(Supplier<T> work) {
+        applyLateCommits();
         return work.get();
     }
 
-    <T> T read(Duration timeout, Supplier<T> work) {
+    /// Only a transaction can observe a late commit, so none needs a timer.
+    private void applyLateCommits() {
+        while (!lateCommits.isEmpty() && lateCommits.firstKey() <= nanos()) {
+            var _ = lateCommits.pollFirstEntry().getValue().get();
+        }
+    }
+
+    public <T> T read(Duration timeout, Supplier<T> work) {
         if (!Self.inProcess()) {
             return atomically(work);
         }
@@ -73,7 +100,7 @@ final class SimulatedDatabase {
         return atomically(work);
     }
 
-    <T> T commit(Duration timeout, Supplier<T> work) {
+    public <T> T commit(Duration timeout, Supplier<T> work) {
         return commit(timeout, true, work);
     }
 
@@ -90,6 +117,10 @@ final class SimulatedDatabase {
             if (connection != crashes) {
                 throw unavailable("the connection was lost before the commit");
             }
+            if (has(Fault.COMMITS_LATE) && random.nextBoolean()) {
+                commitLater(work);
+                throw unavailable("the connection was lost during the commit");
+            }
             return work.get();
         });
         delay(NETWORK_DELAY_MAX);
@@ -99,11 +130,18 @@ final class SimulatedDatabase {
         return result;
     }
 
+    private void commitLater(Supplier<?> work) {
+        long due = nanos() + random.nextLong(1 + random.nextLong(LATE_COMMIT_MAX.toNanos()));
+        while (lateCommits.putIfAbsent(due, work) != null) {
+            due++;
+        }
+    }
+
     /// Reaches the database, and returns the number of its crashes so far.
     private int begin(Duration timeout) {
         long deadline = nanos() + timeout.toNanos();
         delay(NETWORK_DELAY_MAX);
-        if (has(Fault.SILENT)) {
+        if (has(Fault.SILENT) || isDisconnected(Self.node().name().name())) {
             Self.sleep(timeout);
             throw unavailable("the store does not answer");
         }
@@ -120,6 +158,10 @@ final class SimulatedDatabase {
             throw unavailable("the store is read-only");
         }
         return atomically(() -> crashes);
+    }
+
+    private synchronized boolean isDisconnected(String node) {
+        return disconnectionEndNanos.getOrDefault(node, 0L) > nanos();
     }
 
     private boolean has(Fault fault) {

@@ -111,7 +111,7 @@ public final class SimulatedNodes<A> extends TestCluster<A> {
 
     @Override
     void beginShutDown(Member<A> member) {
-        simulation.beginShutDown(member.name(), member.node());
+        simulation.beginShutDown(member.name(), () -> closeGracefully(member));
     }
 
     @Override

@@ -137,6 +137,26 @@ public final class SimulatedStateStore implements StateStore {
         database.inject(Fault.LOSES_ANSWERS, time);
     }
 
+    /// Delays a random half of the commits for a while: the caller gets an error at once, and the change is stored
+    /// up to 3 seconds later.
+    public void commitLate(Duration time) {
+        trace.accept("commits late", "for " + time);
+        database.inject(Fault.COMMITS_LATE, time);
+    }
+
+    /// Drops the requests of one node for a while, so that they time out. The other nodes still reach the store.
+    public void disconnect(String node, Duration time) {
+        trace.accept("disconnects", node + " for " + time);
+        database.disconnect(node, time);
+    }
+
+    /// For other stores that share the latency and the faults of this one.
+    ///
+    /// @hidden
+    public SimulatedDatabase database() {
+        return database;
+    }
+
     /// Ends all faults. Requests that are waiting may still fail.
     public void heal() {
         database.heal();

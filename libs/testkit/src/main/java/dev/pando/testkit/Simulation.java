@@ -232,11 +232,11 @@ public final class Simulation implements AutoCloseable {
     }
 
     /// Closes a node on its machine, and then switches the machine off.
-    void beginShutDown(String name, Node node) {
+    void beginShutDown(String name, Runnable close) {
         note(name, "shuts down", "");
         Machine machine = known(name);
         machine.start("shutdown", () -> {
-            node.close();
+            close.run();
             after(Duration.ZERO, () -> {
                 note(name, "is down", "");
                 machine.crash();

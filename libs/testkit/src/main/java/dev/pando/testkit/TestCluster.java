@@ -288,8 +288,8 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
         return added;
     }
 
-    /// Shuts a node down gracefully by [Node#close], and lets time pass until it is down. Its processes stop in
-    /// reverse order of their starts, and it leaves the cluster last.
+    /// Shuts a node down gracefully by [Setup#shutDown] and [Node#close], and lets time pass until it is down. Its
+    /// processes stop in reverse order of their starts, and it leaves the cluster last.
     ///
     /// The node is no longer among [#alive] from the beginning of the shutdown. It stays down until [#restart];
     /// [#heal] does not start it. Nothing happens if it is shut down already, and a crashed node just stays down.
@@ -302,6 +302,17 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
         }
         if (!until(() -> isDown(name), SHUTDOWN_TIMEOUT)) {
             throw failure(name + " has not shut down within " + SHUTDOWN_TIMEOUT, null);
+        }
+    }
+
+    /// Blocks until the node is closed.
+    final void closeGracefully(Member<A> member) {
+        try {
+            if (member.isUp()) {
+                setup.shutDown(member.app());
+            }
+        } finally {
+            member.node().close();
         }
     }
 

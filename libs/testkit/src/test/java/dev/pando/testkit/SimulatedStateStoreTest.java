@@ -1,6 +1,7 @@
 package dev.pando.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pando.core.Call;
 import dev.pando.core.Durability;
@@ -10,9 +11,12 @@ import dev.pando.core.Pid;
 import dev.pando.core.Protocols;
 import dev.pando.core.Ref;
 import dev.pando.core.Resources;
+import dev.pando.core.StateStoreException;
 import dev.pando.core.Step;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -121,6 +125,46 @@ final class SimulatedStateStoreTest {
     void norDoesACrashOfBoth() {
         assertThat(IntStream.range(0, STEPS).mapToObj(step -> crash(step, SimulatedStateStore::of, true, true)))
                 .allSatisfy(SimulatedStateStoreTest::isSound);
+    }
+
+    @Test
+    void aLateCommitIsStoredAfterItsCallerHasGotAnError() {
+        try (Simulation simulation = Simulation.of(1)) {
+            SimulatedStateStore states = SimulatedStateStore.of(simulation);
+            Node node = start(simulation, states);
+            AtomicInteger commits = new AtomicInteger();
+            states.commitLate(LIMIT);
+
+            int attempts = simulation.call(node, () -> {
+                for (int attempt = 1; ; attempt++) {
+                    try {
+                        var _ = states.database().commit(LIMIT, commits::incrementAndGet);
+                    } catch (StateStoreException e) {
+                        return attempt;
+                    }
+                }
+            });
+
+            assertThat(states.database().atomically(commits::get)).isEqualTo(attempts - 1);
+            simulation.runFor(LIMIT);
+            assertThat(states.database().atomically(commits::get)).isEqualTo(attempts);
+        }
+    }
+
+    @Test
+    void aDisconnectedNodeAloneCannotReachTheStore() {
+        try (Simulation simulation = Simulation.of(1)) {
+            SimulatedStateStore states = SimulatedStateStore.of(simulation);
+            Node first = start(simulation, states);
+            Node second = simulation.start("n2", Protocols.of(Counter.class), Resources.of(states));
+            Callable<Boolean> read = () -> states.database().read(LIMIT, () -> true);
+            states.disconnect("n1", Duration.ofHours(1));
+
+            assertThatThrownBy(() -> simulation.call(first, read)).isInstanceOf(StateStoreException.class);
+            assertThat(simulation.call(second, read)).isTrue();
+            states.heal();
+            assertThat(simulation.call(first, read)).isTrue();
+        }
     }
 
     private static void isSound(Course course) {
