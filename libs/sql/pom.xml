@@ -82,7 +82,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- PostgreSQL, whose locks and errors differ from H2's. -->
+        <!-- PostgreSQL, whose locks and errors differ from H2's, and the contract of the store of entities. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
@@ -94,6 +94,7 @@
             <configuration>
               <sources>
                 <source>${project.basedir}/../../build/postgres</source>
+                <source>${project.basedir}/../../build/entity-store</source>
               </sources>
             </configuration>
           </execution>

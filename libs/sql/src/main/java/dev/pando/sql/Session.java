@@ -83,7 +83,8 @@ final class Session implements AutoCloseable {
         dialect.beginRead(connection, lockTimeout);
     }
 
-    private void startWatchdog() {
+    /// Bounds a transaction that the caller begins with statements of its own.
+    void startWatchdog() {
         Scheduler scheduler = host.scheduler();
         watchdog = scheduler.at(
                 host.clock().nanos() + TRANSACTION_TIMEOUT.toNanos(),

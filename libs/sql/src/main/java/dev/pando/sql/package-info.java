@@ -18,6 +18,9 @@
 /// time. The `Backlog` has the design note on retries. A `Session` bounds every wait on a connection, a `Dialect` has
 /// the SQL that differs between databases, and `Fault` classifies errors. `SqliteLocks` has the design note on sharing
 /// a SQLite file.
+///
+/// `SqlEntityStore` opens the store of entities, whose transactions `EntitySessions` runs in the sessions of a
+/// `SessionCache`.
 @NullMarked
 package dev.pando.sql;
 

@@ -9,7 +9,8 @@ import java.time.Instant;
 ///
 /// - A timer waits until it is due. New messages and actions never wait for a clock.
 /// - An item that has failed or was postponed waits until the time given then.
-/// - A message waits while an earlier one with the same sender and receiver is not available.
+/// - A message waits while an earlier one with the same sender and receiver is not available. If that one has
+///   failed or was postponed, a store may let it wait until that one is gone.
 ///
 /// @param number unique, never reused, and rising in the order in which one entity creates items
 /// @param name the sender of a message as [Key#toString], the name of a timer, or the id of an action

@@ -16,10 +16,11 @@ public sealed interface Result {
     /// @param since the token with which this holder took the shard, after which it has held it without a break
     record Acquired(long token, long since) implements Result {}
 
-    /// @param node the name of the node that holds the shard
+    /// @param node the name of the node that holds the shard; empty while another node is taking a free one
     record Refused(String node) implements Result {}
 
-    /// @param inbox the first available timers by due time and number, then messages by number, then actions
+    /// @param inbox the first available timers by due time and number, then messages by number, then actions. Of
+    ///     more items than fit, those that have failed or were postponed count by the end of their wait
     /// @param answers by idempotency key
     record Loaded(Optional<Row> row, List<Item> inbox, Map<String, byte[]> answers) implements Result {}
 }

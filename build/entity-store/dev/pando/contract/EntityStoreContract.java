@@ -1,0 +1,796 @@
+package dev.pando.contract;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.core.TimerStore.Position;
+import dev.pando.sql.internal.entities.Changes;
+import dev.pando.sql.internal.entities.EntityStore;
+import dev.pando.sql.internal.entities.EntityStore.DuePage;
+import dev.pando.sql.internal.entities.EntityStore.Holder;
+import dev.pando.sql.internal.entities.Item;
+import dev.pando.sql.internal.entities.Key;
+import dev.pando.sql.internal.entities.Operation;
+import dev.pando.sql.internal.entities.Result;
+import dev.pando.sql.internal.entities.Row;
+import dev.pando.sql.internal.entities.Settlement;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// The rules of [EntityStore], for each implementation. A test begins with shards 0 and 1 held by [#ANN].
+public abstract class EntityStoreContract {
+
+    protected static final Holder ANN = new Holder(1, "ann");
+    protected static final Holder BOB = new Holder(-2, "bob");
+    protected static final Instant NOW = Instant.parse("2030-01-01T00:00:00.000001Z");
+    protected static final Key A = new Key(0, "Account", "a");
+    protected static final Key B = new Key(1, "Account", "b");
+    protected static final Key C = new Key(1, "Cart", "c");
+    protected static final Result DONE = new Result.Done();
+    protected static final Result FENCED = new Result.Fenced();
+
+    private static final int SHARDS = 4;
+
+    @SuppressWarnings("NullAway.Init") // set before each test
+    protected EntityStore store;
+
+    private final long[] tokens = new long[SHARDS];
+
+    /// Opens a store. Within one test, all are on one database, in which they begin empty.
+    protected abstract EntityStore open(String clusterName) throws Exception;
+
+    /// Lets [EntityStore#LEASE] pass on the database's clock.
+    protected abstract void endLeases() throws Exception;
+
+    /// Keeps the current leases from ending by themselves, if the database's clock is a real one.
+    protected void keepLeases() throws Exception {}
+
+    @BeforeEach
+    final void openStore() throws Exception {
+        store = open("one");
+        assertThat(store.shards(SHARDS)).isEqualTo(SHARDS);
+        acquire(ANN, 0);
+        acquire(ANN, 1);
+    }
+
+    @AfterEach
+    final void closeStore() {
+        store.close();
+    }
+
+    // ---- shards
+
+    @Test
+    void theFirstNumberOfShardsStays() throws Exception {
+        try (EntityStore second = open("one")) {
+            assertThat(second.shards(9)).isEqualTo(SHARDS);
+        }
+    }
+
+    @Test
+    void aShardUnderALeaseIsRefusedWithTheHoldersName() throws Exception {
+        keepLeases();
+        assertThat(run(BOB, new Operation.Acquire(0))).isEqualTo(new Result.Refused("ann"));
+        assertThat(run(ANN, check(0))).isEqualTo(DONE);
+    }
+
+    @Test
+    void aShardCanBeTakenWhenTheLeaseHasEnded() throws Exception {
+        long former = tokens[0];
+        endLeases();
+        Result.Acquired taken = acquire(BOB, 0);
+        assertThat(taken.token()).isGreaterThan(former).isEqualTo(taken.since());
+        assertThat(store.renew(ANN)).containsExactly(1);
+        assertThat(store.renew(BOB)).containsExactly(0);
+    }
+
+    @Test
+    void anEndedLeaseDoesNotInvalidateAToken() throws Exception {
+        endLeases();
+        change(A).state("1").commit();
+        assertThat(state(A)).isEqualTo("1");
+    }
+
+    @Test
+    void aRenewalRevivesAnEndedLease() throws Exception {
+        endLeases();
+        assertThat(store.renew(ANN)).containsExactly(0, 1);
+        keepLeases();
+        assertThat(run(BOB, new Operation.Acquire(0))).isEqualTo(new Result.Refused("ann"));
+    }
+
+    @Test
+    void anAcquisitionRenewsTheLease() throws Exception {
+        endLeases();
+        acquire(ANN, 2);
+        keepLeases();
+        assertThat(run(BOB, new Operation.Acquire(0))).isEqualTo(new Result.Refused("ann"));
+    }
+
+    @Test
+    void leavingLetsOthersTakeTheShardsAtOnce() throws Exception {
+        keepLeases();
+        store.leave(ANN);
+        assertThat(run(BOB, new Operation.Acquire(0))).isInstanceOf(Result.Acquired.class);
+    }
+
+    @Test
+    void acquiringAgainRaisesTheTokenAndKeepsSince() {
+        long first = tokens[0];
+        Result.Acquired again = acquire(ANN, 0);
+        assertThat(first).isPositive();
+        assertThat(again.token()).isGreaterThan(first);
+        assertThat(again.since()).isEqualTo(first);
+        assertThat(run(ANN, new Operation.Check(0, first))).isEqualTo(FENCED);
+    }
+
+    @Test
+    void aReleaseFreesTheShardAndRaisesItsToken() throws Exception {
+        keepLeases();
+        assertThat(run(ANN, new Operation.Release(0))).isEqualTo(DONE);
+        assertThat(run(ANN, check(0))).isEqualTo(FENCED);
+        assertThat(store.renew(ANN)).containsExactly(1);
+        assertThat(run(BOB, new Operation.Acquire(0))).isInstanceOf(Result.Acquired.class);
+    }
+
+    @Test
+    void onlyTheHolderCanReleaseAShard() {
+        assertThat(run(BOB, new Operation.Release(0))).isEqualTo(DONE);
+        assertThat(run(ANN, check(0))).isEqualTo(DONE);
+    }
+
+    @Test
+    void acquisitionsAndReleasesApplyLastAndInOrder() {
+        List<Result> results = store.execute(
+                ANN,
+                NOW,
+                List.of(
+                        new Operation.Release(0),
+                        new Operation.Acquire(0),
+                        change(A).state("1").operation(),
+                        check(0)));
+        var again = (Result.Acquired) results.get(1);
+        assertThat(results).containsExactly(DONE, again, DONE, DONE);
+        assertThat(again.since()).isEqualTo(again.token());
+        tokens[0] = again.token();
+        assertThat(state(A)).isEqualTo("1");
+    }
+
+    // ---- the fence
+
+    @Test
+    void aFormerTokenChangesNothingAndLeavesTheRestOfTheBatchAlone() {
+        change(A).state("old").timer("kept", NOW, "t").commit();
+        long timer = inbox(A).getFirst().number();
+        Operation late = change(A)
+                .state("late")
+                .settle(new Settlement.Done(timer))
+                .cancelAll()
+                .cancel("kept")
+                .timer("new", NOW, "x")
+                .send(C, "x")
+                .action("id", "x")
+                .answer("key", "x", NOW.plusSeconds(9))
+                .operation();
+        Operation lateFailure = change(A).settle(dead(timer)).operation();
+        List<Operation> batch = List.of(
+                late, lateFailure, check(0), load(A), change(B).state("b").operation(), check(1));
+        acquire(ANN, 0);
+
+        assertThat(store.execute(ANN, NOW, batch)).containsExactly(FENCED, FENCED, FENCED, FENCED, DONE, DONE);
+        assertThat(state(A)).isEqualTo("old");
+        assertThat(payloads(A, NOW)).containsExactly("t");
+        assertThat(inbox(C)).isEmpty();
+        assertThat(answers(A, NOW, "key")).isEmpty();
+        assertThat(state(B)).isEqualTo("b");
+    }
+
+    @Test
+    void aFormerAndACurrentTokenOfOneShardCanShareABatch() {
+        Operation late = change(A).state("late").operation();
+        acquire(ANN, 0);
+        assertThat(store.execute(ANN, NOW, List.of(change(A).state("new").operation(), late)))
+                .containsExactly(DONE, FENCED);
+        assertThat(state(A)).isEqualTo("new");
+    }
+
+    // ---- rows and answers
+
+    @Test
+    void aLoadReadsOnlyWhatItAsksFor() {
+        assertThat(((Result.Loaded) run(ANN, load(A))).row()).isEmpty();
+        change(A).state("1").action("id", "x").commit();
+        var nothing = (Result.Loaded) run(ANN, new Operation.Load(A, tokens[0], false, false, List.of()));
+        assertThat(nothing.row()).isEmpty();
+        assertThat(nothing.inbox()).isEmpty();
+    }
+
+    @Test
+    void resultsComeInTheOrderOfTheOperations() {
+        change(A).state("a").commit();
+        change(C).state("c").action("id", "x").commit();
+        Key missing = new Key(0, "Account", "missing");
+        List<Result> results = store.execute(
+                ANN, NOW, List.of(load(C), change(B).state("b").operation(), load(missing), check(0), load(A)));
+        assertThat(results.stream().map(EntityStoreContract::describe))
+                .containsExactly("c 1", "done", "- 0", "done", "a 0");
+    }
+
+    @Test
+    void aRowKeepsAllBytesAndTellsAnEmptyStateFromNone() {
+        byte[] all = new byte[256];
+        IntStream.range(0, 256).forEach(i -> all[i] = (byte) i);
+        for (Row row : List.of(new Row(all, new byte[0]), new Row(new byte[0], all), new Row(null, all))) {
+            change(A).row(row).commit();
+            Row read = ((Result.Loaded) run(ANN, load(A))).row().orElseThrow();
+            assertThat(read.state()).isEqualTo(row.state());
+            assertThat(read.header()).isEqualTo(row.header());
+        }
+    }
+
+    @Test
+    void aCommitWithoutARowKeepsTheRow() {
+        change(A).state("1").commit();
+        change(A).send(B, "x").commit();
+        assertThat(state(A)).isEqualTo("1");
+    }
+
+    @Test
+    void textsOfTheMaximumLengthWithAnyCharactersAreStored() {
+        var random = new Random(1);
+        var builder = new StringBuilder("'\"\\{,}? NULL😀");
+        while (builder.toString().getBytes(UTF_8).length < Key.TEXT_BYTES_MAX) {
+            builder.append((char) random.nextInt('0', 'z'));
+        }
+        String text = builder.toString();
+        var key = new Key(0, text, builder.reverse().toString());
+        change(key)
+                .state("1")
+                .timer(text, NOW, "t")
+                .send(key, "m")
+                .answer(text, "a", NOW.plusSeconds(1))
+                .commit();
+        assertThat(inbox(key)).extracting(Item::name).containsExactly(text, key.toString());
+        assertThat(answers(key, NOW, text)).containsExactly("a");
+        assertThat(store.ids(text, Optional.empty(), 9)).containsExactly(key.id());
+        assertThat(due(ANN, NOW)).containsExactly(key);
+    }
+
+    @Test
+    void anAnswerBelongsToItsEntityUntilItExpiresAndCanThenBeReplaced() {
+        change(A).answer("key", "first", NOW.plusSeconds(5)).commit();
+        assertThat(answers(A, NOW.plusSeconds(4), "key", "other")).containsExactly("first");
+        assertThat(answers(B, NOW, "key")).isEmpty();
+        Instant later = NOW.plusSeconds(6);
+        assertThat(answers(A, later, "key")).isEmpty();
+        change(A).answer("key", "second", later.plusSeconds(5)).commitAt(later);
+        assertThat(answers(A, later, "key")).containsExactly("second");
+    }
+
+    @Test
+    void idsListsEntitiesWithAStateInPagesByTheirUtf8Bytes() {
+        List<String> ids = List.of("B", "a", "ab", "é", "\uFFEE", "😀");
+        ids.reversed().forEach(id -> change(new Key(0, "Cart", id)).state("1").commit());
+        change(new Key(0, "Cart", "deleted")).row(new Row(null, bytes("h"))).commit();
+        change(A).state("1").commit();
+        assertThat(store.ids("Cart", Optional.empty(), 2)).isEqualTo(ids.subList(0, 2));
+        assertThat(store.ids("Cart", Optional.of("a"), 9)).isEqualTo(ids.subList(2, 6));
+        assertThat(store.ids("Cart", Optional.of("😀"), 9)).isEmpty();
+    }
+
+    @Test
+    void kindsAreThoseWithAStateOrAnItem() {
+        change(A).state("1").send(C, "x").commit();
+        change(new Key(0, "Deleted", "d")).row(new Row(null, bytes("h"))).commit();
+        assertThat(store.kinds()).containsExactly("Account", "Cart");
+    }
+
+    @Test
+    void aPurgeDeletesOnlyExpiredAnswersAndOldRowsWithoutAState() {
+        var gone = new Row(null, bytes("h"));
+        change(A)
+                .state("1")
+                .answer("old", "x", NOW.plusSeconds(1))
+                .answer("new", "y", NOW.plusSeconds(99))
+                .commit();
+        change(B).row(gone).commit();
+        change(C).row(gone).commitAt(NOW.plusSeconds(20));
+        assertThat(store.purge(NOW.plusSeconds(30), NOW.plusSeconds(10))).isFalse();
+        assertThat(answers(A, NOW, "old", "new")).containsExactly("y");
+        assertThat(state(A)).isEqualTo("1");
+        assertThat(((Result.Loaded) run(ANN, load(B))).row()).isEmpty();
+        assertThat(((Result.Loaded) run(ANN, load(C))).row()).isPresent();
+    }
+
+    @Test
+    void aPurgeKeepsARowThatHasAStateAgain() {
+        change(A).row(new Row(null, bytes("h"))).commit();
+        change(A).state("back").commit();
+        assertThat(store.purge(NOW.plusSeconds(30), NOW.plusSeconds(10))).isFalse();
+        assertThat(state(A)).isEqualTo("back");
+    }
+
+    // ---- items
+
+    @Test
+    void anInboxHasTimersByDueTimeThenMessagesThenActions() {
+        change(A).action("mail", "action").send(A, "m1").send(A, "m2").commit();
+        change(A)
+                .timer("late", NOW, "t2")
+                .timer("early", NOW.minusSeconds(5), "t1")
+                .commit();
+        List<Item> inbox = inbox(A);
+        assertThat(payloads(A, NOW)).containsExactly("t1", "t2", "m1", "m2", "action");
+        assertThat(inbox).extracting(Item::name).containsExactly("early", "late", "Account/a", "Account/a", "mail");
+        assertThat(inbox).extracting(Item::due).containsExactly(NOW.minusSeconds(5), NOW, NOW, NOW, NOW);
+        assertThat(inbox).extracting(Item::attempts).containsOnly(0);
+    }
+
+    @Test
+    void aLoadReadsTheFirstHundredItemsOfEachType() {
+        Change many = change(A);
+        for (int i = 0; i < 101; i++) {
+            many.send(A, "m" + i).timer("t" + i, NOW.minusSeconds(i), "t" + i).action("a" + i, "a" + i);
+        }
+        many.commit();
+        assertThat(payloads(A, NOW)).hasSize(300).doesNotContain("m100", "t0").startsWith("t100");
+    }
+
+    @Test
+    void messagesAndActionsNeverWaitForAClockThatIsBehind() {
+        change(A).send(B, "m").action("id", "a").commitAt(NOW.plusSeconds(3600));
+        assertThat(payloads(B, NOW)).containsExactly("m");
+        assertThat(payloads(A, NOW)).containsExactly("a");
+        assertThat(due(ANN, NOW)).containsExactlyInAnyOrder(A, B);
+    }
+
+    @Test
+    void aTimerWaitsUntilItIsDue() {
+        change(A)
+                .timer("t", NOW.plusMillis(1), "soon")
+                .timer("never", Instant.MAX, "never")
+                .commit();
+        assertThat(inbox(A)).isEmpty();
+        assertThat(due(ANN, NOW)).isEmpty();
+        assertThat(payloads(A, NOW.plusMillis(1))).containsExactly("soon");
+        assertThat(due(ANN, NOW.plusMillis(1))).containsExactly(A);
+    }
+
+    @Test
+    void aTimerReplacesTheOneOfItsNameUnderANewNumber() {
+        change(A).timer("t", NOW, "first").commit();
+        change(B).timer("t", NOW, "other").commit();
+        long first = inbox(A).getFirst().number();
+        change(A).timer("t", NOW, "second").commit();
+        change(A).settle(new Settlement.Done(first)).commit();
+        assertThat(payloads(A, NOW)).containsExactly("second");
+        assertThat(payloads(B, NOW)).containsExactly("other");
+    }
+
+    @Test
+    void numbersAreNeverReused() {
+        change(A).send(B, "x").commit();
+        long first = inbox(B).getFirst().number();
+        change(B).settle(new Settlement.Done(first)).commit();
+        change(A).send(B, "y").commit();
+        assertThat(inbox(B).getFirst().number()).isGreaterThan(first);
+    }
+
+    @Test
+    void cancellingDeletesTimersAndTheirDeadLettersButNoOtherItems() {
+        change(A)
+                .timer("x", NOW, "x")
+                .timer("y", NOW, "y")
+                .timer("z", NOW, "z")
+                .action("x", "action")
+                .commit();
+        change(B).timer("x", NOW, "other").commit();
+        List<Item> timers = inbox(A);
+        change(A)
+                .settle(dead(timers.get(0).number()))
+                .settle(dead(timers.get(1).number()))
+                .commit();
+
+        change(A).cancel("x").commit();
+        assertThat(store.deadLetters(0, 9))
+                .extracting(dead -> dead.item().name())
+                .containsExactly("y");
+        change(A).cancelAll().timer("new", NOW, "new").commit();
+        assertThat(store.deadLetters(0, 9)).isEmpty();
+        assertThat(payloads(A, NOW)).containsExactly("new", "action");
+        assertThat(payloads(B, NOW)).containsExactly("other");
+    }
+
+    @Test
+    void aFailedItemWaitsForItsRetryAndKeepsItsDueTime() {
+        change(A).timer("t", NOW, "t").commit();
+        change(A)
+                .settle(failed(inbox(A).getFirst().number(), 1, NOW.plusSeconds(5)))
+                .commit();
+        assertThat(inbox(A)).isEmpty();
+        assertThat(due(ANN, NOW)).isEmpty();
+        Item again = inbox(A, NOW.plusSeconds(5)).getFirst();
+        assertThat(again.attempts()).isEqualTo(1);
+        assertThat(again.due()).isEqualTo(NOW);
+        assertThat(due(ANN, NOW.plusSeconds(5))).containsExactly(A);
+    }
+
+    @Test
+    void anActionIsSettledWithoutAToken() {
+        change(A).action("id", "a").commit();
+        assertThat(run(
+                        BOB,
+                        new Operation.Settle(
+                                new Settlement.Done(inbox(A).getFirst().number()))))
+                .isEqualTo(DONE);
+        assertThat(inbox(A)).isEmpty();
+    }
+
+    @Test
+    void settlingAnItemThatIsGoneChangesNothing() {
+        change(A).action("id", "a").commit();
+        long number = inbox(A).getFirst().number();
+        settle(new Settlement.Done(number));
+        settle(dead(number));
+        settle(new Settlement.Postponed(number, 0, NOW));
+        settle(new Settlement.Done(number));
+        assertThat(inbox(A)).isEmpty();
+        assertThat(store.deadLetters(0, 9)).isEmpty();
+    }
+
+    @Test
+    void aPostponementAppliesOnlyToTheAttemptThatItNames() {
+        change(A).action("id", "a").commit();
+        long number = inbox(A).getFirst().number();
+        settle(new Settlement.Postponed(number, 0, NOW.plusSeconds(5)));
+        assertThat(inbox(A)).isEmpty();
+        assertThat(inbox(A, NOW.plusSeconds(5))).extracting(Item::attempts).containsExactly(0);
+
+        settle(failed(number, 1, NOW));
+        settle(new Settlement.Postponed(number, 0, NOW.plusSeconds(60)));
+        assertThat(inbox(A)).hasSize(1);
+
+        settle(dead(number));
+        settle(new Settlement.Postponed(number, 3, NOW));
+        assertThat(inbox(A)).isEmpty();
+        assertThat(store.deadLetters(0, 9)).hasSize(1);
+    }
+
+    @Test
+    void aFailedMessageHoldsBackOnlyTheLaterOnesOfItsSender() {
+        change(A).send(C, "a1").send(C, "a2").send(B, "elsewhere").commit();
+        change(B).send(C, "b1").commit();
+        change(C)
+                .settle(failed(inbox(C).getFirst().number(), 1, NOW.plusSeconds(5)))
+                .commit();
+        change(A).send(C, "a3").commit();
+        assertThat(payloads(C, NOW)).containsExactly("b1");
+        assertThat(drain(B, NOW)).containsExactly("elsewhere");
+        assertThat(drain(C, NOW)).containsExactly("b1");
+        assertThat(due(ANN, NOW)).isEmpty();
+        assertThat(due(ANN, NOW.plusSeconds(5))).containsExactly(C);
+        assertThat(drain(C, NOW.plusSeconds(5))).containsExactly("a1", "a2", "a3");
+    }
+
+    @Test
+    void aRetriedDeadLetterComesFirstAndAllHeldBackMessagesFollowInOrder() {
+        List<String> sent = holdBack(250);
+        long number = store.deadLetters(0, 9).getFirst().item().number();
+        assertThat(store.retryDeadLetter(number)).isTrue();
+        assertThat(store.retryDeadLetter(number)).isFalse();
+        assertThat(inbox(B).getFirst().attempts()).isZero();
+        change(A).send(B, "last").commit();
+        sent.add("last");
+        assertThat(drain(B, NOW)).isEqualTo(sent);
+    }
+
+    @Test
+    void discardingADeadLetterReleasesTheMessagesBehindIt() {
+        List<String> sent = holdBack(250);
+        long number = store.deadLetters(0, 9).getFirst().item().number();
+        assertThat(store.discardDeadLetter(number)).isTrue();
+        assertThat(store.discardDeadLetter(number)).isFalse();
+        assertThat(store.discardDeadLetter(inbox(B).getFirst().number())).isFalse();
+        assertThat(drain(B, NOW)).isEqualTo(sent.subList(1, 250));
+    }
+
+    @Test
+    void deadLettersAreListedInPagesWithTheirLastFailure() {
+        change(A).action("x", "x").action("y", "y").commit();
+        List<Item> actions = inbox(A);
+        change(A)
+                .settle(dead(actions.get(1).number()))
+                .settle(dead(actions.get(0).number()))
+                .commitAt(NOW.plusSeconds(7));
+        assertThat(store.deadLetters(0, 1)).singleElement().satisfies(dead -> {
+            assertThat(dead.entity()).isEqualTo(A);
+            assertThat(dead.time()).isEqualTo(NOW.plusSeconds(7));
+            assertThat(dead.error()).isEqualTo("broken");
+            assertThat(dead.item().attempts()).isEqualTo(3);
+            assertThat(dead.item().payload()).isEqualTo(bytes("x"));
+        });
+        assertThat(store.deadLetters(actions.get(0).number(), 9))
+                .extracting(dead -> dead.item().name())
+                .containsExactly("y");
+        assertThat(due(ANN, Instant.MAX)).isEmpty();
+    }
+
+    // ---- finding work
+
+    @Test
+    void dueOmitsShardsThatAnotherHolderHasUnderALease() throws Exception {
+        var free = new Key(3, "Account", "free");
+        change(A).send(B, "x").send(free, "x").commit();
+        keepLeases();
+        assertThat(due(ANN, NOW)).containsExactlyInAnyOrder(B, free);
+        assertThat(due(BOB, NOW)).containsExactly(free);
+        endLeases();
+        assertThat(due(BOB, NOW)).containsExactlyInAnyOrder(B, free);
+    }
+
+    @Test
+    void thePagesOfDueReachEveryEntityBehindABusyOne() {
+        Change many = change(A);
+        IntStream.range(0, 1100).forEach(_ -> many.send(B, "x"));
+        List<Key> others =
+                IntStream.range(0, 7).mapToObj(i -> new Key(0, "Cart", "c" + i)).toList();
+        others.forEach(other -> many.send(other, "x"));
+        many.commit();
+        change(C).timer("t", NOW, "t").commit();
+        assertThat(due(ANN, NOW)).containsAll(others).contains(B, C);
+    }
+
+    @Test
+    void theBacklogHasTheOldestDueItemsAndCountsDeadLettersAndShards() throws Exception {
+        change(A).action("id", "a").timer("future", NOW.plusSeconds(99), "t").commitAt(NOW.minusSeconds(9));
+        settle(dead(inbox(A).getFirst().number()));
+        change(A).send(C, "m").commitAt(NOW.minusSeconds(5));
+        change(A).send(B, "m").commit();
+        change(C)
+                .settle(failed(inbox(C).getFirst().number(), 1, NOW.plusSeconds(60)))
+                .commit();
+        acquire(BOB, 2);
+        assertThat(store.renew(ANN)).hasSize(2);
+        keepLeases();
+
+        EntityStore.Backlog backlog = store.backlog(NOW);
+        assertThat(backlog.oldest()).isEqualTo(Map.of(Item.Type.MESSAGE, NOW.minusSeconds(5)));
+        assertThat(backlog.deadLetters()).isEqualTo(1);
+        assertThat(backlog.shards()).isEqualTo(Map.of("ann", 2, "bob", 1));
+        assertThat(store.backlog(NOW.plusSeconds(99)).oldest()).containsEntry(Item.Type.TIMER, NOW.plusSeconds(99));
+        endLeases();
+        assertThat(store.backlog(NOW).shards()).isEmpty();
+    }
+
+    @Test
+    void clustersInOneDatabaseSeeNothingOfEachOther() throws Exception {
+        change(A)
+                .state("1")
+                .send(A, "m")
+                .action("id", "a")
+                .answer("key", "x", NOW.plusSeconds(9))
+                .commit();
+        long action = inbox(A).getLast().number();
+        settle(dead(action));
+        keepLeases();
+        try (EntityStore other = open("two")) {
+            assertThat(other.shards(2)).isEqualTo(2);
+            var acquired = (Result.Acquired)
+                    other.execute(BOB, NOW, List.of(new Operation.Acquire(0))).getFirst();
+            Operation load = new Operation.Load(A, acquired.token(), true, true, List.of("key"));
+            assertThat(other.execute(BOB, NOW, List.of(load)))
+                    .containsExactly(new Result.Loaded(Optional.empty(), List.of(), Map.of()));
+            assertThat(other.due(BOB, NOW, Optional.empty(), 9).entities()).isEmpty();
+            assertThat(other.kinds()).isEmpty();
+            assertThat(other.deadLetters(0, 9)).isEmpty();
+            assertThat(other.retryDeadLetter(action)).isFalse();
+            assertThat(other.discardDeadLetter(action)).isFalse();
+            assertThat(other.purge(Instant.MAX, Instant.MAX)).isFalse();
+        }
+        assertThat(answers(A, NOW, "key")).containsExactly("x");
+    }
+
+    // ---- helpers
+
+    /// Sends messages from A to B, the first of which becomes a dead letter.
+    protected final List<String> holdBack(int count) {
+        List<String> sent = new ArrayList<>();
+        Change many = change(A);
+        for (int i = 0; i < count; i++) {
+            sent.add("m" + i);
+            many.send(B, "m" + i);
+        }
+        many.commit();
+        change(B).settle(dead(inbox(B).getFirst().number())).commit();
+        assertThat(due(ANN, NOW)).isEmpty();
+        assertThat(inbox(B)).isEmpty();
+        return sent;
+    }
+
+    /// Handles the first items of an inbox for as long as the entity is due, and returns their payloads.
+    protected final List<String> drain(Key key, Instant now) {
+        List<String> handled = new ArrayList<>();
+        while (due(ANN, now).contains(key)) {
+            List<Item> inbox = inbox(key, now);
+            assertThat(inbox).isNotEmpty();
+            Change change = change(key);
+            for (Item item : inbox.subList(0, Math.min(60, inbox.size()))) {
+                handled.add(text(item.payload()));
+                change.settle(new Settlement.Done(item.number()));
+            }
+            change.commitAt(now);
+        }
+        return handled;
+    }
+
+    protected final List<Key> due(Holder holder, Instant now) {
+        List<Key> entities = new ArrayList<>();
+        Optional<Position> after = Optional.empty();
+        do {
+            DuePage page = store.due(holder, now, after, 3);
+            assertThat(page.entities()).doesNotHaveDuplicates().hasSizeLessThanOrEqualTo(3);
+            entities.addAll(page.entities());
+            after = page.next();
+        } while (after.isPresent());
+        return entities;
+    }
+
+    protected final Result.Acquired acquire(Holder holder, int shard) {
+        var acquired = (Result.Acquired) run(holder, new Operation.Acquire(shard));
+        tokens[shard] = acquired.token();
+        return acquired;
+    }
+
+    protected final Result run(Holder holder, Operation operation) {
+        return store.execute(holder, NOW, List.of(operation)).getFirst();
+    }
+
+    protected final void settle(Settlement settlement) {
+        assertThat(run(ANN, new Operation.Settle(settlement))).isEqualTo(DONE);
+    }
+
+    protected final Operation check(int shard) {
+        return new Operation.Check(shard, tokens[shard]);
+    }
+
+    protected final Operation load(Key key) {
+        return new Operation.Load(key, tokens[key.shard()], true, true, List.of());
+    }
+
+    protected final String state(Key key) {
+        return text(Objects.requireNonNull(
+                ((Result.Loaded) run(ANN, load(key))).row().orElseThrow().state()));
+    }
+
+    protected final List<Item> inbox(Key key) {
+        return inbox(key, NOW);
+    }
+
+    private List<Item> inbox(Key key, Instant now) {
+        return ((Result.Loaded) store.execute(ANN, now, List.of(load(key))).getFirst()).inbox();
+    }
+
+    private List<String> payloads(Key key, Instant now) {
+        return inbox(key, now).stream().map(item -> text(item.payload())).toList();
+    }
+
+    private List<String> answers(Key key, Instant now, String... idempotencyKeys) {
+        Operation load = new Operation.Load(key, tokens[key.shard()], false, false, List.of(idempotencyKeys));
+        var loaded = (Result.Loaded) store.execute(ANN, now, List.of(load)).getFirst();
+        return loaded.answers().values().stream().map(EntityStoreContract::text).toList();
+    }
+
+    private static String describe(Result result) {
+        return result instanceof Result.Loaded loaded
+                ? loaded.row().map(Row::state).map(EntityStoreContract::text).orElse("-") + " "
+                        + loaded.inbox().size()
+                : result.equals(DONE) ? "done" : result.toString();
+    }
+
+    protected static Settlement dead(long number) {
+        return new Settlement.Failed(number, 3, Optional.empty(), "broken");
+    }
+
+    private static Settlement failed(long number, int attempts, Instant retryAt) {
+        return new Settlement.Failed(number, attempts, Optional.of(retryAt), "broken");
+    }
+
+    protected static byte[] bytes(String text) {
+        return text.getBytes(UTF_8);
+    }
+
+    protected static String text(byte[] bytes) {
+        return new String(bytes, UTF_8);
+    }
+
+    protected final Change change(Key key) {
+        return new Change(key);
+    }
+
+    /// Builds a commit under the latest token of the entity's shard.
+    protected final class Change {
+
+        private final Key key;
+        private Optional<Row> row = Optional.empty();
+        private boolean cancelsAll;
+        private final List<Settlement> settled = new ArrayList<>();
+        private final List<String> cancelled = new ArrayList<>();
+        private final List<Changes.Timer> timers = new ArrayList<>();
+        private final List<Changes.Message> messages = new ArrayList<>();
+        private final List<Changes.Action> actions = new ArrayList<>();
+        private final List<Changes.Answer> answers = new ArrayList<>();
+
+        private Change(Key key) {
+            this.key = key;
+        }
+
+        public Change row(Row row) {
+            this.row = Optional.of(row);
+            return this;
+        }
+
+        public Change state(String state) {
+            return row(new Row(bytes(state), bytes("header")));
+        }
+
+        public Change settle(Settlement settlement) {
+            settled.add(settlement);
+            return this;
+        }
+
+        public Change cancelAll() {
+            cancelsAll = true;
+            return this;
+        }
+
+        public Change cancel(String name) {
+            cancelled.add(name);
+            return this;
+        }
+
+        public Change timer(String name, Instant due, String payload) {
+            timers.add(new Changes.Timer(name, due, bytes(payload)));
+            return this;
+        }
+
+        public Change send(Key receiver, String payload) {
+            messages.add(new Changes.Message(receiver, bytes(payload)));
+            return this;
+        }
+
+        public Change action(String id, String payload) {
+            actions.add(new Changes.Action(id, bytes(payload)));
+            return this;
+        }
+
+        public Change answer(String idempotencyKey, String content, Instant expires) {
+            answers.add(new Changes.Answer(idempotencyKey, bytes(content), expires));
+            return this;
+        }
+
+        public Changes changes() {
+            return new Changes(row, settled, cancelsAll, cancelled, timers, messages, actions, answers);
+        }
+
+        public Operation operation() {
+            return new Operation.Commit(key, tokens[key.shard()], changes());
+        }
+
+        public void commit() {
+            commitAt(NOW);
+        }
+
+        public void commitAt(Instant now) {
+            assertThat(store.execute(ANN, now, List.of(operation()))).containsExactly(DONE);
+        }
+    }
+}

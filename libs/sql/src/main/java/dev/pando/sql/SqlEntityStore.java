@@ -1,0 +1,35 @@
+package dev.pando.sql;
+
+import dev.pando.core.StateStoreException;
+import dev.pando.sql.internal.entities.EntityStore;
+import dev.pando.sql.internal.entities.jdbc.JdbcEntityStore;
+import dev.pando.sql.internal.entities.jdbc.Product;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Opens the store of entities in PostgreSQL, SQLite or H2.
+///
+/// @hidden
+public final class SqlEntityStore {
+
+    private static final Logger log = LoggerFactory.getLogger(SqlEntityStore.class);
+
+    private SqlEntityStore() {}
+
+    /// Creates the tables if they are missing. Many nodes may call this at once.
+    ///
+    /// @param source with or without a pool. One connection is enough
+    /// @throws StateStoreException if the database is unavailable or not supported
+    public static EntityStore open(DataSource source, String clusterName) {
+        var sessions = new EntitySessions(source);
+        try {
+            Product product = Product.named(sessions.productName());
+            sessions.durabilityProblem().ifPresent(problem -> log.warn("the database of entities {}", problem));
+            return new JdbcEntityStore(sessions, product, clusterName);
+        } catch (RuntimeException e) {
+            sessions.close();
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package dev.pando.sql.internal.entities.jdbc;
+
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// A list of rows that a function of PostgreSQL takes as one array for each column.
+final class ArrayArguments {
+
+    private final String prefix;
+    private final List<String> names = new ArrayList<>();
+    private final List<String> types = new ArrayList<>();
+    private final List<@Nullable Object[]> rows = new ArrayList<>();
+
+    /// @param columns each a name and a type, such as `shard int4`. The argument's name is `prefix_name`
+    ArrayArguments(String prefix, String... columns) {
+        this.prefix = prefix;
+        for (String column : columns) {
+            int space = column.indexOf(' ');
+            names.add(column.substring(0, space));
+            types.add(column.substring(space + 1));
+        }
+    }
+
+    /// Returns the row's position, from 1.
+    int add(@Nullable Object... row) {
+        rows.add(row);
+        return rows.size();
+    }
+
+    boolean isEmpty() {
+        return rows.isEmpty();
+    }
+
+    /// The arguments in named notation.
+    List<String> placeholders() {
+        return IntStream.range(0, names.size())
+                .mapToObj(i -> prefix + "_" + names.get(i) + " => ?")
+                .toList();
+    }
+
+    /// Typed arrays let the driver send them in binary form.
+    ///
+    /// @return the index of the next parameter
+    int bind(PreparedStatement statement, int first) throws SQLException {
+        for (int column = 0; column < names.size(); column++) {
+            @Nullable
+            Object[] values = switch (types.get(column)) {
+                case "int4" -> new Integer[rows.size()];
+                case "int8" -> new Long[rows.size()];
+                case "bool" -> new Boolean[rows.size()];
+                case "text" -> new String[rows.size()];
+                case "bytea" -> new byte[rows.size()][];
+                default -> throw new IllegalArgumentException(types.get(column));
+            };
+            for (int row = 0; row < values.length; row++) {
+                values[row] = rows.get(row)[column];
+            }
+            statement.setObject(first + column, values);
+        }
+        return first + names.size();
+    }
+}

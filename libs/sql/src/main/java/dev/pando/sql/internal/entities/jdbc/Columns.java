@@ -1,0 +1,67 @@
+package dev.pando.sql.internal.entities.jdbc;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pando.sql.internal.entities.Item;
+import dev.pando.sql.internal.entities.Key;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+
+/// How values are stored in the format "entities 1".
+final class Columns {
+
+    private static final int DIGEST_BYTES = 16;
+    private static final long MICROS_PER_SECOND = 1_000_000;
+
+    private Columns() {}
+
+    /// Microseconds since the epoch. A time that is over 290,000 years away becomes the last one that fits.
+    static long micros(Instant time) {
+        long limit = Long.MAX_VALUE / MICROS_PER_SECOND - 1;
+        return Math.clamp(time.getEpochSecond(), -limit, limit) * MICROS_PER_SECOND + time.getNano() / 1000;
+    }
+
+    static Instant instant(long micros) {
+        return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
+    }
+
+    static int code(Item.Type type) {
+        return switch (type) {
+            case MESSAGE -> 0;
+            case TIMER -> 1;
+            case ACTION -> 2;
+        };
+    }
+
+    static Item.Type type(int code) {
+        return switch (code) {
+            case 0 -> Item.Type.MESSAGE;
+            case 1 -> Item.Type.TIMER;
+            case 2 -> Item.Type.ACTION;
+            default -> throw new IllegalStateException("a stored item has the unknown type " + code);
+        };
+    }
+
+    /// Stands for an entity in indexes, for which two keys together would be too long.
+    static byte[] owner(int cluster, Key key) {
+        return digest(ByteBuffer.allocate(Integer.BYTES).putInt(cluster).array(), key.kind() + '\0' + key.id());
+    }
+
+    static byte[] nameDigest(byte[] owner, Item.Type type, String name) {
+        return digest(owner, code(type) + name);
+    }
+
+    private static byte[] digest(byte[] prefix, String text) {
+        try {
+            MessageDigest sha = MessageDigest.getInstance("SHA-256");
+            sha.update(prefix);
+            return Arrays.copyOf(sha.digest(text.getBytes(UTF_8)), DIGEST_BYTES);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package dev.pando.sql.internal.entities.jdbc;
+
+import dev.pando.core.StateStoreException;
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/// Runs transactions in bounded time, and retries those that lose a conflict. Thread-safe.
+public interface Database extends AutoCloseable {
+
+    enum Mode {
+        READ,
+        WRITE,
+        /// A write that a crash of the database may lose. Its commit does not wait for the disk.
+        UNSYNCED_WRITE,
+        /// The work begins and commits the transaction in its own SQL, to save round trips.
+        SELF_CONTAINED
+    }
+
+    @FunctionalInterface
+    interface Work<T> {
+        T run(Connection connection) throws SQLException;
+    }
+
+    /// Runs the work at the isolation level READ COMMITTED or, on SQLite, SERIALIZABLE.
+    ///
+    /// @throws StateStoreException that quotes no values
+    <T> T run(Mode mode, Work<T> work);
+
+    @Override
+    void close();
+}

@@ -1,0 +1,165 @@
+package dev.pando.sql.internal.entities.jdbc;
+
+import dev.pando.core.TimerStore.Position;
+import dev.pando.sql.internal.entities.EntityStore;
+import dev.pando.sql.internal.entities.Operation;
+import dev.pando.sql.internal.entities.Result;
+import dev.pando.sql.internal.entities.jdbc.Database.Mode;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+
+/// The store of entities in a SQL database.
+public final class JdbcEntityStore implements EntityStore {
+
+    /// For each table. It keeps a purge from delaying the commits of SQLite for long.
+    private static final int PURGE_ROWS_MAX = 1000;
+
+    @FunctionalInterface
+    private interface Work<T> {
+        T run(Statements sql) throws SQLException;
+    }
+
+    private final Database database;
+    private final Product product;
+    private final int cluster;
+
+    /// Migrates the database. The store closes it.
+    public JdbcEntityStore(Database database, Product product, String clusterName) {
+        this.database = database;
+        this.product = product;
+        this.cluster = new EntitySchema(database, product).open(clusterName);
+    }
+
+    @Override
+    public int shards(int proposed) {
+        requirePositive("the number of shards", proposed);
+        return run(Mode.READ, sql -> new ShardTable(sql, cluster).count())
+                .orElseGet(() -> run(Mode.WRITE, sql -> new ShardTable(sql, cluster).create(proposed)));
+    }
+
+    @Override
+    public List<Result> execute(Holder holder, Instant now, List<Operation> operations) {
+        if (operations.isEmpty()) {
+            return List.of();
+        }
+        if (product == Product.POSTGRES) {
+            var batch = new PostgresBatch(cluster, holder, Columns.micros(now), operations);
+            return database.run(Mode.SELF_CONTAINED, batch::run);
+        }
+        Mode mode = operations.stream().anyMatch(SerialBatch::writes) ? Mode.WRITE : Mode.READ;
+        return run(mode, sql -> new SerialBatch(sql, cluster, Columns.micros(now)).run(holder, operations));
+    }
+
+    @Override
+    public SortedSet<Integer> renew(Holder holder) {
+        return run(Mode.UNSYNCED_WRITE, sql -> {
+            var shards = new ShardTable(sql, cluster);
+            SortedSet<Integer> held = shards.heldBy(holder);
+            if (!held.isEmpty()) {
+                shards.renew(holder);
+            }
+            return held;
+        });
+    }
+
+    @Override
+    public void leave(Holder holder) {
+        var _ = run(Mode.UNSYNCED_WRITE, sql -> {
+            new ShardTable(sql, cluster).leave(holder);
+            return true;
+        });
+    }
+
+    @Override
+    public DuePage due(Holder holder, Instant now, Optional<Position> after, int max) {
+        requirePositive("the size of a page", max);
+        DueScan.Found found =
+                run(Mode.READ, sql -> new DueScan(sql, cluster).page(holder, Columns.micros(now), after, max));
+        if (!found.blocked().isEmpty()) {
+            var _ = run(Mode.UNSYNCED_WRITE, sql -> {
+                new ItemTable(sql, cluster).park(found.blocked());
+                return true;
+            });
+        }
+        return found.page();
+    }
+
+    @Override
+    public List<String> ids(String kind, Optional<String> after, int max) {
+        requirePositive("the size of a page", max);
+        return run(Mode.READ, sql -> new EntityTable(sql, cluster).ids(kind, after, max));
+    }
+
+    @Override
+    public SortedSet<String> kinds() {
+        return run(Mode.READ, sql -> {
+            SortedSet<String> kinds = new EntityTable(sql, cluster).kinds();
+            kinds.addAll(new ItemQueries(sql, cluster).kinds());
+            return kinds;
+        });
+    }
+
+    @Override
+    public List<Dead> deadLetters(long after, int max) {
+        requirePositive("the size of a page", max);
+        return run(Mode.READ, sql -> new ItemQueries(sql, cluster).deadLetters(after, max));
+    }
+
+    @Override
+    public boolean retryDeadLetter(long number) {
+        return run(Mode.WRITE, sql -> new ItemTable(sql, cluster).retryDeadLetter(number));
+    }
+
+    @Override
+    public boolean discardDeadLetter(long number) {
+        return run(Mode.WRITE, sql -> new ItemTable(sql, cluster).discardDeadLetter(number));
+    }
+
+    @Override
+    public boolean purge(Instant now, Instant rowsBefore) {
+        return run(Mode.UNSYNCED_WRITE, sql -> {
+            var entities = new EntityTable(sql, cluster);
+            boolean moreAnswers = entities.purgeAnswers(Columns.micros(now), PURGE_ROWS_MAX);
+            boolean moreRows = entities.purgeRows(Columns.micros(rowsBefore), PURGE_ROWS_MAX);
+            boolean moreLeases = new ShardTable(sql, cluster).purgeLeases(PURGE_ROWS_MAX);
+            return moreAnswers || moreRows || moreLeases;
+        });
+    }
+
+    @Override
+    public Backlog backlog(Instant now) {
+        return run(Mode.READ, sql -> {
+            var items = new ItemQueries(sql, cluster);
+            return new Backlog(
+                    items.oldest(Columns.micros(now)),
+                    items.countDeadLetters(),
+                    new ShardTable(sql, cluster).countByNode());
+        });
+    }
+
+    private <T> T run(Mode mode, Work<T> work) {
+        return database.run(mode, connection -> {
+            try (var sql = new Statements(connection, product)) {
+                if (product == Product.H2 && mode != Mode.READ) {
+                    // One writer at a time, as in SQLite.
+                    var _ = sql.exists("select 1 from pando_entity_cluster where cluster = ? for update", cluster);
+                }
+                return work.run(sql);
+            }
+        });
+    }
+
+    private static void requirePositive(String what, int value) {
+        if (value <= 0) {
+            throw new IllegalArgumentException(what + " must be positive, but is " + value);
+        }
+    }
+
+    @Override
+    public void close() {
+        database.close();
+    }
+}

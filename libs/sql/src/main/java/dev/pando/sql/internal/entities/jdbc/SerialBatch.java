@@ -1,0 +1,105 @@
+package dev.pando.sql.internal.entities.jdbc;
+
+import dev.pando.sql.internal.entities.Changes;
+import dev.pando.sql.internal.entities.EntityStore.Holder;
+import dev.pando.sql.internal.entities.Item;
+import dev.pando.sql.internal.entities.Key;
+import dev.pando.sql.internal.entities.Operation;
+import dev.pando.sql.internal.entities.Result;
+import dev.pando.sql.internal.entities.Row;
+import dev.pando.sql.internal.entities.Settlement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// Runs operations one by one, on an embedded database with one writer at a time.
+final class SerialBatch {
+
+    private static final Result DONE = new Result.Done();
+    private static final Result FENCED = new Result.Fenced();
+
+    private final int cluster;
+    private final long now;
+    private final ShardTable shards;
+    private final EntityTable entities;
+    private final ItemTable items;
+
+    SerialBatch(Statements sql, int cluster, long now) {
+        this.cluster = cluster;
+        this.now = now;
+        this.shards = new ShardTable(sql, cluster);
+        this.entities = new EntityTable(sql, cluster);
+        this.items = new ItemTable(sql, cluster);
+    }
+
+    static boolean writes(Operation operation) {
+        return !(operation instanceof Operation.Load || operation instanceof Operation.Check);
+    }
+
+    List<Result> run(Holder holder, List<Operation> operations) throws SQLException {
+        List<Result> results = new ArrayList<>(Collections.nCopies(operations.size(), DONE));
+        for (int i = 0; i < operations.size(); i++) {
+            switch (operations.get(i)) {
+                case Operation.Check check -> results.set(i, isCurrent(check) ? DONE : FENCED);
+                case Operation.Load load -> results.set(i, load(load));
+                case Operation.Commit commit -> results.set(i, commit(commit));
+                case Operation.Settle(Settlement settlement) -> items.settle(settlement, now);
+                case Operation.Acquire _, Operation.Release _ -> {}
+            }
+        }
+        for (int i = 0; i < operations.size(); i++) {
+            if (operations.get(i) instanceof Operation.Acquire(int shard)) {
+                results.set(i, shards.acquire(holder, shard));
+            } else if (operations.get(i) instanceof Operation.Release(int shard)) {
+                shards.release(holder, shard);
+            }
+        }
+        return results;
+    }
+
+    private boolean isCurrent(Operation.Guarded operation) throws SQLException {
+        return shards.hasToken(operation.shard(), operation.token());
+    }
+
+    /// Checks the token last, because H2 reads without a snapshot.
+    private Result load(Operation.Load load) throws SQLException {
+        Optional<Row> row = load.row() ? entities.read(load.key()) : Optional.empty();
+        List<Item> inbox = load.inbox() ? items.read(load.key(), now) : List.of();
+        Map<String, byte[]> answers = new TreeMap<>();
+        for (String key : load.idempotencyKeys()) {
+            entities.readAnswer(load.key(), key, now).ifPresent(content -> answers.put(key, content));
+        }
+        return isCurrent(load) ? new Result.Loaded(row, inbox, answers) : FENCED;
+    }
+
+    private Result commit(Operation.Commit commit) throws SQLException {
+        if (!isCurrent(commit)) {
+            return FENCED;
+        }
+        Key key = commit.key();
+        Changes changes = commit.changes();
+        if (changes.row().isPresent()) {
+            entities.write(key, changes.row().get(), now);
+        }
+        for (Settlement settlement : changes.settled()) {
+            items.settle(settlement, now);
+        }
+        if (changes.cancelsAllTimers()) {
+            items.cancelAllTimers(key);
+        }
+        for (byte[] timer : NewItem.endedTimers(cluster, key, changes)) {
+            items.cancelTimer(timer);
+        }
+        for (NewItem item : NewItem.of(cluster, key, changes, now)) {
+            items.insert(item);
+        }
+        for (Changes.Answer answer : changes.answers()) {
+            entities.writeAnswer(key, answer);
+        }
+        return DONE;
+    }
+}

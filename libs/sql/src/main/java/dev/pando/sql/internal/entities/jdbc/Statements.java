@@ -1,0 +1,85 @@
+package dev.pando.sql.internal.entities.jdbc;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Runs the statements of one transaction, and prepares each only once.
+final class Statements implements AutoCloseable {
+
+    @FunctionalInterface
+    interface Reader<T> {
+        T read(ResultSet row) throws SQLException;
+    }
+
+    private final Connection connection;
+    private final Product product;
+    private final Map<String, PreparedStatement> prepared = new LinkedHashMap<>();
+
+    Statements(Connection connection, Product product) {
+        this.connection = connection;
+        this.product = product;
+    }
+
+    Product product() {
+        return product;
+    }
+
+    /// Returns the number of changed rows.
+    int update(String sql, @Nullable Object... values) throws SQLException {
+        return bind(sql, values).executeUpdate();
+    }
+
+    <T> List<T> list(String sql, Reader<T> reader, @Nullable Object... values) throws SQLException {
+        List<T> found = new ArrayList<>();
+        try (ResultSet row = bind(sql, values).executeQuery()) {
+            while (row.next()) {
+                found.add(reader.read(row));
+            }
+        }
+        return found;
+    }
+
+    <T> Optional<T> first(String sql, Reader<T> reader, @Nullable Object... values) throws SQLException {
+        return list(sql, reader, values).stream().findFirst();
+    }
+
+    boolean exists(String sql, @Nullable Object... values) throws SQLException {
+        return first(sql, _ -> true, values).isPresent();
+    }
+
+    /// Deletes at most `max` of the rows that meet a condition, in the order of an indexed column.
+    ///
+    /// @return whether more may be left
+    boolean deleteSome(String table, String condition, String order, int max, Object... values) throws SQLException {
+        String some = "select " + product.rowId() + " from " + table + " where " + condition + " order by " + order
+                + " limit " + max + product.skipLocked("update");
+        return update("delete from " + table + " where " + product.isIn(product.rowId(), some), values) == max;
+    }
+
+    private PreparedStatement bind(String sql, @Nullable Object[] values) throws SQLException {
+        PreparedStatement statement = prepared.get(sql);
+        if (statement == null) {
+            statement = connection.prepareStatement(sql);
+            prepared.put(sql, statement);
+        }
+        for (int i = 0; i < values.length; i++) {
+            statement.setObject(i + 1, values[i]);
+        }
+        return statement;
+    }
+
+    @Override
+    public void close() throws SQLException {
+        for (PreparedStatement statement : prepared.values()) {
+            statement.close();
+        }
+    }
+}
