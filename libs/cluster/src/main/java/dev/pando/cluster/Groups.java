@@ -1,7 +1,10 @@
 package dev.pando.cluster;
 
 import static dev.pando.core.Step.noReply;
+import static java.util.Objects.requireNonNull;
 
+import dev.pando.cluster.internal.groups.FanOut;
+import dev.pando.cluster.internal.groups.GroupMembers;
 import dev.pando.cluster.internal.groups.GroupProtocol;
 import dev.pando.cluster.internal.groups.GroupSync;
 import dev.pando.cluster.internal.groups.GroupSynchronizer;
@@ -32,7 +35,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /// Groups of processes that all nodes of a cluster know, as OTP's `pg`.
 ///
@@ -63,6 +65,7 @@ public final class Groups implements Supervisable {
     private final Cluster cluster;
     private final Name server;
     private final GroupTable table;
+    private final FanOut fanOut;
     private final Succession succession = new Succession();
 
     private Groups(Cluster cluster, String scope) {
@@ -70,6 +73,7 @@ public final class Groups implements Supervisable {
         this.node = cluster.node();
         this.server = new Name("pando.groups." + scope);
         this.table = new GroupTable(node, server);
+        this.fanOut = new FanOut(node, server);
         node.addProtocols(Protocols.of(GroupSync.class));
     }
 
@@ -196,26 +200,47 @@ public final class Groups implements Supervisable {
     // ---- sending
 
     /// Sends a message to each member of a group, as [Node#send] does. A process that has joined twice gets it
-    /// twice. Delivery is not guaranteed: a local member whose bounded mailbox stays full is skipped.
+    /// twice. Delivery is not guaranteed: a local member is skipped if its bounded mailbox stays full, and a remote
+    /// one if its mailbox is full.
     ///
-    /// @return the number of messages sent
+    /// Each other node gets one copy, and hands it to the processes that are members there when it arrives. A
+    /// later message of the caller to one of them does not overtake it. A node of release 0.2 or older gets one
+    /// copy for each member.
+    ///
+    /// @return the number of members that it was sent to, as this node lists them
     /// @throws dev.pando.core.wire.WireException if a member is remote and the message is not serializable; no
     ///     member gets it then
     public int broadcast(Object group, Object message) {
-        List<Pid> members = members(group);
+        requireNonNull(message, "message");
+        GroupMembers members = table.members(group);
+        List<Pid> local = members.only(node.name());
         // Remote members come first, so that a message that is not serializable fails before any member gets it.
-        return send(members, pid -> !node.isHere(pid), message) + send(members, node::isHere, message);
+        for (NodeName older : fanOut.send(members.nodes(), group, message)) {
+            send(members.only(older), message);
+        }
+        return members.size() - local.size() + send(local, message);
     }
 
     /// As [#broadcast], to the members on this node only.
     public int broadcastLocally(Object group, Object message) {
-        return send(localMembers(group), _ -> true, message);
+        return send(localMembers(group), message);
     }
 
-    private int send(List<Pid> members, Predicate<Pid> which, Object message) {
+    /// Hands another node's broadcast to the local members, and returns how many mailboxes were full.
+    private int dispatch(Object group, Object message) {
+        int full = 0;
+        for (Pid pid : localMembers(group)) {
+            if (!node.dispatchers().offer(pid, message)) {
+                full++;
+            }
+        }
+        return full;
+    }
+
+    private int send(List<Pid> members, Object message) {
         int sent = 0;
         for (Pid pid : members) {
-            if (which.test(pid) && send(pid, message)) {
+            if (send(pid, message)) {
                 sent++;
             }
         }
@@ -306,6 +331,7 @@ public final class Groups implements Supervisable {
         public GroupSynchronizer init() {
             // Otherwise a graceful shutdown would not run `terminate`.
             Self.trapExits(true);
+            groups.node.dispatchers().register(groups.server, groups::dispatch);
             return groups.succession.begin(() -> {
                 GroupSynchronizer keeper = new GroupSynchronizer(groups.cluster, groups.server, groups.table);
                 keeper.start();

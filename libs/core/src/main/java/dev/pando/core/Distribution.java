@@ -220,8 +220,13 @@ final class Distribution implements Transport.Inbound {
     /// Sends a message, and blocks while the queue is full. A message that the peer's release cannot read is
     /// dropped here, as it would be there. A server must not crash because a peer was downgraded.
     void deliver(NodeName to, Address address, Object message) {
+        deliverSignal(to, address, new RemoteSignal.Send(address, payload(to, message)));
+    }
+
+    /// As [#deliver], for a message that is in its signal already.
+    void deliverSignal(NodeName to, Address address, RemoteSignal signal) {
         try {
-            send(to, new RemoteSignal.Send(address, payload(to, message)), true);
+            send(to, signal, true);
         } catch (NotUnderstoodException e) {
             if (mayLog()) {
                 log.warn("{} dropped a message to {} on {}: {}", node, address, to, e.getMessage());
@@ -318,6 +323,12 @@ final class Distribution implements Transport.Inbound {
                     refuse(peer, "the mailbox of " + process + " is full");
                 } else {
                     process.deliver(Traced.received(message.value()));
+                }
+            }
+            case RemoteSignal.Dispatch dispatch -> {
+                int missed = node.dispatchers().receive(dispatch);
+                if (missed > 0) {
+                    refuse(peer, "the mailboxes of " + missed + " receivers in " + dispatch.to() + " are full");
                 }
             }
             case RemoteSignal.Request request -> request(request);

@@ -49,6 +49,7 @@ public final class Node implements AutoCloseable {
     private final Resources resources;
     private final HybridClock hybridClock;
     private final Distribution distribution;
+    private final Dispatchers dispatchers;
     private final AtomicLong refs = new AtomicLong();
     private final ProcessTable<LocalProcess> processes = new ProcessTable<>();
     private final ConcurrentHashMap<Name, LocalProcess> names = new ConcurrentHashMap<>();
@@ -68,6 +69,7 @@ public final class Node implements AutoCloseable {
         incarnation = (millis << 20) | salt;
         hybridClock = new HybridClock(host.clock());
         distribution = new Distribution(this, protocols.codec());
+        dispatchers = new Dispatchers(this, distribution);
         calls = new Calls(this, distribution);
         signals = new Signals(this, distribution);
         runner = new ProcessRunner(this, processes);
@@ -610,6 +612,13 @@ public final class Node implements AutoCloseable {
         return distribution.codec().decode(Object.class, bytes);
     }
 
+    /// Sends and receives messages that have many receivers on one node.
+    ///
+    /// @hidden
+    public Dispatchers dispatchers() {
+        return dispatchers;
+    }
+
     /// Connects the node to its transport. This may replace a transport that could not connect.
     ///
     /// @throws IllegalStateException if the node has a connected transport
@@ -756,6 +765,7 @@ public final class Node implements AutoCloseable {
         try {
             distribution.close();
         } finally {
+            dispatchers.close();
             host.scheduler().close();
             if (interrupted) {
                 Thread.currentThread().interrupt();

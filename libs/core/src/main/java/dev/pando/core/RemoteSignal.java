@@ -72,4 +72,8 @@ sealed interface RemoteSignal {
     record Demonitor(Ref ref, Address target) implements RemoteSignal {}
 
     record Ended(Ref ref, Pid watcher, ExitReason reason) implements RemoteSignal {}
+
+    /// One message for many receivers, which a dispatcher finds by the key; see [Dispatchers].
+    @Requires(Feature.FAN_OUT)
+    record Dispatch(Name to, Payload key, Payload message) implements RemoteSignal {}
 }

@@ -60,6 +60,12 @@ public enum Feature {
     /// The worker of a donation stores the client that an idempotency key belongs to.
     CLIENT_KEYS,
 
+    /// The node hands one copy of a message to all its members of a group, or subscribers of a topic.
+    FAN_OUT,
+
+    /// The node understands the replication of presence, even if it runs no topics.
+    PRESENCE,
+
     /// The node reads the answer to a `Call<Void>`.
     VOID_ANSWERS;
 

@@ -45,7 +45,8 @@ public final class GroupMembers extends AbstractList<Pid> implements RandomAcces
         return place < 0 ? nobody : byNode.get(place);
     }
 
-    List<NodeName> nodes() {
+    /// The nodes that have members.
+    public List<NodeName> nodes() {
         return byNode.stream().map(NodeMembers::node).toList();
     }
 

@@ -7,6 +7,7 @@
 ///   immutable.
 /// - **Replication**: `GroupSynchronizer` sends changes to other nodes and applies theirs, with the messages of
 ///   `GroupSync`. `GroupProtocol` is all that the server of a scope receives.
+/// - **Broadcasts**: `FanOut` sends one copy to each node. Topics use it too.
 @NullMarked
 package dev.pando.cluster.internal.groups;
 

@@ -1,0 +1,37 @@
+package dev.pando.cluster.internal.groups;
+
+import dev.pando.core.Name;
+import dev.pando.core.Node;
+import dev.pando.core.NodeName;
+import dev.pando.core.wire.Feature;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Decides how a broadcast reaches other nodes, for groups and topics alike: each node gets one copy, in its
+/// session with this one.
+public final class FanOut {
+
+    private final Node node;
+    private final Name dispatcher;
+
+    /// @param dispatcher hands the copy to the receivers on each node
+    public FanOut(Node node, Name dispatcher) {
+        this.node = node;
+        this.dispatcher = dispatcher;
+    }
+
+    /// Sends a message to each of the nodes but this one. Blocks while the queue to one of them is full.
+    ///
+    /// @return the nodes that did not get it, because they are of a release before 0.3 or not connected
+    public List<NodeName> send(List<NodeName> nodes, Object key, Object message) {
+        List<NodeName> skipped = new ArrayList<>();
+        for (NodeName to : nodes) {
+            if (!node.understands(to, Feature.FAN_OUT)) {
+                skipped.add(to);
+            } else if (!to.equals(node.name())) {
+                node.dispatchers().send(to, dispatcher, key, message);
+            }
+        }
+        return skipped;
+    }
+}

@@ -1,0 +1,88 @@
+package dev.pando.core;
+
+import dev.pando.core.spi.Tracing;
+import dev.pando.core.wire.Feature;
+import dev.pando.core.wire.Payload;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Lets one message to a node reach many receivers there, as groups and topics need.
+///
+/// A process that forwarded such a message could be overtaken by the sender's next direct message. So a
+/// [Dispatcher] is no process: it runs on the thread that reads the session, before the next signal is read.
+///
+/// @hidden
+public final class Dispatchers {
+
+    /// Hands messages from other nodes to local receivers.
+    ///
+    /// @hidden
+    @FunctionalInterface
+    public interface Dispatcher {
+
+        /// Runs in the sender's trace context. It must not block, because the whole session waits for it.
+        ///
+        /// @return how many receivers have missed the message because their mailbox is full; the node logs that
+        int dispatch(Object key, Object message);
+
+        /// The node has closed, and all its processes have ended.
+        default void close() {}
+    }
+
+    private final Node node;
+    private final Distribution distribution;
+    private final Map<Name, Dispatcher> byName = new ConcurrentHashMap<>();
+
+    Dispatchers(Node node, Distribution distribution) {
+        this.node = node;
+        this.distribution = distribution;
+    }
+
+    /// Replaces the dispatcher of this name. Messages to a name without one are ignored.
+    public void register(Name name, Dispatcher dispatcher) {
+        byName.put(name, dispatcher);
+    }
+
+    /// Sends a message to a dispatcher of another node, which must have [Feature#FAN_OUT]. Blocks and fails as
+    /// [Node#send] does.
+    public void send(NodeName to, Name dispatcher, Object key, Object message) {
+        Payload payload = distribution.payload(to, Traced.now(message));
+        distribution.deliverSignal(to, dispatcher, new RemoteSignal.Dispatch(dispatcher, new Payload(key), payload));
+    }
+
+    /// Puts a message into the mailbox of a local process, if that is alive. Never blocks.
+    ///
+    /// @return `false` if the mailbox is full
+    public boolean offer(Pid to, Object message) {
+        LocalProcess process = node.here(to);
+        if (process == null) {
+            return true;
+        }
+        if (process.isFull() && !(message instanceof Signal)) {
+            return false;
+        }
+        process.deliver(Traced.now(message));
+        return true;
+    }
+
+    /// @return as [Dispatcher#dispatch]
+    int receive(RemoteSignal.Dispatch signal) {
+        Dispatcher dispatcher = byName.get(signal.to());
+        if (dispatcher == null) {
+            return 0;
+        }
+        Object key = signal.key().value();
+        Object item = Traced.received(signal.message().value());
+        if (!(item instanceof Traced traced)) {
+            return dispatcher.dispatch(key, item);
+        }
+        int[] missed = new int[1];
+        Tracing.Work<RuntimeException> work = () -> missed[0] = dispatcher.dispatch(key, traced.item());
+        traced.context().run(work);
+        return missed[0];
+    }
+
+    void close() {
+        byName.values().forEach(Dispatcher::close);
+    }
+}
