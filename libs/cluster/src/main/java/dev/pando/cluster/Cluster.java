@@ -168,6 +168,13 @@ public final class Cluster implements Supervisable {
         return failureTimeout;
     }
 
+    /// The size of the largest message that this node sends, see [ClusterConfig#messageBytesMax].
+    ///
+    /// @hidden
+    public int messageBytesMax() {
+        return sessions.signalBytesMax();
+    }
+
     /// The other nodes that this one has a session with, by name.
     public List<NodeName> nodes() {
         return sessions.nodes();

@@ -8,9 +8,11 @@
 /// - **Work on other nodes**: `Job`.
 /// - **For Pando's own replicated servers**: `Namesakes` and `Succession`.
 ///
+/// Publish and subscribe are in [dev.pando.cluster.topics].
+///
 /// Nodes are found by [dev.pando.cluster.discovery], and [dev.pando.cluster.spi] is what another engine
 /// implements. The packages below `internal` are no API: `sessions` between nodes, the engine on `jgroups`, the
-/// members of `groups`, and `credentials`.
+/// members of `groups`, the messages of `presence`, and `credentials`.
 @NullMarked
 package dev.pando.cluster;
 

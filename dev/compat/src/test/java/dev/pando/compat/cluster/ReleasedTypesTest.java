@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.Groups;
+import dev.pando.cluster.topics.Topics;
 import dev.pando.core.Node;
 import dev.pando.core.Protocols;
 import dev.pando.core.wire.Feature;
@@ -66,6 +67,7 @@ final class ReleasedTypesTest {
         try (Node node = Node.start("n", Protocols.none())) {
             Cluster cluster = Cluster.of(node, ClusterConfig.of("c"));
             Groups.of(cluster);
+            Topics.of(cluster);
             HordeRegistry.of(cluster, "r");
             HordeDuplicateRegistry.of(cluster, "d");
             DistributedSupervisor.of(cluster, "s", Placement.random());

@@ -1,0 +1,159 @@
+package dev.pando.cluster.topics;
+
+import dev.pando.cluster.Cluster;
+import dev.pando.cluster.internal.groups.FanOut;
+import dev.pando.core.Dispatchers;
+import dev.pando.core.ExitReason;
+import dev.pando.core.Name;
+import dev.pando.core.Node;
+import dev.pando.core.spi.Tracing;
+import dev.pando.core.wire.WireException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/// Routes the messages of all topics to the subscribers on this node, and to the brokers of the other nodes.
+///
+/// Subscriptions are not replicated: every node gets every message. So subscribing takes effect at once, and there
+/// is nothing to repair after a partition. No process is on a message's path, so no restart can lose one.
+final class Broker implements Dispatchers.Dispatcher {
+
+    /// The name of the dispatcher, and of the [TopicServer].
+    static final Name NAME = new Name("pando.topics");
+
+    private enum Phase {
+        NEW,
+        RUNNING,
+        CLOSED
+    }
+
+    private final Cluster cluster;
+    private final FanOut fanOut;
+    private final Serializer serializer;
+    private final Workers workers;
+    private final Warnings warnings;
+    /// Only topics that have subscribers.
+    private final Map<String, Subscribers> topics = new ConcurrentHashMap<>();
+
+    private final Consumer<AbstractSubscription> removal = this::remove;
+    private volatile Phase phase = Phase.NEW;
+    private volatile Runnable closing = () -> {};
+
+    Broker(Cluster cluster) {
+        this.cluster = cluster;
+        this.fanOut = new FanOut(cluster.node(), NAME);
+        this.serializer = new Serializer(cluster);
+        this.workers = new Workers(cluster.node().host().scheduler());
+        this.warnings = new Warnings(cluster.node());
+    }
+
+    Node node() {
+        return cluster.node();
+    }
+
+    Serializer serializer() {
+        return serializer;
+    }
+
+    Workers workers() {
+        return workers;
+    }
+
+    Warnings warnings() {
+        return warnings;
+    }
+
+    /// Begins to receive the messages of other nodes. A further call changes nothing.
+    ///
+    /// @param atClose runs when the node has closed
+    synchronized void open(Runnable atClose) {
+        if (phase == Phase.NEW) {
+            closing = atClose;
+            node().dispatchers().register(NAME, this);
+            phase = Phase.RUNNING;
+        }
+    }
+
+    void requireRunning() {
+        Phase now = phase;
+        if (now != Phase.RUNNING) {
+            String why = now == Phase.NEW ? "not started; supervise them, or use Topics.start" : "closed with it";
+            throw new IllegalStateException("the topics of node " + node() + " are " + why);
+        }
+    }
+
+    /// Completes the start of a subscription that was just added to its subscribers.
+    Subscription attach(AbstractSubscription subscription, Consumer<AbstractSubscription> detach) {
+        subscription.attached(detach);
+        if (phase == Phase.CLOSED) {
+            subscription.close(ExitReason.shutdown());
+        }
+        return subscription;
+    }
+
+    Subscription subscribe(AbstractSubscription subscription) {
+        requireRunning();
+        topics.compute(subscription.topic, (_, present) -> {
+            Subscribers subscribers = present == null ? new Subscribers(this) : present;
+            subscribers.add(subscription);
+            return subscribers;
+        });
+        return attach(subscription, removal);
+    }
+
+    private void remove(AbstractSubscription subscription) {
+        topics.computeIfPresent(subscription.topic, (_, subscribers) -> {
+            subscribers.remove(subscription);
+            return subscribers.size() == 0 ? null : subscribers;
+        });
+    }
+
+    int subscribers(String topic) {
+        Subscribers subscribers = topics.get(topic);
+        return subscribers == null ? 0 : subscribers.size();
+    }
+
+    int size() {
+        return topics.size();
+    }
+
+    void publish(String topic, Object message, byte[] bytes) {
+        requireRunning();
+        // Other nodes come first, so that the reaction of a local subscriber cannot overtake the message. The nodes
+        // that the fan-out skips have no topics.
+        fanOut.send(cluster.nodes(), topic, bytes);
+        Subscribers subscribers = topics.get(topic);
+        if (subscribers != null) {
+            subscribers.deliver(new Delivery(message, bytes.length, Tracing.here()));
+        }
+    }
+
+    @Override
+    public int dispatch(Object key, Object message) {
+        Subscribers subscribers = key instanceof String topic ? topics.get(topic) : null;
+        if (subscribers != null && message instanceof byte[] bytes) {
+            try {
+                subscribers.deliver(new Delivery(serializer.read(bytes), bytes.length, Tracing.here()));
+            } catch (WireException e) {
+                warnings.warn("unreadable", "dropped a message of topic '" + key + "': " + e.getMessage(), null);
+                subscribers.gap();
+            }
+        }
+        // A subscription reports its own overflow.
+        return 0;
+    }
+
+    /// Notifies all subscribers that they may have missed messages.
+    void gap() {
+        topics.values().forEach(Subscribers::gap);
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            phase = Phase.CLOSED;
+        }
+        topics.values().forEach(subscribers -> subscribers.list().forEach(one -> one.close(ExitReason.shutdown())));
+        closing.run();
+    }
+}

@@ -1,0 +1,48 @@
+package dev.pando.cluster.topics;
+
+import dev.pando.core.Node;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/// Logs each kind of problem as a warning once a minute, and at debug level in between: one cause may hit a million
+/// subscribers.
+final class Warnings {
+
+    private static final Logger log = LoggerFactory.getLogger(Topics.class);
+    private static final long INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private static final class Counter {
+        long count;
+        long warnedAt;
+    }
+
+    private final Node node;
+    private final Map<String, Counter> byKind = new HashMap<>();
+
+    Warnings(Node node) {
+        this.node = node;
+    }
+
+    /// @param kind a constant. Each class of cause counts as a kind of its own
+    /// @param text continues a sentence that begins with the node's name
+    void warn(String kind, String text, @Nullable Throwable cause) {
+        long now = node.host().clock().nanos();
+        long count;
+        boolean due;
+        synchronized (this) {
+            Counter counter = byKind.computeIfAbsent(
+                    cause == null ? kind : kind + cause.getClass().getName(), _ -> new Counter());
+            count = ++counter.count;
+            due = count == 1 || now - counter.warnedAt >= INTERVAL_NANOS;
+            if (due) {
+                counter.warnedAt = now;
+            }
+        }
+        log.atLevel(due ? Level.WARN : Level.DEBUG).setCause(cause).log("{} {} ({} so far)", node, text, count);
+    }
+}
