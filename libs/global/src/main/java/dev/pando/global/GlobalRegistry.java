@@ -1,6 +1,7 @@
 package dev.pando.global;
 
 import dev.pando.cluster.Cluster;
+import dev.pando.cluster.Singleton;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitException;
 import dev.pando.core.HandOver;
@@ -84,6 +85,7 @@ public final class GlobalRegistry implements Registry, Supervisable {
 
     private static final String NAME = "[A-Za-z0-9_-][A-Za-z0-9_.-]{0,63}";
 
+    private final Cluster cluster;
     private final Node node;
     private final String name;
     private final Name server;
@@ -94,6 +96,7 @@ public final class GlobalRegistry implements Registry, Supervisable {
             throw new IllegalArgumentException(
                     "registry '" + name + "': use 1 to 64 of the characters a-z A-Z 0-9 _ - . and no . at the front");
         }
+        this.cluster = cluster;
         this.node = cluster.node();
         this.name = name;
         this.server = RegistryServer.name(name);
@@ -271,6 +274,13 @@ public final class GlobalRegistry implements Registry, Supervisable {
             return work.apply(Self.token(lock));
         }
         return new LockedTask<>(this, key, limited, work).runOn(node);
+    }
+
+    /// A [Singleton] that runs only while a majority of the voters grants it. Start it after this registry.
+    ///
+    /// @param spec as for [Singleton#of]
+    public Singleton singleton(ChildSpec spec) {
+        return Singleton.inRegistry(cluster, spec, this);
     }
 
     // ---- queries

@@ -1,0 +1,61 @@
+package dev.pando.cluster.internal.singleton;
+
+import dev.pando.core.Dest;
+import dev.pando.core.Pid;
+import dev.pando.core.Registration;
+import dev.pando.core.Registry;
+import java.util.Optional;
+
+/// Where a singleton runs, as this node knows it. Any thread reads it. It is a [Registry] because only a registry
+/// can stand behind a [Dest] that is resolved at each use.
+public final class SingletonDirectory implements Registry {
+
+    private final String name;
+    private volatile Optional<Pid> holder = Optional.empty();
+
+    public SingletonDirectory(String name) {
+        this.name = name;
+    }
+
+    public Optional<Pid> holder() {
+        return holder;
+    }
+
+    void publish(Optional<Pid> current) {
+        holder = current;
+    }
+
+    public Dest dest() {
+        return via("the holder");
+    }
+
+    @Override
+    public Optional<Pid> lookup(Object key) {
+        return holder;
+    }
+
+    @Override
+    public Optional<Object> value(Object key) {
+        return holder.map(_ -> "");
+    }
+
+    @Override
+    public int count() {
+        return holder.isPresent() ? 1 : 0;
+    }
+
+    @Override
+    public Registration register(Object key, Pid pid, Object value) {
+        throw new UnsupportedOperationException(this + " starts its own process");
+    }
+
+    @Override
+    public void unregister(Object key, Pid pid) {
+        throw new UnsupportedOperationException(this + " stops its own process");
+    }
+
+    @Override
+    public String toString() {
+        return "singleton '" + name + "'";
+    }
+}

@@ -1,0 +1,32 @@
+package dev.pando.cluster.internal.singleton;
+
+import dev.pando.core.Call;
+import dev.pando.core.Cast;
+import dev.pando.core.Pid;
+import dev.pando.core.Token;
+import dev.pando.core.wire.WireName;
+import java.util.Optional;
+
+/// The messages of a singleton's server. Only [Status] and [Flush] are sent to other nodes.
+public sealed interface SingletonMessage {
+
+    /// Introduces a server to a peer, and reports each start and end of the singleton on its node.
+    @WireName("dev.pando.cluster.Singleton$Status")
+    record Status(Pid server, Optional<Holder> holder) implements SingletonMessage, Cast {}
+
+    @WireName("dev.pando.cluster.Singleton$Holder")
+    record Holder(Pid pid, Token token) {}
+
+    /// Answered once the peer has handled the sender's earlier statuses.
+    @WireName("dev.pando.cluster.Singleton$Flush")
+    record Flush() implements Call<Boolean>, SingletonMessage {}
+
+    /// Timer: try to acquire the singleton.
+    record Attempt() implements SingletonMessage, Cast {}
+
+    /// The campaign has won a term.
+    record Elected(Election.Term term) implements SingletonMessage, Cast {}
+
+    /// The singleton's process has its token, and begins its `init`.
+    record Claimed(Holder holder) implements SingletonMessage, Cast {}
+}
