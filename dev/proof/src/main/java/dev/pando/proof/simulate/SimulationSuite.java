@@ -30,6 +30,9 @@ enum SimulationSuite {
     /// Durable servers of two builds, routers, passivation, timers and names at once, with their defaults, while
     /// handlers, nodes, network and store fail: nothing is lost or applied twice, and all is answered in the end.
     CROSSING,
+    /// Singletons of all three forms, while nodes, network, clocks and the lease store fail: the strict ones never have
+    /// two holders, and each one runs again afterwards.
+    SINGLETON,
     /// A small, correct registry into which bugs can be injected.
     FIXTURE,
     /// A small, correct session protocol into which a bug can be injected.
@@ -57,6 +60,10 @@ enum SimulationSuite {
         FORGETFUL_DISKS(GLOBAL),
         /// A node where what a holder does goes on when its lease is over.
         ENDLESS_LEASE(GLOBAL),
+        /// A candidate that takes a singleton's lease after half of its time.
+        EARLY_TAKEOVER(SINGLETON),
+        /// A lease store that confirms a write whose version did not match.
+        UNCHECKED_WRITE(SINGLETON),
         /// A registry that sends its names to a peer on first contact, but not after a flap.
         NO_REANNOUNCE(FIXTURE),
         /// A registry in which each node keeps what it has heard first.
@@ -93,6 +100,7 @@ enum SimulationSuite {
             case PASSIVATION -> new SimulatedPassivation().run(trial);
             case DURABLE -> new SimulatedDurable().run(trial);
             case CROSSING -> new SimulatedCrossing().run(trial);
+            case SINGLETON -> new SimulatedSingletons(trial).run();
             case FIXTURE -> new SimulatedNames().runFixture(trial);
             case RELAY -> new SimulatedSessions(FixtureRelay::start, false).run(trial);
         }

@@ -124,9 +124,11 @@ final class SimulateCommandTest {
         "SPLIT_COMMIT, the timer of request",
         "FORGET_STORED_ANSWERS, twice",
         "ROUTER_GIVES_UP, the router gave up",
-        "DEAD_FOR_GOOD, dead for good"
+        "DEAD_FOR_GOOD, dead for good",
+        "EARLY_TAKEOVER, two holders",
+        "UNCHECKED_WRITE, DATABASE: "
     })
-    void theCrossingSuiteFindsAnInjectedBug(SimulationSuite.Bug bug, String finding) {
+    void oneOfManySeedsFindsAnInjectedBug(SimulationSuite.Bug bug, String finding) {
         Run run = simulate("--seeds", "60", "--nodes", "3", "--inject", bug.name());
 
         assertThat(run.exit()).isOne();
