@@ -1,7 +1,7 @@
 // All that the stream has told. It outlives the views, so that charts and lists go on while another view is open.
 
 import { get } from "@shared/request";
-import { follow, type Message } from "./live";
+import { follow, type Message } from "@shared/live";
 import { nameNodes } from "./text";
 import type { Child, ChildrenChange, Cluster, ClusterEvent, ClusterNode, History, Load, Session } from "./types";
 

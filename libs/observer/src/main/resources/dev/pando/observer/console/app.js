@@ -92,12 +92,13 @@ off",pattern:"\\s*[!-~]+\\s*",title:"Letters, digits and signs without spaces","
 r forgets it when you close this tab."}),i("div",{class:"buttons",children:i("button",{type:"submit",class:"primary",children:n})})]})}):null}var ni=new Map;function ll(){let[e="",t]=location.hash.replace(/^#\/?/,"").split("?");return ni.set(e,location.hash),{view:e,params:new URLSearchParams(t)}}function oi(){
 let[e,t]=se(ll);return de(()=>{let n=()=>t(ll());return addEventListener("hashchange",n),()=>removeEventListener("hashchange",n)},[]),e}function si(e){return ni.
 get(e)??`#/${e}`}function jt(e,t={}){let n=new URLSearchParams(t).toString();return`#/${e}${n&&`?${n}`}`}function Te(e){let{view:t,params:n}=ll();for(let[o,s]of Object.
-entries(e))s?n.set(o,s):n.delete(o);history.replaceState(null,"",jt(t,Object.fromEntries(n))),dispatchEvent(new HashChangeEvent("hashchange"))}var rc=25e3,li=250,ic=5e3;async function ri(e,t){let n=li,o;for(;;){try{await ac(e,o,{...t,message(s){o=s.id??o,n=li,t.message(s)}})}catch(s){t.failed(s instanceof
-TypeError?"the connection broke":s.message)}await new Promise(s=>setTimeout(s,n)),n=Math.min(2*n,ic)}}async function ac(e,t,n){let o=new AbortController,s=()=>setTimeout(
-()=>o.abort(new Error("the server is silent")),rc),a=await xo(e,{headers:t===void 0?{}:{"Last-Event-ID":t},signal:o.signal},async f=>f);n.opened();let c=s();try{
-let f=uc(n.message),d=a.body.pipeThrough(new TextDecoderStream).getReader();for(let h=await d.read();!h.done;h=await d.read())clearTimeout(c),c=s(),f(h.value)}finally{
-clearTimeout(c)}}function uc(e){let t="",n={event:"message",data:""};return o=>{let s=(t+o).split(/\r?\n/);t=s.pop();for(let r of s){let a=r.indexOf(":"),c=a<0?
-r:r.slice(0,a),f=a<0?"":r.slice(a+1).replace(/^ /,"");r===""?(n.data&&e(n),n={event:"message",data:""}):c==="data"?n.data+=n.data?`
+entries(e))s?n.set(o,s):n.delete(o);history.replaceState(null,"",jt(t,Object.fromEntries(n))),dispatchEvent(new HashChangeEvent("hashchange"))}var rc=25e3,li=250,ic=5e3;async function ri(e,t,n=new AbortController().signal){let o=li,s;for(;!n.aborted;){try{await ac(e,s,n,{...t,message(r){s=r.id??s,o=li,
+t.message(r)}})}catch(r){if(n.aborted)return;t.failed(r instanceof TypeError?"the connection broke":r.message)}await new Promise(r=>setTimeout(r,o)),o=Math.min(
+2*o,ic)}}async function ac(e,t,n,o){let s=new AbortController,r=()=>setTimeout(()=>s.abort(new Error("the server is silent")),rc),c=await xo(e,{headers:t===void 0?
+{}:{"Last-Event-ID":t},signal:AbortSignal.any([s.signal,n])},async d=>d);o.opened();let f=r();try{let d=uc(o.message),h=c.body.pipeThrough(new TextDecoderStream).
+getReader();for(let y=await h.read();!y.done;y=await h.read())clearTimeout(f),f=r(),d(y.value)}finally{clearTimeout(f)}}function uc(e){let t="",n={event:"messag\
+e",data:""};return o=>{let s=(t+o).split(/\r?\n/);t=s.pop();for(let r of s){let a=r.indexOf(":"),c=a<0?r:r.slice(0,a),f=a<0?"":r.slice(a+1).replace(/^ /,"");r===
+""?(n.data&&e(n),n={event:"message",data:""}):c==="data"?n.data+=n.data?`
 ${f}`:f:c==="event"?n.event=f:c==="id"&&(n.id=f)}}}var cc=new Intl.NumberFormat("en"),fc=new Intl.DateTimeFormat("en-GB",{hour:"2-digit",minute:"2-digit",second:"2-digit"}),pc=new Intl.DateTimeFormat("en-GB",{day:"\
 numeric",month:"short",hour:"2-digit",minute:"2-digit"});function le(e){return e===void 0?"–":cc.format(e)}function De(e,t,n=`${t}s`){return`${le(e)} ${e===1?
 t:n}`}function Ut(e){let t=["B","kB","MB","GB","TB"],n=0;for(;e>=999.5&&n<t.length-1;)e/=1e3,n++;return`${e>=10||n===0?Math.round(e):e.toFixed(1)} ${t[n]}`}function To(e){

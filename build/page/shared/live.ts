@@ -1,6 +1,6 @@
 // Follows the stream of events. `EventSource` could not send a token.
 
-import { request } from "@shared/request";
+import { request } from "./request";
 
 /** The server writes at least every 10 seconds. */
 const SILENCE_MILLIS = 25_000;
@@ -20,13 +20,13 @@ export interface Listener {
     failed(problem: string): void;
 }
 
-/** Comes back whenever the stream ends. */
-export async function follow(path: string, listener: Listener): Promise<never> {
+/** Reconnects whenever the stream ends, until `stop` is aborted. */
+export async function follow(path: string, listener: Listener, stop = new AbortController().signal): Promise<void> {
     let pause = PAUSE_MIN_MILLIS;
     let last: string | undefined;
-    for (;;) {
+    while (!stop.aborted) {
         try {
-            await read(path, last, {
+            await read(path, last, stop, {
                 ...listener,
                 message(message) {
                     last = message.id ?? last;
@@ -35,6 +35,7 @@ export async function follow(path: string, listener: Listener): Promise<never> {
                 },
             });
         } catch (error) {
+            if (stop.aborted) return;
             listener.failed(error instanceof TypeError ? "the connection broke" : (error as Error).message);
         }
         await new Promise((done) => setTimeout(done, pause));
@@ -42,11 +43,11 @@ export async function follow(path: string, listener: Listener): Promise<never> {
     }
 }
 
-async function read(path: string, last: string | undefined, listener: Listener) {
+async function read(path: string, last: string | undefined, stop: AbortSignal, listener: Listener) {
     const silence = new AbortController();
     const timer = () => setTimeout(() => silence.abort(new Error("the server is silent")), SILENCE_MILLIS);
     const headers: HeadersInit = last === undefined ? {} : { "Last-Event-ID": last };
-    const response = await request(path, { headers, signal: silence.signal }, async (opened) => opened);
+    const response = await request(path, { headers, signal: AbortSignal.any([silence.signal, stop]) }, async (opened) => opened);
     listener.opened();
     let deadline = timer();
     try {
