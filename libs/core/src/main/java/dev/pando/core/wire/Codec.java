@@ -106,7 +106,7 @@ public final class Codec {
 
     void write(WireWriter out, Object value) {
         if (value == null) {
-            throw new WireException("null is not serializable");
+            throw new WireException(Remedies.NULL);
         }
         any.write(out, value);
     }

@@ -140,7 +140,7 @@ final class Containers {
 
     private static void writePart(WireWriter out, Shape shape, @org.jspecify.annotations.Nullable Object value) {
         if (value == null) {
-            throw new WireException("null in a collection; null is not serializable");
+            throw new WireException("null in a collection is not serializable; leave it out, or use Optional elements");
         }
         shape.write(out, value);
     }

@@ -159,7 +159,8 @@ final class Definition {
     /// @throws WireException when the type is not on the allow-list
     NamedShape listed() {
         if (shape == null) {
-            throw new WireException("type " + WireException.cut(type) + " is not listed in this node's Protocols");
+            throw new WireException("type " + WireException.cut(type) + " is not listed on this node; add it "
+                    + Remedies.WHERE_TO_LIST);
         }
         return shape;
     }

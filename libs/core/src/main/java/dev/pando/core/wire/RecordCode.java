@@ -43,7 +43,7 @@ abstract class RecordCode {
 
     private static <T> T present(@Nullable T value) {
         if (value == null) {
-            throw new WireException("null is not serializable, use Optional");
+            throw new WireException(Remedies.NULL);
         }
         return value;
     }

@@ -6,7 +6,6 @@ import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -113,9 +112,8 @@ final class Shapes {
             case Class<?> plain -> ofClass(plain, where);
             case ParameterizedType generic -> ofGeneric(generic, part -> of(part, where));
             case WildcardType wildcard -> of(wildcard.getUpperBounds()[0], where);
-            case TypeVariable<?> variable ->
-                throw refused(where, "type variable " + variable.getName() + " could be anything");
-            default -> throw refused(where, type.getTypeName() + " has no wire form; use List");
+            case TypeVariable<?> variable -> throw refused(where, Remedies.ofTypeVariable(variable.getName()));
+            default -> throw refused(where, Remedies.ofGenericArray(type));
         };
     }
 
@@ -160,7 +158,7 @@ final class Shapes {
             leaves(type, members, where);
             return oneOf(type, members, where);
         }
-        throw refused(where, type.getName() + advice(type));
+        throw refused(where, Remedies.ofDeclared(type));
     }
 
     private Shape oneOf(Class<?> type, Set<Class<?>> members, String where) {
@@ -211,26 +209,9 @@ final class Shapes {
             } else if (member.isRecord() || member.isEnum() || byClass.containsKey(member)) {
                 into.add(member);
             } else {
-                throw refused(
-                        where, type.getName() + " permits " + member.getName() + ", which is neither record nor enum");
+                throw refused(where, Remedies.ofPermitted(type, member));
             }
         }
-    }
-
-    private static String advice(Class<?> type) {
-        if (type == Object.class) {
-            return " could be anything; hold a Payload, or a sealed interface of records";
-        }
-        if (TypeArguments.isContainer(type)) {
-            return " is a raw type; give it type arguments";
-        }
-        if (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)) {
-            return " is not serializable; declare it as List, Set or Map";
-        }
-        if (type.isInterface()) {
-            return " is an open interface; seal it, so that the records it permits are known";
-        }
-        return " is neither a record nor a built-in value; make it a record, or give a ValueCodec";
     }
 
     private static WireException refused(String where, String why) {
@@ -263,8 +244,7 @@ final class Shapes {
         private Shape listed(Class<?> type) {
             Shape shape = byClass.get(type);
             if (shape == null) {
-                throw new WireException(type.getName() + " is not listed in this node's Protocols; only records, enums"
-                        + " and values reachable from what Protocols.of(…) lists are serializable");
+                throw new WireException(Remedies.ofValue(type));
             }
             return shape;
         }
@@ -305,10 +285,7 @@ final class Shapes {
             Class<?> actual = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
             Shape shape = members.contains(actual) ? byClass.get(actual) : null;
             if (shape == null) {
-                throw new WireException(actual.getName()
-                        + (actual.isRecord() || actual.isEnum()
-                                ? " is not one of the listed kinds of " + type.getName()
-                                : " is not a record, and only records are serializable; make it one"));
+                throw new WireException(Remedies.ofCase(type, actual));
             }
             shape.write(out, value);
         }

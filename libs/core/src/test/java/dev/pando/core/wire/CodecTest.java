@@ -365,13 +365,13 @@ final class CodecTest {
     Stream<DynamicTest> whatNobodyCouldDecodeSafelyIsRefusedByName() {
         return Stream.of(
                 refused(HoldsObject.class, "HoldsObject.anything", "Object", "Payload"),
-                refused(HoldsOpen.class, "HoldsOpen.open", "Comparable", "seal it"),
-                refused(HoldsArray.class, "HoldsArray.numbers", "[I"),
+                refused(HoldsOpen.class, "HoldsOpen.open", "Comparable", "sealed interface"),
+                refused(HoldsArray.class, "HoldsArray.numbers", "int[]"),
                 refused(HoldsGenericArray.class, "HoldsGenericArray.lists", "use List"),
                 refused(HoldsRaw.class, "HoldsRaw.list", "List"),
                 refused(HoldsWild.class, "HoldsWild.list", "Object"),
                 refused(HoldsVariable.class, "HoldsVariable.value", "type variable T"),
-                refused(HoldsClass.class, "HoldsClass.date", "java.util.Date", "ValueCodec"),
+                refused(HoldsClass.class, "HoldsClass.date", "java.util.Date", "Instant"),
                 refused(HoldsImplementation.class, "HoldsImplementation.list", "ArrayList"),
                 refused(HoldsDeep.class, "HoldsDeep.deep", "Serializable"),
                 refused(HalfOpen.class, "HalfOpen", "Unknown"),
@@ -447,7 +447,7 @@ final class CodecTest {
         refused(() -> codec.encode(new Payload(List.of(Optional.of(new Question())))))
                 .hasMessageContaining("Question");
         refused(() -> codec.encode(Locale.ROOT)).hasMessageContaining("java.util.Locale");
-        refused(() -> codec.encode(new int[1])).hasMessageContaining("[I");
+        refused(() -> codec.encode(new int[1])).hasMessageContaining("int[]");
     }
 
     @Test
