@@ -5,6 +5,7 @@
 /// - **Configuration**: `ClusterConfig`, with `Cookie` or `Cookies` as shared secret, and `Tls`.
 /// - **Membership**: `NodeUp` and `NodeDown` are sent to subscribers, `PeerInfo` has the counters of a connection.
 /// - **Groups of processes**: `Groups`, and `GroupNotice` for the monitors of a group.
+/// - **One process in the cluster**: `Singleton`.
 /// - **Work on other nodes**: `Job`.
 /// - **For Pando's own replicated servers**: `Namesakes` and `Succession`.
 ///
@@ -12,7 +13,7 @@
 ///
 /// Nodes are found by [dev.pando.cluster.discovery], and [dev.pando.cluster.spi] is what another engine
 /// implements. The packages below `internal` are no API: `sessions` between nodes, the engine on `jgroups`, the
-/// members of `groups`, the messages of `presence`, and `credentials`.
+/// members of `groups`, the messages of `presence`, the elections of a `singleton`, and `credentials`.
 @NullMarked
 package dev.pando.cluster;
 

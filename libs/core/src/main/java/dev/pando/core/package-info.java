@@ -7,7 +7,7 @@
 /// - `GenServer` handles one message after the other, and answers with a `Step`.
 /// - `DurableServer` is a `GenServer` whose state survives a crash. `Durability` says how it is stored in a
 ///   `StateStore`, and `StateNotStored` why a call has failed. `PendingCommit` adds effects to its transaction.
-///   `TimerStore` is the storage of durable timers.
+///   `TimerStore` is the storage of durable timers, and `LeaseStore` that of the leases of singletons.
 /// - `ProcessBody` is a plain process; `Task` computes one result, or maps a stream with bounded concurrency.
 /// - `Supervisor` and `DynamicSupervisor` start what a `ChildSpec` describes; `Strategy`, `Restart` and `BackOff`
 ///   say how they restart it.

@@ -2,6 +2,7 @@
 ///
 /// - [SqlStateStore] stores the states of durable servers.
 /// - [DurableTimers] sends requests at a later time, or by a [CronSchedule].
+/// - [SqlLeaseStore] stores the leases of singletons.
 /// - [TokenFence] checks the tokens of writers, and answers with an [Admission].
 /// - [BatchWriter] commits the writes of many callers in one transaction, under their tokens. A [FencedTable]
 ///   says how a table is written. [BatchConfig] has the limits, and a [WriteException] says why a write did not

@@ -7,6 +7,7 @@
 /// - Checkers, each of which returns a [Verdict]: [Linearizability] (with [Operation] and [Register]),
 ///   [SingleOwner], [TokenOrder], [GroupMembership], [CallOutcomes], [Conservation].
 /// - Durable states and timers: [SimulatedStateStore]. `SimulatedDatabase` has its latency and faults.
+/// - Singletons: [SimulatedLeaseStore].
 /// - The record of a run: [Trace], [SimulationFailure].
 /// - For tests with real nodes: [FreePorts], [TemporaryFolder].
 ///
