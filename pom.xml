@@ -42,6 +42,7 @@
     <module>libs/testkit</module>
     <module>libs/horde</module>
     <module>libs/global</module>
+    <module>libs/entities</module>
     <module>libs/observer</module>
     <module>libs/opentelemetry</module>
     <module>apps/donations</module>
@@ -125,6 +126,11 @@
       <dependency>
         <groupId>dev.pando</groupId>
         <artifactId>pando-global</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.pando</groupId>
+        <artifactId>pando-entities</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -37,6 +37,10 @@
     </dependency>
     <dependency>
       <groupId>dev.pando</groupId>
+      <artifactId>pando-entities</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.pando</groupId>
       <artifactId>pando-horde</artifactId>
     </dependency>
     <dependency>

@@ -58,6 +58,8 @@ public final class Rules {
             .that(resideOutsideOfPackages("dev.pando.core.wire..", "..jmh_generated.."))
             .and(notWithin("dev\\.pando\\.core\\.internal\\.(Mailbox|ProducerEnd|ReplySlot)"))
             .and(notWithin("dev\\.pando\\.core\\.spi\\.JdkThreads"))
+            // Read the ids and the nested types of entities.
+            .and(notWithin("dev\\.pando\\.entities\\.internal\\.(EntityId|Kind)"))
             .and(notWithin("dev\\.pando\\.testkit\\.SimulatedClusterExtension"))
             // A proxy of `java.sql.Connection`, which has over 50 methods.
             .and(notWithin("dev\\.pando\\.sql\\.SharedConnection"))
@@ -77,6 +79,7 @@ public final class Rules {
             .should()
             .beFreeOfCycles()
             .ignoreDependency(resideInAPackage("dev.pando.*.internal.."), resideInAPackage("dev.pando.*"))
+            .ignoreDependency(resideInAPackage("dev.pando.entities.internal"), resideInAPackage("dev.pando"))
             .as("packages form no cycle");
 
     public static final ArchRule OWN_INTERNALS =
@@ -99,6 +102,9 @@ public final class Rules {
             .and(notWithin("dev\\.pando\\.sql\\.Deadline"))
             // Only completes the futures that it returns.
             .and(notWithin("dev\\.pando\\.horde\\.Router"))
+            .and(notWithin("dev\\.pando\\.(Pando|entities\\.internal\\.Client)"))
+            // Adds a shutdown hook, but not to a simulated node.
+            .and(notWithin("dev\\.pando\\.entities\\.internal\\.Lifecycle"))
             // MicroRaft's API uses these types. Its threads, time and randomness come from `core.spi`.
             .and(notWithin("dev\\.pando\\.global\\.internal\\.raft\\.RaftMember"))
             .should()
@@ -183,7 +189,16 @@ public final class Rules {
                 type -> type.getDirectDependenciesFromSelf().stream()
                         .map(Dependency::getTargetClass)
                         .filter(resideInAPackage("dev.pando.*.internal.."))
-                        .anyMatch(target -> !type.getPackageName().startsWith(module(target)))));
+                        .anyMatch(target -> !mayUse(type.getPackageName(), target))));
+    }
+
+    /// The public types of entities are in `dev.pando`, and their store is in the module `sql`.
+    private static boolean mayUse(String user, JavaClass internal) {
+        String owner =
+                internal.getPackageName().equals("dev.pando.sql.internal.entities") && !user.startsWith("dev.pando.sql")
+                        ? "dev.pando.entities"
+                        : module(internal);
+        return (user.equals("dev.pando") ? "dev.pando.entities" : user).startsWith(owner);
     }
 
     private static String module(JavaClass internal) {

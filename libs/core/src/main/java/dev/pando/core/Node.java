@@ -46,7 +46,7 @@ public final class Node implements AutoCloseable {
     private final NodeName name;
     private final long incarnation;
     private final Host host;
-    private final Resources resources;
+    private volatile Resources resources;
     private final HybridClock hybridClock;
     private final Distribution distribution;
     private final Dispatchers dispatchers;
@@ -126,6 +126,15 @@ public final class Node implements AutoCloseable {
 
     public Resources resources() {
         return resources;
+    }
+
+    /// Adds resources that were created after the node. Peers learn of a node's resources when they connect, so a
+    /// distributed supervisor may not consider these for placement.
+    public void addResources(Resources more) {
+        requireNonNull(more, "more");
+        synchronized (this) {
+            resources = resources.with(more);
+        }
     }
 
     public Host host() {
@@ -646,7 +655,10 @@ public final class Node implements AutoCloseable {
         return distribution.mayLog();
     }
 
-    Codec codec() {
+    /// The codec of all registered protocols.
+    ///
+    /// @hidden
+    public Codec codec() {
         return distribution.codec();
     }
 

@@ -1,8 +1,10 @@
 package dev.pando.core;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,12 +16,23 @@ public final class Resources {
 
     private final List<Object> objects;
 
-    private Resources(List<Object> objects) {
+    private final List<Function<Class<?>, Optional<?>>> lookups;
+
+    private Resources(List<Object> objects, List<Function<Class<?>, Optional<?>>> lookups) {
         this.objects = objects;
+        this.lookups = lookups;
     }
 
     public static Resources of(Object... objects) {
-        return new Resources(List.of(objects));
+        return new Resources(List.of(objects), List.of());
+    }
+
+    /// Resources that are looked up at each use, in a dependency injection container for instance. An object that
+    /// was given directly takes precedence. Peers do not learn of them, see [#types].
+    ///
+    /// @param lookup finds the object of a type, and is thread-safe
+    public static Resources from(Function<Class<?>, Optional<?>> lookup) {
+        return new Resources(List.of(), List.of(lookup));
     }
 
     public static Resources none() {
@@ -28,28 +41,45 @@ public final class Resources {
 
     /// These resources and one more.
     public Resources and(Object object) {
-        return of(Stream.concat(objects.stream(), Stream.of(object)).toArray());
+        return with(of(object));
+    }
+
+    Resources with(Resources more) {
+        return new Resources(
+                Stream.concat(objects.stream(), more.objects.stream()).toList(),
+                Stream.concat(lookups.stream(), more.lookups.stream()).toList());
+    }
+
+    private List<?> find(Class<?> type) {
+        List<Object> given = objects.stream().filter(type::isInstance).toList();
+        return given.isEmpty()
+                ? lookups.stream()
+                        .flatMap(lookup -> lookup.apply(type).stream())
+                        .toList()
+                : given;
     }
 
     /// Whether there is an object of the type.
     public boolean has(Class<?> type) {
-        return objects.stream().anyMatch(type::isInstance);
+        return !find(type).isEmpty();
     }
 
     /// The one object of the type.
     ///
     /// @throws IllegalStateException when there is none, or more than one
     public <T> T get(Class<T> type) {
-        List<Object> found = objects.stream().filter(type::isInstance).toList();
+        List<?> found = find(type);
         if (found.size() != 1) {
-            throw new IllegalStateException((found.isEmpty() ? "no resource " : "more than one resource ")
-                    + type.getName() + " on this node; pass exactly one to Node.start with Resources.of(…)");
+            throw new IllegalStateException(
+                    (found.isEmpty() ? "no resource " : "more than one resource ") + type.getName()
+                            + " on this node; pass exactly one to Node.start with Resources.of(…), or to"
+                            + " Pando.builder(…).resource(…)");
         }
         return type.cast(found.getFirst());
     }
 
-    /// The sorted names of all types for which [#has] is true, except `Object`. The node sends them to its peers,
-    /// so they know which behaviours can run here.
+    /// The sorted names of all types of the objects that were given directly, except `Object`. The node sends them
+    /// to its peers, so they know which behaviours can run here.
     public List<String> types() {
         Set<String> names = new TreeSet<>();
         objects.forEach(object -> addTypes(object.getClass(), names));

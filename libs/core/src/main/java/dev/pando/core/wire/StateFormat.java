@@ -35,6 +35,15 @@ public final class StateFormat<S> {
         declared = TypeArguments.typeOf(owner, ancestor, index).orElse(Object.class);
     }
 
+    private StateFormat(Type declared) {
+        this.declared = declared;
+    }
+
+    /// A format for another state of the same type. Thread-safe, and cheaper than the constructor.
+    public StateFormat<S> forAnotherState() {
+        return new StateFormat<>(declared);
+    }
+
     /// Reads the state as today's type, or as the former type of a migration if that fits the stored form better.
     ///
     /// @throws WireException if none of them can read it without loss

@@ -1,0 +1,21 @@
+package dev.pando;
+
+import java.time.Instant;
+
+/// A message, timer or action that has failed too often. It stays in the database until you retry or discard it, see
+/// [Pando#deadLetters].
+///
+/// @param entity the kind and the id of the entity that should handle it, such as `Account/17`
+/// @param name the sender of a message, the name of a timer, or the id of an action
+/// @param content the class of the message or the action
+/// @param time of the last failure
+public record DeadLetter(
+        long number, Type type, String entity, String name, String content, int attempts, Instant time, String error) {
+
+    public enum Type {
+        /// It holds back the later messages from the same sender to the same receiver.
+        MESSAGE,
+        TIMER,
+        ACTION
+    }
+}

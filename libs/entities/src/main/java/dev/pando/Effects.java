@@ -1,0 +1,96 @@
+package dev.pando;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.pando.entities.internal.Effect;
+import dev.pando.entities.internal.HandlerScope;
+import java.time.Duration;
+import java.time.Instant;
+
+/// What a handler does besides changing its state. The effects commit with that state, or not at all.
+///
+/// ```java
+/// record Order(String id) implements Entity<Order.Request, String> {
+///     sealed interface Request {}
+///     record Place() implements Request, Ask<Order, Void> {}
+///     record Expire() implements Request {}
+///
+///     public String init() { return "new"; }
+///
+///     public Step<String> handle(Request request, String status) {
+///         return switch (request) {
+///             case Place place -> {
+///                 effects().setTimer("expire", Duration.ofMinutes(30), new Expire());
+///                 yield Step.reply(place, "placed");
+///             }
+///             case Expire _ -> Step.noReply("expired");
+///         };
+///     }
+/// }
+/// ```
+///
+/// A message, timer or action that fails is retried with a back-off, by default 15 times in about half an hour. Then
+/// it becomes a [DeadLetter].
+///
+/// @param <M> the requests of the entity
+public final class Effects<M> {
+
+    private final HandlerScope scope;
+
+    Effects(HandlerScope scope) {
+        this.scope = scope;
+    }
+
+    /// Sends a message through the outbox. The receiver handles it exactly once, after this commit, and its answer
+    /// is ignored. Messages from one entity to another arrive in order, so one that fails holds back the later ones.
+    public <E extends Entity<?, ?>> void send(E receiver, Ask<E, ?> message) {
+        scope.add(new Effect.Send(requireNonNull(receiver, "receiver"), requireNonNull(message, "message")));
+    }
+
+    /// Makes this entity handle a message once, after a delay, even if all nodes restart meanwhile. Replaces the
+    /// timer of the same name.
+    public void setTimer(String name, Duration delay, M message) {
+        setTimer(name, now().plus(requireNonNull(delay, "delay")), message);
+    }
+
+    /// As [#setTimer(String, Duration, Object)], at a point in time.
+    public void setTimer(String name, Instant due, M message) {
+        scope.add(new Effect.SetTimer(
+                requireNonNull(name, "name"), requireNonNull(due, "due"), requireNonNull(message, "message")));
+    }
+
+    /// Cancels a timer, if it is set. Its message does not arrive after this commit, even if it is due.
+    public void cancelTimer(String name) {
+        scope.add(new Effect.CancelTimer(requireNonNull(name, "name")));
+    }
+
+    /// Sets a timer that ends by itself when a later request changes the class of the state, or the constant of a
+    /// state that is an enum. Replaces the previous state timeout.
+    public void setStateTimeout(Duration delay, M message) {
+        scope.add(new Effect.SetStateTimeout(
+                now().plus(requireNonNull(delay, "delay")), requireNonNull(message, "message")));
+    }
+
+    /// Runs code at most once, after the commit and before the answer leaves, in the order of the commits. A crash
+    /// of the node can lose it. Keep it short, because the entity waits for it. An exception is logged.
+    public void afterCommit(Runnable code) {
+        scope.add(new Effect.AfterCommit(requireNonNull(code, "code")));
+    }
+
+    /// Runs an action at least once after the commit. Actions run concurrently, and the entity does not wait for
+    /// them.
+    public void perform(Action action) {
+        scope.add(new Effect.Perform(requireNonNull(action, "action")));
+    }
+
+    /// Deletes this entity's state and timers, whatever state the handler returns. Its messages and actions are
+    /// still carried out. The next request begins with [Entity#init].
+    public void delete() {
+        scope.add(new Effect.Delete());
+    }
+
+    /// The time at which the handler started. In a simulation it is the virtual time.
+    public Instant now() {
+        return scope.now();
+    }
+}

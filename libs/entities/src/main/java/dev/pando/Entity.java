@@ -1,0 +1,55 @@
+package dev.pando;
+
+import dev.pando.core.Step;
+import dev.pando.core.wire.StateMigration;
+import dev.pando.entities.internal.HandlerScope;
+import java.util.List;
+
+/// A thing with an id and a durable state, such as an account or a cart. It handles one request at a time.
+///
+/// ```java
+/// record Counter(String id) implements Entity<Counter.Add, Long> {
+///     record Add(long n) implements Ask<Counter, Long> {}
+///     public Long init() { return 0L; }
+///     public Step<Long> handle(Add add, Long sum) { return Step.reply(add, sum + add.n(), sum + add.n()); }
+/// }
+/// ```
+///
+/// **The record is the address.** Its components are the id: strings, whole numbers, booleans, UUIDs, dates, enums,
+/// or records of these. Its simple name, or that of its `@WireName`, is the *kind* under which states are stored.
+///
+/// **Each request is a transaction.** The state that [#handle] returns, its [#effects] and its answer commit
+/// together, and the caller gets the answer afterwards. If the handler throws, nothing changes.
+///
+/// **A handler may run again** for a request whose commit has failed, but only one run commits. So change the
+/// outside world only through [#effects].
+///
+/// The state is a record, a sealed interface, a collection or a JDK value. Treat it as immutable.
+///
+/// @param <M> the requests that it handles: one [Ask], or a sealed interface of several
+/// @param <S> the state, which is stored as a whole
+public interface Entity<M, S> {
+
+    /// The state of an entity that does not exist yet. It is stored only once a request changes it.
+    S init() throws Exception;
+
+    /// Handles one request, message or timer on a virtual thread. It may block, and call other entities through
+    /// [Pando#current].
+    ///
+    /// @return `Step.reply` for a request with an answer, otherwise `Step.noReply`. `Step.stop` also removes the
+    ///     entity from memory until its next request
+    Step<S> handle(M request, S state) throws Exception;
+
+    /// The effects of the current request. Do not override this.
+    ///
+    /// @throws IllegalStateException outside of this entity's [#handle]
+    default Effects<M> effects() {
+        return new Effects<>(HandlerScope.of(this));
+    }
+
+    /// Converts states that earlier builds stored as another type, or with renamed or retyped fields. You need no
+    /// migration to add or remove a field, to widen a number, or to make a field `Optional`.
+    default List<StateMigration<S>> migrations() {
+        return List.of();
+    }
+}

@@ -1,0 +1,32 @@
+package dev.pando;
+
+import org.jspecify.annotations.Nullable;
+
+/// A request to an entity has failed. The message names the entity, the cause and the remedy.
+public final class EntityException extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    /// Why the request has failed, and whether it took effect.
+    public enum Reason {
+        /// The request cannot be handled as it is: it is not serializable, for instance. Nothing has changed.
+        REJECTED,
+        /// The handler has thrown an exception, or its result cannot be stored. Nothing has changed.
+        FAILED,
+        /// The entity or the database could not be reached in time. Nothing has changed, so you can try again.
+        UNAVAILABLE,
+        /// No answer came in time, and the request may take effect. Use [Pando#callOnce] for requests that you repeat.
+        UNKNOWN_OUTCOME
+    }
+
+    private final Reason reason;
+
+    public EntityException(Reason reason, String message, @Nullable Throwable cause) {
+        super(message, cause);
+        this.reason = reason;
+    }
+
+    public Reason reason() {
+        return reason;
+    }
+}

@@ -1,0 +1,331 @@
+package dev.pando;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.pando.cluster.Cluster;
+import dev.pando.cluster.ClusterConfig;
+import dev.pando.core.ExitReason;
+import dev.pando.core.Node;
+import dev.pando.core.Resources;
+import dev.pando.core.Self;
+import dev.pando.core.Supervisable;
+import dev.pando.entities.internal.EntityRuntime;
+import dev.pando.entities.internal.Launcher;
+import dev.pando.entities.internal.Lifecycle;
+import dev.pando.entities.internal.Settings;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+
+/// A node that runs entities, and calls those of the whole cluster.
+///
+/// ```java
+/// try (Pando pando = Pando.start(Path.of("data"), Counter.class)) {
+///     long sum = pando.call(new Counter("ada"), new Counter.Add(1));
+/// }
+/// ```
+///
+/// All nodes that use the same database form one cluster. Each [Entity] lives on one of them. It starts at its first
+/// request, and leaves memory when it is idle.
+///
+/// A call is retried while its entity moves or the database is unavailable, until its timeout of 15 seconds by
+/// default. It takes effect at most once, and exactly once if it returns. No answer is older than a confirmed
+/// change, even during a partition or after a long pause of a JVM. Confirmed changes survive a failover of the
+/// database only if its standby is synchronous.
+///
+/// Thread-safe. Transactions, security contexts and thread-locals of the caller do not follow a request.
+public final class Pando implements AutoCloseable {
+
+    private final Lifecycle lifecycle;
+    private final EntityRuntime runtime;
+
+    private Pando(Lifecycle lifecycle) {
+        this.lifecycle = lifecycle;
+        this.runtime = lifecycle.runtime();
+    }
+
+    /// Starts a node on a SQLite database in a folder, which is created if needed. JVMs of one machine that use the
+    /// same folder form a cluster.
+    ///
+    /// @param types the entities. Also list the [Action]s that are not declared inside an entity
+    public static Pando start(Path folder, Class<?>... types) {
+        return builder(types).start(folder);
+    }
+
+    /// Starts a node on PostgreSQL, and creates its tables if needed. The nodes find each other through the
+    /// database, and use mutual TLS. Close the data source after the node.
+    ///
+    /// @param types the entities. Also list the [Action]s that are not declared inside an entity
+    public static Pando start(DataSource database, Class<?>... types) {
+        return builder(types).start(database);
+    }
+
+    /// Prepares a node with other than the default settings.
+    public static Builder builder(Class<?>... types) {
+        return new Builder(new Settings(List.of(types)));
+    }
+
+    /// The node on which the calling handler, action or process runs.
+    ///
+    /// A call from a handler blocks its entity, and is not part of its transaction: it stays in effect if the
+    /// handler fails afterwards, and is repeated if the handler runs again. Use it to read, and [Effects#send] to
+    /// change another entity.
+    ///
+    /// @throws IllegalStateException on any other thread
+    public static Pando current() {
+        if (!Self.inProcess()) {
+            throw new IllegalStateException(
+                    "Pando.current() works only in a handler, an action or a process; here use the result of start");
+        }
+        return Self.resource(Pando.class);
+    }
+
+    /// Sends a request and waits for its answer.
+    ///
+    /// @return null for an `Ask<E, Void>`
+    /// @throws EntityException whose reason says whether the request may have taken effect
+    public <E extends Entity<?, ?>, R> R call(E entity, Ask<E, R> request) {
+        return call(entity, request, runtime.settings().callTimeout());
+    }
+
+    /// As [#call(Entity, Ask)], with another timeout.
+    public <E extends Entity<?, ?>, R> R call(E entity, Ask<E, R> request, Duration timeout) {
+        return runtime.client().call(entity, request, Optional.empty(), timeout);
+    }
+
+    /// As [#call(Entity, Ask)], under an idempotency key, such as that of an HTTP request. A later call to the same
+    /// entity with the same key gets the first answer and changes nothing, for 24 hours by default. A request that
+    /// has failed does not use up its key.
+    ///
+    /// @throws EntityException also if the key was used for another request to this entity
+    public <E extends Entity<?, ?>, R> R callOnce(String idempotencyKey, E entity, Ask<E, R> request) {
+        return callOnce(idempotencyKey, entity, request, runtime.settings().callTimeout());
+    }
+
+    /// As [#callOnce(String, Entity, Ask)], with another timeout.
+    public <E extends Entity<?, ?>, R> R callOnce(
+            String idempotencyKey, E entity, Ask<E, R> request, Duration timeout) {
+        return runtime.client()
+                .call(entity, request, Optional.of(requireNonNull(idempotencyKey, "idempotencyKey")), timeout);
+    }
+
+    /// As [#call(Entity, Ask)], without waiting. Concurrent requests arrive in any order. Cancelling the future does
+    /// not withdraw the request.
+    ///
+    /// @return completes on a virtual thread; every [EntityException] arrives through it
+    public <E extends Entity<?, ?>, R> CompletableFuture<R> callAsync(E entity, Ask<E, R> request) {
+        return runtime.client().callAsync(entity, request, runtime.settings().callTimeout());
+    }
+
+    /// Sends a request one way, and retries until the entity has handled it once. Such requests from this node to
+    /// one entity arrive in order, and before its later calls. If the handler fails, its node logs an error.
+    ///
+    /// The request waits in memory, so a crash of this node loses it; [#close] waits for it. Inside a handler this
+    /// is [Effects#send], which loses nothing.
+    ///
+    /// @throws EntityException if the request is not serializable, or 100,000 others still wait after the call
+    ///     timeout
+    public <E extends Entity<?, ?>> void send(E entity, Ask<E, ?> request) {
+        runtime.client().send(entity, request);
+    }
+
+    /// Deletes the state and the timers of an entity, and returns whether it had a state. Its next request begins
+    /// with [Entity#init].
+    ///
+    /// @throws EntityException as [#call(Entity, Ask)]
+    public boolean delete(Entity<?, ?> entity) {
+        return runtime.client().delete(entity, runtime.settings().callTimeout());
+    }
+
+    /// The entities of a kind that have a stored state, in the order of their ids as text. The stream reads them in
+    /// pages as it is consumed, and throws an [EntityException] if the database is unavailable.
+    public <E extends Entity<?, ?>> Stream<E> ids(Class<E> kind) {
+        return runtime.catalog().ids(kind);
+    }
+
+    /// One page of [#ids(Class)].
+    ///
+    /// @param after the last entity of the previous page; empty for the first page
+    /// @param max a shorter page is the last one
+    public <E extends Entity<?, ?>> List<E> ids(Class<E> kind, Optional<E> after, int max) {
+        return runtime.catalog().ids(kind, after, max);
+    }
+
+    /// One page of the cluster's dead letters.
+    ///
+    /// @param after the number of the last one of the previous page; 0 for the first page
+    public List<DeadLetter> deadLetters(long after, int max) {
+        return runtime.catalog().deadLetters(after, max);
+    }
+
+    /// Tries a dead letter again, with a full set of attempts. Returns whether it existed.
+    public boolean retryDeadLetter(long number) {
+        return runtime.catalog().retryDeadLetter(number);
+    }
+
+    /// Deletes a dead letter, which releases the messages that it holds back. Returns whether it existed.
+    public boolean discardDeadLetter(long number) {
+        return runtime.catalog().discardDeadLetter(number);
+    }
+
+    /// Offers a service to `Self.resource`. Timers and messages may arrive as soon as the node starts, so prefer
+    /// [Builder#resource] for a service that exists by then.
+    public void addResource(Object resource) {
+        node().addResources(Resources.of(resource));
+    }
+
+    /// The node below, for servers and supervisors.
+    public Node node() {
+        return cluster().node();
+    }
+
+    /// The cluster below, for its members, registries and distributed workers.
+    public Cluster cluster() {
+        return runtime.cluster();
+    }
+
+    /// @hidden
+    public EntityRuntime runtime() {
+        return runtime;
+    }
+
+    /// Shuts the node down gracefully: delivers its one-way requests, lets running handlers commit, and hands its
+    /// shards over to the other nodes. Idempotent.
+    @Override
+    public void close() {
+        lifecycle.close();
+    }
+
+    @Override
+    public String toString() {
+        return "Pando on " + node().name();
+    }
+
+    /// The settings of a node. Each method refuses an invalid value at once.
+    public static final class Builder {
+
+        private final Settings settings;
+
+        private Builder(Settings settings) {
+            this.settings = settings;
+        }
+
+        /// The name of the cluster, `pando` by default. Clusters with different names can share a database, and each
+        /// has entities of its own. So a cluster that is renamed starts empty.
+        public Builder name(String name) {
+            settings.name(name);
+            return this;
+        }
+
+        /// The name of this node in logs and in the console. It must be unique in the cluster, and is random by
+        /// default.
+        public Builder nodeName(String nodeName) {
+            settings.nodeName(nodeName);
+            return this;
+        }
+
+        /// Changes the address, the certificates, the labels or the failure timeout of this node.
+        ///
+        /// ```java
+        /// Pando.builder(Counter.class).cluster(config -> config.listen("10.0.0.5", 7800));
+        /// ```
+        public Builder cluster(UnaryOperator<ClusterConfig> change) {
+            settings.cluster(change);
+            return this;
+        }
+
+        /// The number of shards over which the entities are spread, 1,024 by default. The first node stores it, and
+        /// a node with another number refuses to start.
+        public Builder shards(int shards) {
+            settings.shards(shards);
+            return this;
+        }
+
+        /// How long a call waits and retries, 15 seconds by default. A failover after a silent loss of a node takes
+        /// about 8 seconds.
+        public Builder callTimeout(Duration timeout) {
+            settings.callTimeout(timeout);
+            return this;
+        }
+
+        /// How long an entity stays in memory after its last request, 2 minutes by default.
+        public Builder idleTimeout(Duration timeout) {
+            settings.idleTimeout(timeout);
+            return this;
+        }
+
+        /// How much heap the idle entities of this node may use, by default a quarter of the maximum. Above that,
+        /// the least recently used ones leave memory.
+        public Builder cacheBytes(long bytes) {
+            settings.cacheBytes(bytes);
+            return this;
+        }
+
+        /// How long [Pando#callOnce] remembers an answer, 24 hours by default.
+        public Builder idempotencyRetention(Duration retention) {
+            settings.idempotencyRetention(retention);
+            return this;
+        }
+
+        /// How often a message, timer or action is tried before it becomes a [DeadLetter], 15 times by default. The
+        /// back-off doubles from 200 ms up to 10 minutes.
+        public Builder attempts(int attempts) {
+            settings.attempts(attempts);
+            return this;
+        }
+
+        /// Offers a service to `Self.resource`.
+        public Builder resource(Object resource) {
+            return resources(Resources.of(resource));
+        }
+
+        /// Offers services to `Self.resource`, such as those of a container: see [Resources#from].
+        public Builder resources(Resources resources) {
+            settings.resources(resources);
+            return this;
+        }
+
+        /// Adds a child to the node's supervision tree. It starts after the entities, and stops before them.
+        public Builder child(Function<Pando, Supervisable> child) {
+            settings.child(child);
+            return this;
+        }
+
+        /// Whether the end of the JVM, by SIGTERM for instance, closes the node; `true` by default. Turn it off if
+        /// your own shutdown still needs the node, and call [Pando#close] last.
+        public Builder shutdownHook(boolean enabled) {
+            settings.shutdownHook(enabled);
+            return this;
+        }
+
+        /// Runs if the node's supervision tree gives up. The node logs an error and closes in any case.
+        public Builder onFailure(Consumer<ExitReason> listener) {
+            settings.onFailure(listener);
+            return this;
+        }
+
+        /// See [Pando#start(Path, Class...)].
+        public Pando start(Path folder) {
+            return Launcher.start(settings.copy(), requireNonNull(folder, "folder"), Pando::new);
+        }
+
+        /// See [Pando#start(DataSource, Class...)].
+        public Pando start(DataSource database) {
+            return Launcher.start(settings.copy(), requireNonNull(database, "database"), Pando::new);
+        }
+
+        /// Starts on a node that is in a cluster already, for the test kit.
+        ///
+        /// @hidden
+        public Pando start(Launcher.Attachment attachment) {
+            return Launcher.start(settings.copy(), attachment, Pando::new);
+        }
+    }
+}

@@ -1,0 +1,214 @@
+package dev.pando.entities.internal;
+
+import dev.pando.core.Cast;
+import dev.pando.core.Down;
+import dev.pando.core.GenServer;
+import dev.pando.core.Name;
+import dev.pando.core.Notice;
+import dev.pando.core.Pid;
+import dev.pando.core.Self;
+import dev.pando.core.Signal;
+import dev.pando.core.StateStoreException;
+import dev.pando.core.Step;
+import dev.pando.sql.internal.entities.Operation;
+import dev.pando.sql.internal.entities.Result;
+import dev.pando.sql.internal.entities.Row;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs the operations of a node's shards and turns, one transaction at a time (group commit). Whatever arrives
+/// during a transaction is the next one, so a lone operation never waits for others.
+///
+/// It also releases each shard whose process has ended on this node.
+record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, Committer.State> {
+
+    private static final Logger log = LoggerFactory.getLogger(Committer.class);
+
+    static final Name NAME = new Name("entities.committer");
+
+    private static final int BATCH_OPERATIONS_MAX = 1000;
+    private static final int BATCH_BYTES_MAX = 16 << 20;
+
+    sealed interface Message extends Cast {}
+
+    private record Submit(Operation operation, @Nullable Pid replyTo) implements Message {}
+
+    private record Flush() implements Message {}
+
+    /// The shards that this node held in the database, read after the given time.
+    record Holdings(Set<Integer> shards, long afterNanos) implements Message {}
+
+    /// Sends a notice to each local shard that has asked for a token.
+    record Notify(Notice notice) implements Message {}
+
+    sealed interface Outcome extends Notice {}
+
+    record Succeeded(Result result) implements Outcome {}
+
+    record Failed(String cause, boolean mayHaveRun) implements Outcome {}
+
+    /// The caller gets an [Outcome].
+    static void submit(Operation operation) {
+        Self.cast(NAME, new Submit(operation, Self.pid()));
+    }
+
+    /// Waits without a timeout: the store bounds each transaction, and if the committer fails, the supervisor stops
+    /// the caller.
+    static Outcome execute(Operation operation) {
+        submit(operation);
+        return Self.receive(Outcome.class);
+    }
+
+    @Override
+    public State init() {
+        return new State(runtime);
+    }
+
+    @Override
+    public Step<State> handle(Message message, State state) {
+        switch (message) {
+            case Submit submit -> state.add(submit);
+            case Flush _ -> state.flush();
+            case Holdings holdings -> state.reconcile(holdings);
+            case Notify(Notice notice) -> state.shards.values().forEach(shard -> Self.send(shard, notice));
+        }
+        return Step.noReply(state);
+    }
+
+    @Override
+    public Step<State> handleInfo(Signal signal, State state) {
+        if (signal instanceof Down down && down.target() instanceof Pid pid) {
+            state.ended(pid);
+        }
+        return Step.noReply(state);
+    }
+
+    static final class State {
+
+        private final EntityRuntime runtime;
+        private final ArrayDeque<Submit> queue = new ArrayDeque<>();
+        private final Map<Integer, Pid> shards = new TreeMap<>();
+        private final Map<Pid, Integer> monitored = new HashMap<>();
+        private final Map<Integer, Long> acquiredNanos = new TreeMap<>();
+        private boolean flushing;
+
+        private State(EntityRuntime runtime) {
+            this.runtime = runtime;
+        }
+
+        private void add(Submit submit) {
+            if (submit.operation() instanceof Operation.Acquire(int shard) && submit.replyTo() != null) {
+                shards.put(shard, submit.replyTo());
+                acquiredNanos.remove(shard);
+                if (monitored.put(submit.replyTo(), shard) == null) {
+                    var _ = Self.monitor(submit.replyTo());
+                }
+            }
+            queue.add(submit);
+            flushLater();
+        }
+
+        /// The flush goes to the end of the mailbox, and so takes all operations that wait there.
+        private void flushLater() {
+            if (!flushing && !queue.isEmpty()) {
+                flushing = true;
+                Self.cast(Self.pid(), new Flush());
+            }
+        }
+
+        private void ended(Pid pid) {
+            Integer shard = monitored.remove(pid);
+            if (shard != null && shards.remove(shard, pid)) {
+                acquiredNanos.remove(shard);
+                add(new Submit(new Operation.Release(shard), null));
+            }
+        }
+
+        /// Repeats releases that have failed, and notifies shards that another node has taken. A shard with only
+        /// in-memory entities would not notice that.
+        private void reconcile(Holdings holdings) {
+            holdings.shards().stream()
+                    .filter(shard -> !shards.containsKey(shard))
+                    .forEach(shard -> add(new Submit(new Operation.Release(shard), null)));
+            acquiredNanos.entrySet().removeIf(acquired -> {
+                Pid shard = shards.get(acquired.getKey());
+                boolean isLost = acquired.getValue() - holdings.afterNanos() < 0
+                        && !holdings.shards().contains(acquired.getKey());
+                if (isLost && shard != null) {
+                    Self.send(shard, new Shard.Lost());
+                }
+                return isLost;
+            });
+        }
+
+        private void flush() {
+            flushing = false;
+            List<Submit> batch = new ArrayList<>();
+            long bytes = 0;
+            while (!queue.isEmpty() && batch.size() < BATCH_OPERATIONS_MAX && bytes < BATCH_BYTES_MAX) {
+                batch.add(queue.remove());
+                bytes += size(batch.getLast().operation());
+            }
+            run(batch);
+            flushLater();
+        }
+
+        private static long size(Operation operation) {
+            if (!(operation instanceof Operation.Commit commit)) {
+                return 0;
+            }
+            byte[] state = commit.changes().row().map(Row::state).orElse(null);
+            return state == null ? 0 : state.length;
+        }
+
+        /// Splits a batch that the database refuses, until the operation at fault fails alone.
+        private void run(List<Submit> batch) {
+            List<Result> results;
+            try {
+                results = runtime.store()
+                        .execute(
+                                runtime.lease().holder(),
+                                runtime.now(),
+                                batch.stream().map(Submit::operation).toList());
+            } catch (StateStoreException e) {
+                if (e.isTemporary()) {
+                    String cause = "the database is unavailable: " + e.getMessage();
+                    batch.forEach(submit -> answer(submit, new Failed(cause, true)));
+                    queue.forEach(submit -> answer(submit, new Failed(cause, false)));
+                    queue.clear();
+                } else if (batch.size() > 1) {
+                    run(batch.subList(0, batch.size() / 2));
+                    run(batch.subList(batch.size() / 2, batch.size()));
+                } else {
+                    Operation operation = batch.getFirst().operation();
+                    Object subject = operation instanceof Operation.Commit commit ? commit.key() : operation;
+                    log.error("the database refuses an operation of {}: {}", subject, e.getMessage());
+                    answer(batch.getFirst(), new Failed("the database refuses it: " + e.getMessage(), false));
+                }
+                return;
+            }
+            for (int i = 0; i < batch.size(); i++) {
+                Submit submit = batch.get(i);
+                if (submit.operation() instanceof Operation.Acquire(int shard)
+                        && results.get(i) instanceof Result.Acquired) {
+                    acquiredNanos.put(shard, runtime.nanos());
+                }
+                answer(submit, new Succeeded(results.get(i)));
+            }
+        }
+
+        private static void answer(Submit submit, Outcome outcome) {
+            if (submit.replyTo() != null) {
+                Self.send(submit.replyTo(), outcome);
+            }
+        }
+    }
+}

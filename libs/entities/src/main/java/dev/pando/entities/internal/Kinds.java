@@ -1,0 +1,81 @@
+package dev.pando.entities.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pando.Entity;
+import dev.pando.core.Protocols;
+import dev.pando.sql.internal.entities.Key;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/// The kinds of entity that a node knows.
+final class Kinds {
+
+    private final Map<String, Kind> byName = new LinkedHashMap<>();
+    private final Map<Class<?>, Kind> byType = new LinkedHashMap<>();
+    private final List<Class<?>> protocols = new ArrayList<>();
+    private final int shards;
+
+    /// @param types entities, and any other types that must be serializable
+    /// @throws IllegalArgumentException if an entity is invalid, or two have the same name
+    Kinds(List<Class<?>> types, int shards) {
+        this.shards = shards;
+        for (Class<?> type : new LinkedHashSet<>(types)) {
+            if (Entity.class.isAssignableFrom(type)) {
+                add(new Kind(type));
+            } else {
+                protocols.add(type);
+            }
+        }
+    }
+
+    private void add(Kind kind) {
+        Kind other = byName.put(kind.name, kind);
+        if (other != null) {
+            throw new IllegalArgumentException(other.type.getName() + " and " + kind.type.getName()
+                    + " would both be stored as '" + kind.name + "'. Rename the new one, or give it a @WireName");
+        }
+        byType.put(kind.type, kind);
+        protocols.addAll(kind.protocols());
+    }
+
+    Protocols protocols() {
+        return new Protocols(protocols, List.of());
+    }
+
+    Collection<Kind> all() {
+        return byName.values();
+    }
+
+    @Nullable
+    Kind named(String name) {
+        return byName.get(name);
+    }
+
+    /// @throws IllegalArgumentException if the node was started without this kind
+    Kind of(Class<?> type) {
+        Kind kind = byType.get(type);
+        if (kind == null) {
+            throw new IllegalArgumentException("this node does not know the entity " + type.getName() + ". Add "
+                    + type.getSimpleName() + ".class to Pando.start on every node");
+        }
+        return kind;
+    }
+
+    /// The hash is part of the stored format.
+    ///
+    /// @throws IllegalArgumentException if the kind is unknown, or the id is invalid
+    Key keyOf(Entity<?, ?> entity) {
+        Kind kind = of(entity.getClass());
+        String id = kind.id.write(entity);
+        CRC32C hash = new CRC32C();
+        hash.update((kind.name + "/" + id).getBytes(UTF_8));
+        return new Key((int) (hash.getValue() % shards), kind.name, id);
+    }
+}

@@ -1,0 +1,122 @@
+package dev.pando.entities.internal;
+
+import dev.pando.Pando;
+import dev.pando.cluster.Cluster;
+import dev.pando.core.Cast;
+import dev.pando.core.ChildSpec;
+import dev.pando.core.GenServer;
+import dev.pando.core.Node;
+import dev.pando.core.Resources;
+import dev.pando.core.Step;
+import dev.pando.core.Strategy;
+import dev.pando.core.Supervisable;
+import dev.pando.core.Supervisor;
+import dev.pando.sql.DatabaseCluster;
+import dev.pando.sql.SqlEntityStore;
+import dev.pando.sql.SqliteDatabase;
+import dev.pando.sql.internal.entities.EntityStore;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Function;
+import javax.sql.DataSource;
+
+/// Assembles a node: its store, its cluster and its supervision tree.
+public final class Launcher {
+
+    private static final String DATABASE_FILE = "pando.db";
+    private static final Duration PEERS_TIMEOUT = Duration.ofSeconds(15);
+
+    /// A running cluster and a store that a test provides. Closing the [Pando] closes the node and the store.
+    public record Attachment(Cluster cluster, EntityStore store) {}
+
+    public static Pando start(Settings settings, Path folder, Function<Lifecycle, Pando> facade) {
+        Kinds kinds = new Kinds(settings.types, settings.shards);
+        return start(settings, kinds, SqliteDatabase.at(folder.resolve(DATABASE_FILE)), facade);
+    }
+
+    public static Pando start(Settings settings, DataSource database, Function<Lifecycle, Pando> facade) {
+        return start(settings, new Kinds(settings.types, settings.shards), database, facade);
+    }
+
+    public static Pando start(Settings settings, Attachment attachment, Function<Lifecycle, Pando> facade) {
+        Kinds kinds = new Kinds(settings.types, settings.shards);
+        requireShards(settings, attachment.store());
+        var lifecycle = new Lifecycle(new EntityRuntime(settings, kinds, attachment.cluster(), attachment.store()));
+        return startTree(lifecycle, List.of(), facade);
+    }
+
+    private static Pando start(Settings settings, Kinds kinds, DataSource database, Function<Lifecycle, Pando> facade) {
+        // The node comes first, so that a type that is not serializable is reported before anything is created.
+        Node node = Node.start(settings.nodeName.orElseGet(Launcher::randomName), kinds.protocols());
+        EntityStore store = null;
+        try {
+            store = SqlEntityStore.open(database, settings.name);
+            requireShards(settings, store);
+            DatabaseCluster discovery = DatabaseCluster.of(node, database, settings.name, settings.cluster);
+            var lifecycle = new Lifecycle(new EntityRuntime(settings, kinds, discovery.cluster(), store));
+            List<Supervisable> base =
+                    List.of(discovery.cluster(), discovery, ChildSpec.of("peers", new PeersAwaited(discovery)));
+            Pando pando = startTree(lifecycle, base, facade);
+            if (settings.shutdownHook) {
+                lifecycle.closeWithJvm();
+            }
+            return pando;
+        } catch (RuntimeException | Error e) {
+            node.close();
+            if (store != null) {
+                store.close();
+            }
+            throw e;
+        }
+    }
+
+    private static String randomName() {
+        return "node-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt());
+    }
+
+    private static void requireShards(Settings settings, EntityStore store) {
+        int stored = store.shards(settings.shards);
+        if (stored != settings.shards) {
+            throw new IllegalStateException("the cluster '" + settings.name + "' was created with " + stored
+                    + " shards, and this node has " + settings.shards + ". The number cannot change: set shards("
+                    + stored + ")");
+        }
+    }
+
+    private static Pando startTree(Lifecycle lifecycle, List<Supervisable> base, Function<Lifecycle, Pando> facade) {
+        EntityRuntime runtime = lifecycle.runtime();
+        Settings settings = runtime.settings();
+        Pando pando = facade.apply(lifecycle);
+        runtime.node().addResources(Resources.of(pando, runtime));
+        settings.resources.forEach(runtime.node()::addResources);
+
+        List<Supervisable> tree = new ArrayList<>(base);
+        tree.addAll(runtime.children());
+        Supervisable[] own =
+                settings.children.stream().map(child -> child.apply(pando)).toArray(Supervisable[]::new);
+        tree.add(ChildSpec.of("application", Supervisor.of(Strategy.ONE_FOR_ONE, own)));
+        lifecycle.start(Supervisor.of(Strategy.REST_FOR_ONE, tree.toArray(Supervisable[]::new)));
+        return pando;
+    }
+
+    /// Holds back the start of the shards. A node that believed itself alone would place them all on itself, and the
+    /// database would refuse it.
+    private record PeersAwaited(DatabaseCluster discovery) implements GenServer<Cast, Boolean> {
+
+        @Override
+        public Boolean init() {
+            return discovery.awaitPeers(PEERS_TIMEOUT);
+        }
+
+        @Override
+        public Step<Boolean> handle(Cast message, Boolean connected) {
+            return Step.noReply(connected);
+        }
+    }
+
+    private Launcher() {}
+}

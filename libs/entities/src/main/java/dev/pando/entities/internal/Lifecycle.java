@@ -1,0 +1,115 @@
+package dev.pando.entities.internal;
+
+import dev.pando.core.Down;
+import dev.pando.core.ExitReason;
+import dev.pando.core.Node;
+import dev.pando.core.Pid;
+import dev.pando.core.Self;
+import dev.pando.core.Supervisor;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Starts a node's supervision tree, and ends the node once: on request, at the end of the JVM, or because the tree
+/// has given up.
+public final class Lifecycle {
+
+    private static final Logger log = LoggerFactory.getLogger(Lifecycle.class);
+
+    /// For calls and one-way requests that make no progress.
+    private static final Duration CALLS_TIMEOUT = Duration.ofSeconds(5);
+
+    /// With [#CALLS_TIMEOUT], a little less than the default grace period of Kubernetes.
+    private static final Duration TREE_TIMEOUT = Duration.ofSeconds(20);
+
+    private static final Duration CLOSED_POLL_INTERVAL = Duration.ofMillis(10);
+
+    private final EntityRuntime runtime;
+    private final Node node;
+    private final AtomicBoolean closing = new AtomicBoolean();
+    private volatile boolean closed;
+    private volatile @Nullable Pid root;
+    private volatile @Nullable Thread hook;
+
+    Lifecycle(EntityRuntime runtime) {
+        this.runtime = runtime;
+        this.node = runtime.node();
+    }
+
+    public EntityRuntime runtime() {
+        return runtime;
+    }
+
+    void start(Supervisor tree) {
+        Pid started = node.start(tree);
+        root = started;
+        var _ = node.spawn(() -> {
+            var _ = Self.monitor(started);
+            ExitReason reason = Self.receive(Down.class).reason();
+            if (!closing.get() && !node.isClosed()) {
+                // Closing the node kills its processes, so this cannot be one.
+                var _ = node.host().scheduler().start("failure of " + node.name(), () -> gaveUp(reason));
+            }
+        });
+    }
+
+    void closeWithJvm() {
+        Thread thread = new Thread(this::close, "shutdown of " + node.name());
+        Runtime.getRuntime().addShutdownHook(thread);
+        hook = thread;
+    }
+
+    private void gaveUp(ExitReason reason) {
+        log.error("the supervision tree of {} has given up, and the node closes: {}", node.name(), reason);
+        try {
+            close();
+        } finally {
+            runtime.settings().onFailure.accept(reason);
+        }
+    }
+
+    /// Returns once the node is closed, also if another thread has begun that.
+    public void close() {
+        if (Self.inProcess() && Self.node() == node) {
+            // The shutdown would wait for the caller.
+            var _ = node.host().scheduler().start("shutdown of " + node.name(), this::close);
+            return;
+        }
+        if (closing.compareAndSet(false, true)) {
+            closeNow();
+        }
+        while (!closed && runtime.sleep(CLOSED_POLL_INTERVAL)) {
+            log.trace("another thread closes {}", node.name());
+        }
+    }
+
+    private void closeNow() {
+        boolean interrupted = Thread.interrupted();
+        try (var _ = runtime.store();
+                var _ = node) {
+            Pid tree = root;
+            boolean isRunning = tree != null && node.isAlive(tree);
+            runtime.client().close(isRunning ? CALLS_TIMEOUT : Duration.ZERO);
+            if (tree != null && isRunning) {
+                var _ = node.stop(tree, TREE_TIMEOUT);
+            }
+        } finally {
+            closed = true;
+            removeHook();
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private void removeHook() {
+        Thread thread = hook;
+        try {
+            var _ = thread != null && Runtime.getRuntime().removeShutdownHook(thread);
+        } catch (IllegalStateException e) {
+            log.trace("the JVM is shutting down", e);
+        }
+    }
+}

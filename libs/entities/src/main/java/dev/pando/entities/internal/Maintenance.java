@@ -1,0 +1,104 @@
+package dev.pando.entities.internal;
+
+import dev.pando.core.Call;
+import dev.pando.core.ExitException;
+import dev.pando.core.GenServer;
+import dev.pando.core.Name;
+import dev.pando.core.Notice;
+import dev.pando.core.RemoteName;
+import dev.pando.core.Self;
+import dev.pando.core.Signal;
+import dev.pando.core.Step;
+import java.time.Duration;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Makes the shards passivate their idle entities, and drains this node while it has no database.
+///
+/// It drains only if another node does reach the database. In an outage of all nodes a move would gain nothing, and
+/// would reset the in-memory entities.
+record Maintenance(EntityRuntime runtime) implements GenServer<Maintenance.HasDatabase, Maintenance.State> {
+
+    private static final Logger log = LoggerFactory.getLogger(Maintenance.class);
+
+    static final Name NAME = new Name("entities.maintenance");
+
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration PEER_TIMEOUT = Duration.ofMillis(500);
+
+    /// More than one, because the lease is also out of date just after a pause of the JVM.
+    private static final int MISSED_CHECKS_MAX = 3;
+
+    record HasDatabase() implements Call<Boolean> {}
+
+    private record Check() implements Notice {}
+
+    record State(int missedChecks, boolean drained) {}
+
+    @Override
+    public State init() {
+        var _ = Self.sendAfter(CHECK_INTERVAL, new Check());
+        Duration idleTimeout = runtime.settings().idleTimeout;
+        var _ = Self.sendEvery(
+                Duration.ofMillis(Math.clamp(idleTimeout.toMillis() / 2, 50, SWEEP_INTERVAL.toMillis())),
+                new Shard.Sweep());
+        return new State(0, false);
+    }
+
+    @Override
+    public Step<State> handle(HasDatabase question, State state) {
+        return Step.reply(question, runtime.lease().isCurrent(runtime.nanos()), state);
+    }
+
+    @Override
+    public Step<State> handleInfo(Signal signal, State state) {
+        if (signal instanceof Shard.Sweep sweep) {
+            Self.cast(Committer.NAME, new Committer.Notify(sweep));
+        } else if (signal instanceof Check) {
+            State next = check(state);
+            var _ = Self.sendAfter(CHECK_INTERVAL, signal);
+            return Step.noReply(next);
+        }
+        return Step.noReply(state);
+    }
+
+    private State check(State state) {
+        if (runtime.lease().isCurrent(runtime.nanos())) {
+            return new State(0, state.drained() && !undrain());
+        }
+        int missed = Math.min(state.missedChecks() + 1, MISSED_CHECKS_MAX);
+        boolean drains = !state.drained() && missed == MISSED_CHECKS_MAX && peerHasDatabase();
+        if (drains) {
+            drain();
+        }
+        return new State(missed, state.drained() || drains);
+    }
+
+    private boolean peerHasDatabase() {
+        List<RemoteName> peers = runtime.cluster().peers().stream()
+                .map(peer -> new RemoteName(peer.node(), NAME))
+                .toList();
+        return Self.multiCall(peers, new HasDatabase(), PEER_TIMEOUT).replies().containsValue(true);
+    }
+
+    private void drain() {
+        log.warn("other nodes reach the database and this one does not, so it hands its shards over");
+        try {
+            var _ = runtime.shards().supervisor().drain(PEER_TIMEOUT);
+        } catch (ExitException e) {
+            log.debug("the shards keep moving: {}", e.reason());
+        }
+    }
+
+    private boolean undrain() {
+        try {
+            runtime.shards().supervisor().undrain(PEER_TIMEOUT);
+            return true;
+        } catch (ExitException | IllegalStateException e) {
+            log.debug("this node cannot take shards yet: {}", e.getMessage());
+            return false;
+        }
+    }
+}

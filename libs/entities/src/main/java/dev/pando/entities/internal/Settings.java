@@ -1,0 +1,143 @@
+package dev.pando.entities.internal;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.pando.Pando;
+import dev.pando.cluster.ClusterConfig;
+import dev.pando.core.BackOff;
+import dev.pando.core.ExitReason;
+import dev.pando.core.Node;
+import dev.pando.core.Resources;
+import dev.pando.core.Supervisable;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/// The values of a [Pando.Builder]. A node has a copy that nobody changes.
+public final class Settings {
+
+    private static final int SHARDS_MAX = 16_384;
+    private static final BackOff RETRIES = new BackOff(Duration.ofMillis(200), Duration.ofMinutes(10));
+
+    final List<Class<?>> types;
+    String name = "pando";
+    Optional<String> nodeName = Optional.empty();
+    UnaryOperator<ClusterConfig> cluster = UnaryOperator.identity();
+    int shards = 1024;
+    Duration callTimeout = Duration.ofSeconds(15);
+    Duration idleTimeout = Duration.ofMinutes(2);
+    long cacheBytes = Runtime.getRuntime().maxMemory() / 4;
+    Duration idempotencyRetention = Duration.ofHours(24);
+    int attempts = 15;
+    final List<Resources> resources = new ArrayList<>();
+    final List<Function<Pando, Supervisable>> children = new ArrayList<>();
+    boolean shutdownHook = true;
+    Consumer<ExitReason> onFailure = _ -> {};
+
+    public Settings(List<Class<?>> types) {
+        this.types = types;
+    }
+
+    public Settings copy() {
+        Settings copy = new Settings(types);
+        copy.name = name;
+        copy.nodeName = nodeName;
+        copy.cluster = cluster;
+        copy.shards = shards;
+        copy.callTimeout = callTimeout;
+        copy.idleTimeout = idleTimeout;
+        copy.cacheBytes = cacheBytes;
+        copy.idempotencyRetention = idempotencyRetention;
+        copy.attempts = attempts;
+        copy.resources.addAll(resources);
+        copy.children.addAll(children);
+        copy.shutdownHook = shutdownHook;
+        copy.onFailure = onFailure;
+        return copy;
+    }
+
+    public void name(String name) {
+        this.name = ClusterConfig.of(name).cluster();
+    }
+
+    public void nodeName(String nodeName) {
+        this.nodeName = Optional.of(nodeName);
+    }
+
+    public void cluster(UnaryOperator<ClusterConfig> change) {
+        requireNonNull(change, "change");
+        UnaryOperator<ClusterConfig> earlier = cluster;
+        cluster = config -> change.apply(earlier.apply(config));
+    }
+
+    public void shards(int shards) {
+        if (shards < 1 || shards > SHARDS_MAX) {
+            throw new IllegalArgumentException("shards is " + shards + ": give 1 to " + SHARDS_MAX);
+        }
+        this.shards = shards;
+    }
+
+    public Duration callTimeout() {
+        return callTimeout;
+    }
+
+    public void callTimeout(Duration timeout) {
+        callTimeout = positive("callTimeout", timeout);
+    }
+
+    public void idleTimeout(Duration timeout) {
+        idleTimeout = positive("idleTimeout", timeout);
+    }
+
+    public void cacheBytes(long bytes) {
+        if (bytes < 0) {
+            throw new IllegalArgumentException("cacheBytes is " + bytes + ": give 0 or more");
+        }
+        cacheBytes = bytes;
+    }
+
+    public void idempotencyRetention(Duration retention) {
+        idempotencyRetention = positive("idempotencyRetention", retention);
+    }
+
+    public void attempts(int attempts) {
+        if (attempts < 1) {
+            throw new IllegalArgumentException("attempts is " + attempts + ": give 1 or more");
+        }
+        this.attempts = attempts;
+    }
+
+    public void resources(Resources more) {
+        resources.add(requireNonNull(more, "resources"));
+    }
+
+    public void child(Function<Pando, Supervisable> child) {
+        children.add(requireNonNull(child, "child"));
+    }
+
+    public void shutdownHook(boolean enabled) {
+        shutdownHook = enabled;
+    }
+
+    public void onFailure(Consumer<ExitReason> listener) {
+        onFailure = requireNonNull(listener, "listener");
+    }
+
+    /// When an item that has just failed is tried again; empty if it becomes a dead letter.
+    Optional<Instant> retryAt(Instant now, int failedAttempts) {
+        return failedAttempts >= attempts ? Optional.empty() : Optional.of(now.plus(RETRIES.delay(failedAttempts - 1)));
+    }
+
+    /// The duration, shortened so that it fits into a `long` of nanoseconds.
+    static Duration positive(String name, Duration value) {
+        if (!requireNonNull(value, name).isPositive()) {
+            throw new IllegalArgumentException(name + " is " + value + ": give a time above 0");
+        }
+        return value.compareTo(Node.FOREVER) > 0 ? Node.FOREVER : value;
+    }
+}

@@ -1,0 +1,78 @@
+package dev.pando.entities.internal;
+
+import dev.pando.cluster.Cluster;
+import dev.pando.core.ChildSpec;
+import dev.pando.core.ExitException;
+import dev.pando.core.Node;
+import dev.pando.core.Pid;
+import dev.pando.horde.DistributedSupervisor;
+import dev.pando.horde.Placement;
+import dev.pando.horde.Redistribution;
+import dev.pando.horde.SupervisorOptions;
+import dev.pando.sql.internal.entities.Key;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Finds the process of a shard anywhere in the cluster. A shard starts at its first use.
+final class Shards {
+
+    private static final Logger log = LoggerFactory.getLogger(Shards.class);
+
+    private static final Redistribution REBALANCING = Redistribution.active(500, Duration.ofSeconds(2));
+
+    private final Node node;
+    private final DistributedSupervisor supervisor;
+    private final List<ChildSpec> specs;
+
+    Shards(Cluster cluster, int count) {
+        this.node = cluster.node();
+        this.supervisor = DistributedSupervisor.of(
+                cluster,
+                "entities",
+                SupervisorOptions.of(Placement.consistentHash()).redistribution(REBALANCING));
+        this.specs = IntStream.range(0, count)
+                .mapToObj(number -> ChildSpec.of("shard-" + number, new Shard(number)))
+                .toList();
+    }
+
+    DistributedSupervisor supervisor() {
+        return supervisor;
+    }
+
+    /// @throws ExitException if the shard does not start in time
+    Pid find(int shard, Duration timeout) {
+        ChildSpec spec = specs.get(shard);
+        return supervisor
+                .lookup(spec.id())
+                .orElseGet(() -> supervisor.startOrGet(spec, timeout).pid());
+    }
+
+    /// Makes an entity read its inbox, without waiting. If this is lost, the [InboxPoller] repeats it.
+    void wake(Key key) {
+        var wake = new ShardProtocol.Wake(key);
+        Optional<Pid> running = supervisor.lookup(specs.get(key.shard()).id());
+        if (running.isPresent() && node.isHere(running.get())) {
+            node.cast(running.get(), wake);
+            return;
+        }
+        // Both a start and a congested connection would block.
+        var _ = node.spawn(() -> {
+            try {
+                node.cast(find(key.shard(), Node.CALL), wake);
+            } catch (ExitException e) {
+                log.debug("{} cannot be woken now: {}", key, e.reason());
+            }
+        });
+    }
+
+    /// Wakes an entity of this node after a delay, unless its shard has moved by then.
+    void wakeAfter(Duration delay, Key key) {
+        supervisor.lookup(specs.get(key.shard()).id()).ifPresent(shard -> {
+            var _ = node.sendAfter(delay.isNegative() ? Duration.ZERO : delay, shard, new ShardProtocol.Wake(key));
+        });
+    }
+}
