@@ -196,6 +196,13 @@ public final class Pando implements AutoCloseable {
         return runtime;
     }
 
+    /// See [Builder#deferEntities].
+    ///
+    /// @hidden
+    public void startEntities() {
+        lifecycle.startDeferred();
+    }
+
     /// Shuts the node down gracefully: delivers its one-way requests, lets running handlers commit, and hands its
     /// shards over to the other nodes. Idempotent.
     @Override
@@ -308,6 +315,15 @@ public final class Pando implements AutoCloseable {
         /// Runs if the node's supervision tree gives up. The node logs an error and closes in any case.
         public Builder onFailure(Consumer<ExitReason> listener) {
             settings.onFailure(listener);
+            return this;
+        }
+
+        /// Makes `start` only join the cluster, for a container that creates the handlers' services later. Entities and
+        /// children wait for [Pando#startEntities].
+        ///
+        /// @hidden
+        public Builder deferEntities() {
+            settings.deferEntities();
             return this;
         }
 

@@ -62,6 +62,7 @@ public final class Client {
     private final AtomicInteger outsideCalls = new AtomicInteger();
 
     private volatile boolean closing;
+    private volatile boolean deferred;
 
     Client(EntityRuntime runtime, Node node) {
         this.runtime = runtime;
@@ -145,8 +146,20 @@ public final class Client {
         }
     }
 
+    /// Requests fail at once while the entities have not started: the caller may be what their start waits for.
+    void setDeferred(boolean deferred) {
+        this.deferred = deferred;
+    }
+
     private Request prepare(Entity<?, ?> entity, Mode mode, @Nullable Object ask, Optional<String> idempotencyKey) {
         requireNonNull(entity, "entity");
+        if (deferred) {
+            throw new EntityException(
+                    Reason.UNAVAILABLE,
+                    entity + " cannot be called yet, because entities start once all beans exist. Call it from an"
+                            + " ApplicationRunner, and not from a constructor or @PostConstruct",
+                    null);
+        }
         try {
             Key key = runtime.kinds().keyOf(entity);
             if (ask == null) {

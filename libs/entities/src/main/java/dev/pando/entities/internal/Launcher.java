@@ -94,11 +94,15 @@ public final class Launcher {
         runtime.node().addResources(Resources.of(pando, runtime));
         settings.resources.forEach(runtime.node()::addResources);
 
-        List<Supervisable> tree = new ArrayList<>(base);
-        tree.addAll(runtime.children());
+        List<Supervisable> tree = new ArrayList<>(runtime.children());
         Supervisable[] own =
                 settings.children.stream().map(child -> child.apply(pando)).toArray(Supervisable[]::new);
         tree.add(ChildSpec.of("application", Supervisor.of(Strategy.ONE_FOR_ONE, own)));
+        if (settings.entitiesDeferred) {
+            lifecycle.defer(tree);
+            tree.clear();
+        }
+        tree.addAll(0, base);
         lifecycle.start(Supervisor.of(Strategy.REST_FOR_ONE, tree.toArray(Supervisable[]::new)));
         return pando;
     }

@@ -1,12 +1,19 @@
 package dev.pando.entities.internal;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.pando.core.ChildSpec;
 import dev.pando.core.Down;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
+import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
 import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,6 +36,7 @@ public final class Lifecycle {
     private final EntityRuntime runtime;
     private final Node node;
     private final AtomicBoolean closing = new AtomicBoolean();
+    private final Queue<Supervisable> deferred = new ConcurrentLinkedQueue<>();
     private volatile boolean closed;
     private volatile @Nullable Pid root;
     private volatile @Nullable Thread hook;
@@ -53,6 +61,27 @@ public final class Lifecycle {
                 var _ = node.host().scheduler().start("failure of " + node.name(), () -> gaveUp(reason));
             }
         });
+    }
+
+    /// Keeps the last children of the tree for [#startDeferred].
+    void defer(List<Supervisable> children) {
+        deferred.addAll(children);
+        runtime.client().setDeferred(true);
+    }
+
+    public void startDeferred() {
+        if (closing.get()) {
+            throw new IllegalStateException(node.name() + " is closed, and cannot start again");
+        }
+        runtime.client().setDeferred(false);
+        for (Supervisable child = deferred.poll(); child != null; child = deferred.poll()) {
+            ChildSpec spec = child.childSpec();
+            var start = node.call(requireNonNull(root), new Supervisor.StartChild(spec), Node.FOREVER);
+            if (start instanceof Supervisor.ChildStart.Failed(ExitReason reason)) {
+                throw new IllegalStateException(
+                        "the child '" + spec.id() + "' has failed to start: " + reason.describe());
+            }
+        }
     }
 
     void closeWithJvm() {

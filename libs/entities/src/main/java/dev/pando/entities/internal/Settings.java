@@ -27,6 +27,7 @@ public final class Settings {
     final List<Class<?>> types;
     String name = "pando";
     Optional<String> nodeName = Optional.empty();
+    boolean entitiesDeferred;
     UnaryOperator<ClusterConfig> cluster = UnaryOperator.identity();
     int shards = 1024;
     Duration callTimeout = Duration.ofSeconds(15);
@@ -48,6 +49,7 @@ public final class Settings {
         copy.name = name;
         copy.nodeName = nodeName;
         copy.cluster = cluster;
+        copy.entitiesDeferred = entitiesDeferred;
         copy.shards = shards;
         copy.callTimeout = callTimeout;
         copy.idleTimeout = idleTimeout;
@@ -67,6 +69,10 @@ public final class Settings {
 
     public void nodeName(String nodeName) {
         this.nodeName = Optional.of(nodeName);
+    }
+
+    public void deferEntities() {
+        entitiesDeferred = true;
     }
 
     public void cluster(UnaryOperator<ClusterConfig> change) {
