@@ -51,6 +51,11 @@
       <groupId>dev.pando</groupId>
       <artifactId>pando-sql</artifactId>
     </dependency>
+    <!-- The pool of `serve` for discovery through the ledger's database. -->
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+    </dependency>
     <dependency>
       <groupId>dev.pando</groupId>
       <artifactId>pando-testkit</artifactId>

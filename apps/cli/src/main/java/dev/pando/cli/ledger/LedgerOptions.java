@@ -1,5 +1,6 @@
 package dev.pando.cli.ledger;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.pando.cli.UsageException;
 import dev.pando.cli.node.Given;
 import dev.pando.cli.node.NodeFile;
@@ -7,6 +8,7 @@ import dev.pando.donations.Ledger;
 import dev.pando.donations.LedgerConfig;
 import dev.pando.donations.LedgerException;
 import dev.pando.donations.LedgerServer;
+import dev.pando.sql.SqliteDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,6 +66,22 @@ public final class LedgerOptions {
             }
             throw place.refused(e);
         }
+    }
+
+    /// A pool for the node's row in the ledger's database. It is separate from the ledger's pool, so that donations
+    /// cannot delay a renewal. Call it after [#open] has accepted the URL.
+    public HikariDataSource discoveryPool(NodeFile file) {
+        LedgerConfig config = server(place(file), file);
+        var pool = new HikariDataSource();
+        pool.setPoolName("discovery");
+        pool.setMinimumIdle(1);
+        pool.setMaximumPoolSize(2);
+        config.sqliteFile().ifPresentOrElse(path -> pool.setDataSource(SqliteDatabase.at(path)), () -> {
+            pool.setJdbcUrl(config.url());
+            pool.setUsername(config.user());
+            pool.setPassword(config.password());
+        });
+        return pool;
     }
 
     /// The folder or the URL.

@@ -60,10 +60,7 @@ public final class ClusterOptions {
     /// @param listen where the node listens, as `host:port`
     /// @throws UsageException when something of it cannot be; it calls the options as the user does
     public ClusterConfig config(NodeFile file, Given<List<String>> hosts, Given<String> listen) {
-        Given<String> called =
-                Given.first("--cluster", cluster, "cluster", file.cluster()).orElse(new Given<>("--cluster", CLUSTER));
-        ClusterConfig named = called.use(ClusterConfig::of).insecure(insecure || file.insecure());
-        ClusterConfig open = new Given<>("pando.failure_timeout", file.failureTimeout()).use(named::failureTimeout);
+        ClusterConfig open = named(file);
         Place place = Place.parse(listen, "127.0.0.1:7800");
         ClusterConfig listening = listen.use(_ -> open.listen(place.host(), place.port()));
         ClusterConfig config = secured(file, hosts.use(listening::hosts));
@@ -74,10 +71,29 @@ public final class ClusterOptions {
                                     + " --insecure"
                             : "give pando.tls, listen on 127.0.0.1, or allow it with pando.insecure = true"));
         }
-        ClusterConfig checked = listen.use(_ -> config.checked());
+        return withCookie(file, listen.use(_ -> config.checked()));
+    }
+
+    /// As [#config], for a node that generates a key unless it is given certificates, and so may listen anywhere.
+    ClusterConfig withGeneratedKey(NodeFile file, Given<List<String>> hosts, Given<String> listen) {
+        Place place = Place.parse(listen, "127.0.0.1:7800");
+        ClusterConfig open = named(file).insecure(true);
+        ClusterConfig listening =
+                listen.use(_ -> open.listen(place.host(), place.port()).checked());
+        return withCookie(file, secured(file, hosts.use(listening::hosts)));
+    }
+
+    private ClusterConfig named(NodeFile file) {
+        Given<String> called =
+                Given.first("--cluster", cluster, "cluster", file.cluster()).orElse(new Given<>("--cluster", CLUSTER));
+        ClusterConfig named = called.use(ClusterConfig::of).insecure(insecure || file.insecure());
+        return new Given<>("pando.failure_timeout", file.failureTimeout()).use(named::failureTimeout);
+    }
+
+    private ClusterConfig withCookie(NodeFile file, ClusterConfig config) {
         return Given.first("--cookie-file", cookieFile, "cookie_file", file.cookieFile())
-                .map(secret -> withCookie(checked, secret))
-                .orElse(checked);
+                .map(secret -> withCookie(config, secret))
+                .orElse(config);
     }
 
     private static boolean isLoopback(String host) {

@@ -73,7 +73,25 @@ public final class MemberOptions {
     ///
     /// @throws dev.pando.cli.UsageException when something of it cannot be; it calls the options as the user does
     public ClusterConfig cluster(NodeFile file) {
-        ClusterConfig config = joining.config(file, seeds(file), listen(file).orElse(new Given<>("--listen", LISTEN)));
+        return labelled(file, joining.config(file, seeds(file), listenOrDefault(file)));
+    }
+
+    /// As [#cluster], for a node that registers in a database. Its address counts only if [#hasAddress].
+    public ClusterConfig databaseCluster(NodeFile file) {
+        return labelled(file, joining.withGeneratedKey(file, seeds(file), listenOrDefault(file)));
+    }
+
+    /// Whether the user has said where the node listens.
+    public boolean hasAddress(NodeFile file) {
+        return listen(file).isPresent();
+    }
+
+    private Given<String> listenOrDefault(NodeFile file) {
+        return listen(file).orElse(new Given<>("--listen", LISTEN));
+    }
+
+    private ClusterConfig labelled(NodeFile file, ClusterConfig plain) {
+        ClusterConfig config = plain;
         for (Map.Entry<String, String> label : labels(file).entrySet()) {
             config = config.label(label.getKey(), label.getValue());
         }

@@ -45,13 +45,15 @@ public record NodeFile(
     ///
     /// @param ledger a folder or a JDBC URL
     /// @param tokens the file of the clients' tokens
+    /// @param discover whether the nodes find each other through the ledger's database
     public record ServiceFile(
             Optional<String> ledger,
             Optional<String> ledgerUser,
             Optional<String> ledgerPassword,
             Optional<Path> ledgerPasswordFile,
             Optional<Path> tokens,
-            List<String> corsOrigins) {
+            List<String> corsOrigins,
+            boolean discover) {
 
         static ServiceFile none() {
             return new ServiceFile(
@@ -60,7 +62,8 @@ public record NodeFile(
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
-                    List.of());
+                    List.of(),
+                    false);
         }
 
         /// Leaves the password out.
@@ -142,7 +145,8 @@ public record NodeFile(
                         pando.optionalText("ledger_password"),
                         pando.optionalText("ledger_password_file").map(Path::of),
                         pando.optionalText("tokens").map(Path::of),
-                        pando.texts("cors_origins")));
+                        pando.texts("cors_origins"),
+                        pando.flag("discover", false)));
         pando.end();
         return read;
     }

@@ -2,6 +2,7 @@ package dev.pando.cli.serve;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+import com.zaxxer.hikari.HikariDataSource;
 import dev.pando.cli.Subcommand;
 import dev.pando.cli.UsageException;
 import dev.pando.cli.ledger.LedgerOptions;
@@ -27,6 +28,7 @@ import io.opentelemetry.api.GlobalOpenTelemetry;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +46,8 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         description = {
             "Takes donations over HTTP and records each one once. SIGTERM and Ctrl-C shut it down gracefully.",
-            "Without options it is one node on 127.0.0.1. With --listen, --connect or topologies it is a node of a"
-                    + " cluster. See docs/donations/service.md."
+            "Without options it is one node on 127.0.0.1. With --discover, --listen, --connect or topologies it is a"
+                    + " node of a cluster. See docs/donations/service.md."
         })
 public final class ServeCommand implements Subcommand, Callable<Integer> {
 
@@ -81,6 +83,12 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
     MemberOptions member = new MemberOptions();
 
     @Option(
+            names = "--discover",
+            description = "Forms a cluster with the nodes that use the same ledger database, with mutual TLS. Needs no"
+                    + " name, address, cookie or certificates. Whoever can write its table pando_node can join.")
+    boolean discover;
+
+    @Option(
             names = "--voters",
             paramLabel = "NODE",
             split = ",",
@@ -109,12 +117,18 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
             context.getLogger("dev.pando").setLevel(Level.INFO);
         }
         NodeFile file = member.file();
-        boolean hasCluster = member.hasCluster(file);
-        Optional<ClusterConfig> cluster = hasCluster ? Optional.of(member.cluster(file)) : Optional.empty();
+        Optional<LedgerDiscovery> discovery = LedgerDiscovery.of(discover, member, file);
+        boolean hasCluster = discovery.isPresent() || member.hasCluster(file);
+        Optional<ClusterConfig> cluster =
+                hasCluster && discovery.isEmpty() ? Optional.of(member.cluster(file)) : Optional.empty();
         Placement placement = placement(file, hasCluster);
         int nodes = expected(file, placement);
         ServiceConfig config = config(file);
         Given<String> name = member.name(file).orElseGet(() -> {
+            // Voters are known by their names.
+            if (discovery.isPresent() && placement.required().isEmpty()) {
+                return new Given<>("--name", LedgerDiscovery.uniqueName(NAME));
+            }
             if (hasCluster) {
                 throw new UsageException("--name: is missing; give each node of a cluster a name of its own");
             }
@@ -129,7 +143,9 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
                 name,
                 config,
                 spec.commandLine().getErr());
-        try (Node node = name.use(called -> Node.start(called, DonationProtocols.all(), Resources.of(open.ledger())))) {
+        try (HikariDataSource pool = discovery.isPresent() ? ledger.discoveryPool(file) : null;
+                Node node =
+                        name.use(called -> Node.start(called, DonationProtocols.all(), Resources.of(open.ledger())))) {
             Optional<String> region = Optional.ofNullable(member.labels(file).get("region"));
             ServiceNode service = new ServiceNode(
                     node,
@@ -138,6 +154,9 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
                     open,
                     region,
                     spec.commandLine().getOut());
+            if (discovery.isPresent()) {
+                return service.runInCluster(discovery.get().join(node, Objects.requireNonNull(pool)), placement, nodes);
+            }
             return cluster.isPresent()
                     ? service.runInCluster(cluster.get(), placement, member.topologies(file, true), nodes)
                     : service.runAlone();

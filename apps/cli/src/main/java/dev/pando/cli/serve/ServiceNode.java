@@ -37,6 +37,7 @@ import dev.pando.observer.http.PathHandler;
 import dev.pando.observer.http.Probes;
 import dev.pando.observer.http.ReadinessCheck;
 import dev.pando.observer.http.Tokens;
+import dev.pando.sql.DatabaseCluster;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -74,12 +75,28 @@ record ServiceNode(
     /// @param expected how many nodes there should be
     int runInCluster(ClusterConfig joining, Placement placement, List<Topology> all, int expected) {
         Cluster cluster = Cluster.of(node, joining);
+        Topologies topologies = Topologies.of(cluster, all);
+        return runInCluster(List.of(cluster), List.of(topologies), topologies, placement, expected);
+    }
+
+    /// As [#runInCluster(ClusterConfig, Placement, List, int)]. The node stays listed while it hands its workers over.
+    int runInCluster(DatabaseCluster listed, Placement placement, int expected) {
+        return runInCluster(List.of(listed.cluster(), listed), List.of(), listed.topologies(), placement, expected);
+    }
+
+    private int runInCluster(
+            List<Supervisable> first,
+            List<Supervisable> last,
+            Topologies topologies,
+            Placement placement,
+            int expected) {
+        Cluster cluster = topologies.cluster();
         Workers workers = Workers.horde(cluster, placement);
         Notices notices = Notices.of(cluster, region);
-        Topologies topologies = Topologies.of(cluster, all);
         // The last one stops first, so the node hands its workers over while it still has the cluster.
-        List<Supervisable> children =
-                List.of(cluster, workers.childSpec(), new DonationRouter(workers).childSpec(), notices, topologies);
+        List<Supervisable> children = new ArrayList<>(first);
+        children.addAll(List.of(workers.childSpec(), new DonationRouter(workers).childSpec(), notices));
+        children.addAll(last);
         List<NodeName> voters = placement.required().map(Quorum::voters).orElse(List.of());
         HealthChecks checks = HealthChecks.of(node)
                 .check("cluster", ReadinessCheck.joined(topologies))

@@ -206,6 +206,30 @@ class ServeCommandIT {
         }
     }
 
+    @Tag("thorough")
+    @Timeout(300)
+    @Test
+    void nodesThatDiscoverEachOtherNeedOnlyTheLedgersUrl() throws Exception {
+        String ledger = "jdbc:sqlite:" + folder.resolve("ledger.db");
+        Path file = Files.writeString(
+                folder.resolve("node.conf"), "pando { discover = true, expected = 2, ledger = \"" + ledger + "\" }");
+        serve(0, "--discover", "--ledger", ledger).shows("takes donations");
+        serve(1, "--config", file.toString()).shows("takes donations");
+        awaitReady(0);
+        awaitReady(1);
+
+        Pattern twoMembers = Pattern.compile("(?m)^pando_cluster_members\\S* 2");
+        long deadline = System.nanoTime() + LIMIT.toNanos();
+        while (!twoMembers.matcher(get(1, "/metrics").body()).find()) {
+            assertThat(System.nanoTime() - deadline).as("two members").isNegative();
+            Thread.sleep(50);
+        }
+        assertThat(donate(0, "key").statusCode()).isEqualTo(201);
+        terminals.getFirst().process.destroy();
+        assertThat(terminals.getFirst().exit()).isZero();
+        assertThat(donate(1, "key").statusCode()).isEqualTo(200);
+    }
+
     /// A supervisor refuses the default margin then, and the service has no option for it.
     @Tag("thorough")
     @Test
@@ -239,6 +263,10 @@ class ServeCommandIT {
         assertThat(refused("--listen", "127.0.0.1:7800", "--name", "a", "--ledger", "folder"))
                 .contains("--ledger: folder is a folder of this machine");
         assertThat(refused("--ledger", "jdbc:h2:./file")).contains("--ledger: the URL is none of a PostgreSQL or H2");
+        assertThat(refused("--discover", "--ledger", "folder"))
+                .contains("--ledger: folder is a folder of this machine");
+        assertThat(refused("--discover", "--voters", "a,b,c")).contains("--name: is missing");
+        assertThat(refused("--discover", "--listen", "0.0.0.0:7800")).contains("--listen: 0.0.0.0 stands for all");
         assertThat(refused("--voters", "a,b,c")).contains("--voters: a node without a cluster");
         Path taken = Files.writeString(folder.resolve("file"), "");
         assertThat(refused("--ledger", taken.toString())).contains("--ledger: ").contains(taken.toString());
