@@ -8,6 +8,8 @@
 ///   says how a table is written. [BatchConfig] has the limits, and a [WriteException] says why a write did not
 ///   succeed.
 /// - [SqliteDatabase] is an embedded database that the JVMs of one machine can share.
+/// - [DatabaseCluster] forms a cluster of the nodes that share a database, and [DatabaseDiscovery] only finds their
+///   addresses. Both use the `SqlNodeTable`; `ListenAddress` chooses the node's address.
 /// - [SqlErrors] says whether an error blames a row, another transaction or the database.
 ///
 /// Behind [DurableTimers], a `TimerServer` runs the `TimerDispatcher`, which has the design note. `DueReceivers`

@@ -11,6 +11,8 @@
 ///   `Targets` decides which endpoints to connect to, without side effects.
 /// - **DNS**: `DnsOptions` are shared by the strategies, `DnsLookup` asks the `DnsServers`, `DnsAddresses` and
 ///   `DnsServices` read the answers.
+/// - **A database**: `TableDiscovery` renews a `Registration`, which has the design note, in a `NodeTable`.
+///   `TableDirectory` shares it with the engine. The module `pando-sql` has the table and the public API.
 /// - **Gossip**: `GossipDiscovery` sends and receives heartbeats by `GossipSocket`, `GossipCodec` encrypts them.
 @NullMarked
 package dev.pando.cluster.discovery;
