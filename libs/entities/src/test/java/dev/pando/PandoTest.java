@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pando.EntityException.Reason;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
+import dev.pando.moved.Cart;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -138,6 +139,20 @@ final class PandoTest {
             assertThat(receipts.sent().poll(30, TimeUnit.SECONDS)).isEqualTo(7);
             assertThat(pando.call(ADA, READ)).isZero();
         }
+    }
+
+    @Test
+    void anEntityThatMovesToAnotherPackageKeepsItsStateAndItsAnswers() {
+        try (Pando pando = Pando.start(folder, dev.pando.former.Cart.class)) {
+            pando.callOnce("first", new dev.pando.former.Cart("ada"), new dev.pando.former.Cart.Add());
+        }
+        try (Pando pando = Pando.start(folder, Cart.class)) {
+            Cart.Item item = new Cart.Item(Cart.Size.SMALL);
+            assertThat(pando.call(new Cart("ada"), new Cart.Add())).containsExactly(item, item);
+            assertThat(pando.callOnce("first", new Cart("ada"), new Cart.Add())).containsExactly(item);
+        }
+        assertThatThrownBy(() -> Pando.start(folder, Cart.class, dev.pando.former.Cart.class))
+                .hasMessageContaining("would both be stored as 'Cart'");
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Serializes records and enums that are on an allow-list, and built-in values. The bytes of one value are a
 /// *frame*. Immutable and thread-safe.
@@ -37,6 +38,7 @@ public final class Codec {
     private final Shapes shapes;
     private final Shape any;
     private final Definitions definitions;
+    private volatile @Nullable Codec acrossPackages;
 
     private Codec(Builder source) {
         this.source = source;
@@ -46,6 +48,26 @@ public final class Codec {
         shapes = new Shapes(source.roots, source.unions, source.followed, values);
         any = shapes.any();
         definitions = shapes.definitions(source.numbers);
+    }
+
+    private Codec(Codec exact) {
+        source = exact.source;
+        shapes = exact.shapes;
+        any = exact.any;
+        definitions = exact.definitions.acrossPackages();
+    }
+
+    /// A codec for stored data, which also reads a type that has moved to another package since. It accepts no
+    /// further types: only one of its own can stand for a stored name.
+    ///
+    /// @hidden
+    public Codec acrossPackages() {
+        Codec known = acrossPackages;
+        if (known == null) {
+            known = new Codec(this);
+            acrossPackages = known;
+        }
+        return known;
     }
 
     public static Builder builder() {

@@ -100,7 +100,7 @@ public final class StateFormat<S> {
         for (StateMigration<S> migration : migrations) {
             Shapes former = codec.shapes().withFormer(migration.former());
             try {
-                readings.add(reading(stored, former, former.readOnly(), migration));
+                readings.add(reading(stored, former, former.readOnly().like(codec.definitions()), migration));
             } catch (WireException e) {
                 failures.add("the " + migration + " does not fit: " + e.getMessage());
             }

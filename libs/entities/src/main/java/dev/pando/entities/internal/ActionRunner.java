@@ -123,7 +123,7 @@ record ActionRunner(EntityRuntime runtime) implements GenServer<ActionRunner.Sta
         AtomicReference<Optional<Throwable>> result = new AtomicReference<>();
         Monitored process = Self.spawnMonitor(() -> {
             try {
-                ((Action) Payloads.readStored(runtime.node(), item.payload())).run(item.name());
+                ((Action) Payloads.read(runtime.node(), item.payload())).run(item.name());
                 result.set(Optional.empty());
             } catch (Exception | Error e) {
                 result.set(Optional.of(e));

@@ -62,9 +62,7 @@ public final class Catalog {
         Item item = dead.item();
         String content;
         try {
-            content = Payloads.readStored(runtime.node(), item.payload())
-                    .getClass()
-                    .getName();
+            content = Payloads.read(runtime.node(), item.payload()).getClass().getName();
         } catch (WireException e) {
             content = "unknown to this build";
         }

@@ -224,7 +224,7 @@ public final class Client {
     }) // null is the answer of an Ask<E, Void>
     private <R> R answer(Request request, byte[] value) {
         try {
-            return value.length == 0 ? null : (R) node.decode(value);
+            return value.length == 0 ? null : (R) Payloads.read(node, value);
         } catch (WireException e) {
             throw new EntityException(
                     Reason.UNKNOWN_OUTCOME,

@@ -72,8 +72,7 @@ final class IdempotentAnswers {
     private boolean differ(byte[] stored, byte[] request) {
         try {
             return !Arrays.equals(stored, request)
-                    && !Payloads.readStored(runtime.node(), stored)
-                            .equals(runtime.node().decode(request));
+                    && !Payloads.read(runtime.node(), stored).equals(Payloads.read(runtime.node(), request));
         } catch (WireException e) {
             return false;
         }

@@ -31,9 +31,9 @@ final class Payloads {
         return bounded(value, node.encode(value), BYTES_MAX);
     }
 
-    /// Reads what this or an earlier build has stored.
-    static Object readStored(Node node, byte[] stored) {
-        return node.decode(stored);
+    /// Reads what any build has written, even one that had the type in another package.
+    static Object read(Node node, byte[] bytes) {
+        return node.codec().acrossPackages().decode(Object.class, bytes);
     }
 
     static byte[] bounded(Object value, byte[] bytes, int max) {

@@ -213,7 +213,7 @@ final class Turn implements ProcessBody {
             return;
         }
         try {
-            Object message = Payloads.readStored(runtime.node(), item.payload());
+            Object message = Payloads.read(runtime.node(), item.payload());
             activation.kind.requireHandles(message);
             var _ = run(message, false);
             pending.settled.add(new Settlement.Done(item.number()));
@@ -256,7 +256,7 @@ final class Turn implements ProcessBody {
         } else if (outcome == null) {
             String name = "a request";
             try {
-                Object request = runtime.node().decode(payload);
+                Object request = Payloads.read(runtime.node(), payload);
                 name = request.getClass().getSimpleName();
                 mayBeStale = request instanceof Ask<?, ?> ask && ask.allowsStaleAnswer();
                 Handler.Handled handled = run(request, !isOneWay);

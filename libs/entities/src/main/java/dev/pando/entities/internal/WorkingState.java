@@ -55,7 +55,8 @@ final class WorkingState {
         if (stored == null) {
             initial = node.encode(init());
         }
-        return format.read(node.codec(), stored == null ? initial : (byte[]) stored, entity.migrations());
+        return format.read(
+                node.codec().acrossPackages(), stored == null ? initial : (byte[]) stored, entity.migrations());
     }
 
     /// The stored form of a handler's result. It is [#stored] itself if the state has not changed.
