@@ -29,6 +29,11 @@
       <groupId>dev.pando</groupId>
       <artifactId>pando-sql</artifactId>
     </dependency>
+    <!-- This library is the only dependency that a user needs, and it brings a DataSource for PostgreSQL. -->
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+    </dependency>
     <dependency>
       <groupId>dev.pando</groupId>
       <artifactId>pando-testkit</artifactId>
