@@ -117,30 +117,35 @@ final class Broker implements Dispatchers.Dispatcher {
         return topics.size();
     }
 
-    void publish(String topic, Object message, byte[] bytes) {
+    void publish(String topic, byte[] message) {
         requireRunning();
         // Other nodes come first, so that the reaction of a local subscriber cannot overtake the message. The nodes
         // that the fan-out skips have no topics.
-        fanOut.send(cluster.nodes(), topic, bytes);
-        Subscribers subscribers = topics.get(topic);
-        if (subscribers != null) {
-            subscribers.deliver(new Delivery(message, bytes.length, Tracing.here()));
-        }
+        fanOut.send(cluster.nodes(), topic, message);
+        deliver(topic, message);
     }
 
     @Override
     public int dispatch(Object key, Object message) {
-        Subscribers subscribers = key instanceof String topic ? topics.get(topic) : null;
-        if (subscribers != null && message instanceof byte[] bytes) {
-            try {
-                subscribers.deliver(new Delivery(serializer.read(bytes), bytes.length, Tracing.here()));
-            } catch (WireException e) {
-                warnings.warn("unreadable", "dropped a message of topic '" + key + "': " + e.getMessage(), null);
-                subscribers.gap();
-            }
+        if (key instanceof String topic && message instanceof byte[] bytes) {
+            deliver(topic, bytes);
         }
         // A subscription reports its own overflow.
         return 0;
+    }
+
+    /// Local subscribers get a deserialized copy too, so that none sees what the publisher changes afterwards.
+    private void deliver(String topic, byte[] message) {
+        Subscribers subscribers = topics.get(topic);
+        if (subscribers == null) {
+            return;
+        }
+        try {
+            subscribers.deliver(new Delivery(serializer.read(message), message.length, Tracing.here()));
+        } catch (WireException e) {
+            warnings.warn("unreadable", "dropped a message of topic '" + topic + "': " + e.getMessage(), null);
+            subscribers.gap();
+        }
     }
 
     /// Notifies all subscribers that they may have missed messages.

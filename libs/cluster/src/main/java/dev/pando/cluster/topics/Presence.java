@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// entries disappear when its loss is noticed, and return when it reconnects. So each side of a partition lists its
 /// own entries. Instances are immutable and thread-safe.
 ///
-/// @param <V> the type of the values, which should be immutable
+/// @param <V> the type of the values, which readers must not change
 public final class Presence<V> {
 
     private final Broker broker;
@@ -62,7 +62,7 @@ public final class Presence<V> {
     private Tracked<V> add(String key, V value, @Nullable ProcessBinding binding) {
         byte[] bytes = serialize(requireNonNull(key, "key"), value);
         broker.requireRunning();
-        long id = table.track(scope, key, value, bytes);
+        long id = table.track(scope, key, bytes);
         if (binding != null) {
             try {
                 binding.bind(() -> table.untrack(id));

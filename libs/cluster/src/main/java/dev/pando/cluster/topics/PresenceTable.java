@@ -46,26 +46,26 @@ final class PresenceTable {
     // ---- local entries
 
     /// @return the id of the new entry
-    synchronized long track(Scope scope, String key, Object value, byte[] bytes) {
+    synchronized long track(Scope scope, String key, byte[] value) {
         long id = ++lastId;
-        putLocal(id, scope, key, value, bytes);
+        putLocal(id, scope, key, value);
         return id;
     }
 
-    synchronized boolean update(long id, Object value, byte[] bytes) {
+    synchronized boolean update(long id, byte[] value) {
         Entry entry = entriesOf(node.name()).get(id);
         if (entry != null) {
-            putLocal(id, entry.put.scope(), entry.put.key(), value, bytes);
+            putLocal(id, entry.put.scope(), entry.put.key(), value);
         }
         return entry != null;
     }
 
-    private void putLocal(long id, Scope scope, String key, Object value, byte[] bytes) {
+    private void putLocal(long id, Scope scope, String key, byte[] value) {
         // The stamp exceeds all that this node has seen for the key, so the change wins also if its clock is behind.
         Entry latest = roster(scope).latest(key);
         long now = node.host().clock().now().toEpochMilli();
         long stamp = latest == null ? now : Math.max(now, latest.put.stamp() + 1);
-        put(new Entry(node.name(), new Put(id, scope, key, stamp, bytes), value));
+        put(new Entry(node.name(), new Put(id, scope, key, stamp, value)));
         unsent.add(id);
         requestFlush();
     }
@@ -154,7 +154,7 @@ final class PresenceTable {
     synchronized void apply(NodeName owner, List<Change> changes) {
         for (Change change : changes) {
             switch (change) {
-                case Put put -> put(new Entry(owner, put, null));
+                case Put put -> put(new Entry(owner, put));
                 case Remove(long id) -> remove(owner, id);
             }
         }

@@ -28,13 +28,12 @@ final class Roster {
     static final class Entry {
         final NodeName owner;
         final Put put;
+        /// Null until it is deserialized.
         private @Nullable Object value;
 
-        /// @param value null until it is deserialized
-        Entry(NodeName owner, Put put, @Nullable Object value) {
+        Entry(NodeName owner, Put put) {
             this.owner = owner;
             this.put = put;
-            this.value = value;
         }
 
         private Object value() {

@@ -23,7 +23,7 @@ import dev.pando.core.Pid;
 /// The name alone identifies a topic. A subscriber skips messages that are not of its type, with a warning in the
 /// log. Instances are immutable and thread-safe.
 ///
-/// @param <T> the type of the messages, which should be immutable: all subscribers on a node share one instance
+/// @param <T> the type of the messages, which subscribers must not change: those of one node share one copy
 public final class Topic<T> {
 
     static final int BACKLOG_MAX = 10_000;
@@ -61,7 +61,7 @@ public final class Topic<T> {
     /// @hidden
     public Runnable prepare(T message) {
         byte[] bytes = broker.serializer().write(type.cast(requireNonNull(message, "message")), name);
-        return () -> broker.publish(name, message, bytes);
+        return () -> broker.publish(name, bytes);
     }
 
     /// Calls a subscriber with each later message, until the subscription closes. Any thread may subscribe, and

@@ -30,7 +30,7 @@ public final class Tracked<V> implements AutoCloseable {
     /// @return `false` if the entry was removed; it does not return
     /// @throws dev.pando.core.wire.WireException if the value is not serializable or too large
     public boolean update(V value) {
-        return table.update(id, value, presence.serialize(key, value));
+        return table.update(id, presence.serialize(key, value));
     }
 
     /// Removes the entry. Its key stays present if it has another one. Closing again does nothing.

@@ -199,6 +199,23 @@ final class TopicTest {
         assertThat(subscription.isOpen()).isFalse();
     }
 
+    record Basket(List<String> items) {}
+
+    @Test
+    void aLocalSubscriberDoesNotSeeWhatThePublisherChangesAfterwards() throws Exception {
+        Topic<Basket> baskets = topics.topic("baskets", Basket.class);
+        baskets.subscribe(seen::add);
+        Basket basket = new Basket(new ArrayList<>(List.of("tea")));
+
+        baskets.publish(basket);
+        baskets.presence(Basket.class).track("ada", basket);
+        basket.items().clear();
+
+        Basket before = new Basket(List.of("tea"));
+        assertThat(next()).isEqualTo(before);
+        assertThat(baskets.presence(Basket.class).values("ada")).containsExactly(before);
+    }
+
     @Test
     void aSubscriberSkipsMessagesOfAnotherType() throws Exception {
         topics.topic("events", Placed.class).subscribe(seen::add);
