@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.ClusterConfig;
+import dev.pando.cluster.topics.Topic;
+import dev.pando.cluster.topics.Topics;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.Resources;
@@ -173,6 +175,20 @@ public final class Pando implements AutoCloseable {
     /// Deletes a dead letter, which releases the messages that it holds back. Returns whether it existed.
     public boolean discardDeadLetter(long number) {
         return runtime.catalog().discardDeadLetter(number);
+    }
+
+    /// The topic of a name, to publish and subscribe across the cluster, and for its presence. This is cheap, and
+    /// there is nothing to close. In a handler, publish with [Effects#publish], which waits for the commit.
+    ///
+    /// @param type a record, an enum, a sealed interface of those, or a JDK value. You need not list it anywhere
+    /// @throws dev.pando.core.wire.WireException if the type is not serializable
+    public <T> Topic<T> topic(String name, Class<T> type) {
+        return topics().topic(name, type);
+    }
+
+    /// The node's topics, for code that does not need the rest of this class.
+    public Topics topics() {
+        return runtime.topics();
     }
 
     /// Offers a service to `Self.resource`. Timers and messages may arrive as soon as the node starts, so prefer

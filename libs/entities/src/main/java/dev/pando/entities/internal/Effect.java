@@ -15,6 +15,8 @@ public sealed interface Effect {
 
     record SetStateTimeout(Instant due, Object message) implements Effect {}
 
+    record Publish(String topic, Object message) implements Effect {}
+
     record AfterCommit(Runnable code) implements Effect {}
 
     record Perform(Action action) implements Effect {}

@@ -1,6 +1,7 @@
 package dev.pando.entities.internal;
 
 import dev.pando.cluster.Cluster;
+import dev.pando.cluster.topics.Topics;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Node;
 import dev.pando.core.Protocols;
@@ -37,6 +38,7 @@ public final class EntityRuntime {
     private final Cluster cluster;
     private final Node node;
     private final EntityStore store;
+    private final Topics topics;
     private final Shards shards;
     private final Lease lease;
     private final Client client;
@@ -50,6 +52,7 @@ public final class EntityRuntime {
         this.cluster = cluster;
         this.node = cluster.node();
         this.store = store;
+        this.topics = Topics.of(cluster);
         this.shards = new Shards(cluster, settings.shards);
         long holder = node.host().entropy().random().nextLong(1, Long.MAX_VALUE);
         this.lease = new Lease(new EntityStore.Holder(holder, node.name().toString()), nanos());
@@ -75,6 +78,10 @@ public final class EntityRuntime {
 
     public Cluster cluster() {
         return cluster;
+    }
+
+    public Topics topics() {
+        return topics;
     }
 
     public Client client() {

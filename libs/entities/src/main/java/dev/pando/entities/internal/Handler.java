@@ -141,7 +141,7 @@ final class Handler {
     }
 
     private static boolean isStored(Effect effect) {
-        return !(effect instanceof Effect.AfterCommit);
+        return !(effect instanceof Effect.AfterCommit || effect instanceof Effect.Publish);
     }
 
     private static Object typeOf(Object state) {
@@ -187,9 +187,22 @@ final class Handler {
                 var action = new Changes.Action(id, Payloads.write(node, perform.action()));
                 yield changes -> changes.actions.add(action);
             }
+            case Effect.Publish(String topic, Object message) -> {
+                Class<?> type = message instanceof Enum<?> constant ? constant.getDeclaringClass() : message.getClass();
+                Runnable publication = prepare(topic, type, message);
+                yield changes -> {
+                    // Even without a change, a node that has lost the shard must not publish its stale state.
+                    changes.needsCurrentState = true;
+                    changes.afterCommit.add(() -> runLogged(publication));
+                };
+            }
             case Effect.AfterCommit(Runnable code) -> changes -> changes.afterCommit.add(() -> runLogged(code));
             case Effect.Delete _ -> _ -> {};
         };
+    }
+
+    private <T> Runnable prepare(String topic, Class<T> type, Object message) {
+        return runtime.topics().topic(topic, type).prepare(type.cast(message));
     }
 
     private static String timerName(String name) {

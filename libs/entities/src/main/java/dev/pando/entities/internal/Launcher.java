@@ -102,6 +102,8 @@ public final class Launcher {
             lifecycle.defer(tree);
             tree.clear();
         }
+        // Topics work while the entities are deferred. A supervisor of their own restarts them without the entities.
+        tree.addFirst(ChildSpec.of("topics", Supervisor.of(Strategy.ONE_FOR_ONE, runtime.topics())));
         tree.addAll(0, base);
         lifecycle.start(Supervisor.of(Strategy.REST_FOR_ONE, tree.toArray(Supervisable[]::new)));
         return pando;
