@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
@@ -33,7 +34,15 @@ final class HostDiscovery extends TCPPING {
     /// How many hosts a member asks that is not the first one.
     static final int ASKED = 2;
 
+    /// How often a joining member asks the hosts that a directory lists. They may still be joining themselves.
+    private static final int LISTED_RUNS = 5;
+
     private final Runnable beforeJoin;
+    private final Set<PhysicalAddress> listed = ConcurrentHashMap.newKeySet();
+    /// Whether a joining member need not wait, because the ports of all its hosts are closed.
+    private volatile boolean hasNobodyToAsk;
+
+    private volatile @Nullable Responses joinAnswers;
 
     HostDiscovery() {
         this(() -> {});
@@ -56,9 +65,37 @@ final class HostDiscovery extends TCPPING {
         beforeJoin.run();
     }
 
+    /// Adds the hosts of a directory, before the join.
+    void addListed(List<PhysicalAddress> hosts) {
+        List<PhysicalAddress> all = new ArrayList<>(getInitialHosts());
+        all.addAll(hosts);
+        listed.addAll(all);
+        setInitialHosts2(all);
+        num_discovery_runs = LISTED_RUNS;
+        hasNobodyToAsk = all.isEmpty();
+    }
+
+    /// Ends the wait of a joining member when the last port of [#addListed] is found closed.
+    void portClosed(PhysicalAddress host) {
+        if (listed.remove(host) && listed.isEmpty()) {
+            hasNobodyToAsk = true;
+            Responses waiting = joinAnswers;
+            if (waiting != null) {
+                waiting.done();
+            }
+        }
+    }
+
     /// @param missing members whose addresses are not known; `null` to find other groups
     @Override
     public void findMembers(@Nullable List<Address> missing, boolean joining, Responses answers) {
+        if (joining) {
+            joinAnswers = answers;
+            if (hasNobodyToAsk) {
+                answers.done();
+                return;
+            }
+        }
         View joined = view;
         if (joining || joined == null) {
             super.findMembers(missing, joining, answers);

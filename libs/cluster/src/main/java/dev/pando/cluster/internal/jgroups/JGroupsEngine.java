@@ -24,7 +24,6 @@ import org.jgroups.Receiver;
 import org.jgroups.protocols.FD_SOCK2;
 import org.jgroups.protocols.FRAG4;
 import org.jgroups.protocols.NAKACK4;
-import org.jgroups.protocols.TCPPING;
 import org.jgroups.protocols.UNICAST4;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.stack.IpAddress;
@@ -60,6 +59,8 @@ public final class JGroupsEngine implements Engine {
 
     /// How long a joining node waits for the coordinator's answer before it forms a group of its own.
     private static final int JOIN_TIMEOUT_MILLIS = 300;
+    /// Listed nodes are likely to answer, and the first TLS handshake of a JVM is slow. A merge would take longer.
+    private static final int LISTED_JOIN_TIMEOUT_MILLIS = 2_000;
 
     static {
         RateLimitedLog.install();
@@ -77,6 +78,7 @@ public final class JGroupsEngine implements Engine {
 
     private final TransportSocketFactory sockets;
     private final PeerBundler bundler = new PeerBundler(BUNDLE_BYTES);
+    private final HostDiscovery hosts = new HostDiscovery(this::register);
     private final Seeds seeds;
     private final @Nullable NodeDirectory directory;
     /// The nodes that the directory listed when this one registered.
@@ -109,10 +111,7 @@ public final class JGroupsEngine implements Engine {
         this.directory = directory;
         this.config = config;
         this.seeds = seeds;
-        contacts = new ConnectionFailures(
-                config.host() + ":" + config.port(),
-                this::isSought,
-                directory == null ? _ -> {} : directory::portClosed);
+        contacts = new ConnectionFailures(config.host() + ":" + config.port(), this::isSought, this::portClosed);
         tcp = new TcpTransport(this::refused, firewall, contacts, config.timeouts());
         poller = config.tls().isPresent() ? null : SocketPoller.ofJvm().orElse(null);
         sockets = new TransportSocketFactory(
@@ -153,7 +152,6 @@ public final class JGroupsEngine implements Engine {
         tcp.setBundler(bundler);
         tcp.setBufferedOutputStreamSize(BUNDLE_BYTES + 1536);
 
-        TCPPING hosts = new HostDiscovery(this::register);
         hosts.setInitialHosts(List.copyOf(seeds.lookUp()));
         hosts.setPortRange(0);
         hosts.asyncDiscovery(true);
@@ -185,7 +183,8 @@ public final class JGroupsEngine implements Engine {
         multicast.logDiscardMessages(false);
 
         GMS membership = new Membership(tcp.links(), timeouts);
-        membership.setJoinTimeout(timeouts.millis(JOIN_TIMEOUT_MILLIS));
+        membership.setJoinTimeout(
+                timeouts.millis(directory == null ? JOIN_TIMEOUT_MILLIS : LISTED_JOIN_TIMEOUT_MILLIS));
         membership.setViewAckCollectionTimeout(timeouts.millis(2_000));
         membership.setMergeTimeout(timeouts.millis(5_000));
         membership.printLocalAddress(false);
@@ -252,15 +251,18 @@ public final class JGroupsEngine implements Engine {
             return;
         }
         listed = directory.register(new InetSocketAddress(config.address(), config.port()));
-        TCPPING known = channel.getProtocolStack().findProtocol(TCPPING.class);
-        List<PhysicalAddress> hosts = new ArrayList<>(known.getInitialHosts());
-        listed.forEach(address -> hosts.add(new IpAddress(address.getAddress(), address.getPort())));
-        known.setInitialHosts2(hosts);
-        if (hosts.isEmpty()) {
-            // Nobody can answer.
-            GMS membership = channel.getProtocolStack().findProtocol(GMS.class);
-            membership.setJoinTimeout(1);
+        hosts.addListed(listed.stream().map(JGroupsEngine::physical).toList());
+    }
+
+    private void portClosed(InetSocketAddress address) {
+        if (directory != null) {
+            directory.portClosed(address);
+            hosts.portClosed(physical(address));
         }
+    }
+
+    private static PhysicalAddress physical(InetSocketAddress address) {
+        return new IpAddress(address.getAddress(), address.getPort());
     }
 
     private void everySecond() {
@@ -372,26 +374,23 @@ public final class JGroupsEngine implements Engine {
     @Override
     public synchronized void seek(InetSocketAddress address) {
         MergeDetector merging = channel.getProtocolStack().findProtocol(MergeDetector.class);
-        HostDiscovery known = channel.getProtocolStack().findProtocol(HostDiscovery.class);
-        PhysicalAddress wanted = new IpAddress(address.getAddress(), address.getPort());
-        List<PhysicalAddress> hosts = new ArrayList<>(known.getInitialHosts());
-        if (hosts.contains(wanted)) {
+        PhysicalAddress wanted = physical(address);
+        List<PhysicalAddress> known = new ArrayList<>(hosts.getInitialHosts());
+        if (known.contains(wanted)) {
             merging.checkInconsistencies();
         } else {
-            hosts.add(wanted);
-            known.setInitialHosts2(hosts);
+            known.add(wanted);
+            hosts.setInitialHosts2(known);
         }
-        known.ask(wanted, merging::sendInfoMessage);
+        hosts.ask(wanted, merging::sendInfoMessage);
     }
 
     /// The configured hosts are never forgotten.
     @Override
     public synchronized void forget(InetSocketAddress address) {
-        TCPPING known = channel.getProtocolStack().findProtocol(TCPPING.class);
-        PhysicalAddress unwanted = new IpAddress(address.getAddress(), address.getPort());
-        List<PhysicalAddress> hosts = new ArrayList<>(known.getInitialHosts());
-        if (!seeds.known().contains(address) && hosts.remove(unwanted)) {
-            known.setInitialHosts2(hosts);
+        List<PhysicalAddress> known = new ArrayList<>(hosts.getInitialHosts());
+        if (!seeds.known().contains(address) && known.remove(physical(address))) {
+            hosts.setInitialHosts2(known);
         }
     }
 
