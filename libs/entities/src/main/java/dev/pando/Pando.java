@@ -11,6 +11,7 @@ import dev.pando.core.Node;
 import dev.pando.core.Resources;
 import dev.pando.core.Self;
 import dev.pando.core.Supervisable;
+import dev.pando.core.wire.ValueCodec;
 import dev.pando.entities.internal.EntityRuntime;
 import dev.pando.entities.internal.Launcher;
 import dev.pando.entities.internal.Lifecycle;
@@ -301,6 +302,12 @@ public final class Pando implements AutoCloseable {
         /// back-off doubles from 200 ms up to 10 minutes.
         public Builder attempts(int attempts) {
             settings.attempts(attempts);
+            return this;
+        }
+
+        /// Makes a value class that is no record serializable, such as one for money from another library.
+        public Builder valueCodec(ValueCodec<?> codec) {
+            settings.valueCodec(codec);
             return this;
         }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pando.Entity;
 import dev.pando.core.Protocols;
+import dev.pando.core.wire.ValueCodec;
 import dev.pando.sql.internal.entities.Key;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,13 +21,14 @@ final class Kinds {
     private final Map<String, Kind> byName = new LinkedHashMap<>();
     private final Map<Class<?>, Kind> byType = new LinkedHashMap<>();
     private final List<Class<?>> protocols = new ArrayList<>();
+    private final List<ValueCodec<?>> valueCodecs;
     private final int shards;
 
-    /// @param types entities, and any other types that must be serializable
     /// @throws IllegalArgumentException if an entity is invalid, or two have the same name
-    Kinds(List<Class<?>> types, int shards) {
-        this.shards = shards;
-        for (Class<?> type : new LinkedHashSet<>(types)) {
+    Kinds(Settings settings) {
+        this.shards = settings.shards;
+        this.valueCodecs = settings.valueCodecs;
+        for (Class<?> type : new LinkedHashSet<>(settings.types)) {
             if (Entity.class.isAssignableFrom(type)) {
                 add(new Kind(type));
             } else {
@@ -46,7 +48,7 @@ final class Kinds {
     }
 
     Protocols protocols() {
-        return new Protocols(protocols, List.of());
+        return new Protocols(protocols, valueCodecs);
     }
 
     Collection<Kind> all() {

@@ -34,16 +34,16 @@ public final class Launcher {
     public record Attachment(Cluster cluster, EntityStore store) {}
 
     public static Pando start(Settings settings, Path folder, Function<Lifecycle, Pando> facade) {
-        Kinds kinds = new Kinds(settings.types, settings.shards);
+        Kinds kinds = new Kinds(settings);
         return start(settings, kinds, SqliteDatabase.at(folder.resolve(DATABASE_FILE)), facade);
     }
 
     public static Pando start(Settings settings, DataSource database, Function<Lifecycle, Pando> facade) {
-        return start(settings, new Kinds(settings.types, settings.shards), database, facade);
+        return start(settings, new Kinds(settings), database, facade);
     }
 
     public static Pando start(Settings settings, Attachment attachment, Function<Lifecycle, Pando> facade) {
-        Kinds kinds = new Kinds(settings.types, settings.shards);
+        Kinds kinds = new Kinds(settings);
         requireShards(settings, attachment.store());
         var lifecycle = new Lifecycle(new EntityRuntime(settings, kinds, attachment.cluster(), attachment.store()));
         return startTree(lifecycle, List.of(), facade);

@@ -9,6 +9,7 @@ import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.Resources;
 import dev.pando.core.Supervisable;
+import dev.pando.core.wire.ValueCodec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ public final class Settings {
     long cacheBytes = Runtime.getRuntime().maxMemory() / 4;
     Duration idempotencyRetention = Duration.ofHours(24);
     int attempts = 15;
+    final List<ValueCodec<?>> valueCodecs = new ArrayList<>();
     final List<Resources> resources = new ArrayList<>();
     final List<Function<Pando, Supervisable>> children = new ArrayList<>();
     boolean shutdownHook = true;
@@ -56,6 +58,7 @@ public final class Settings {
         copy.cacheBytes = cacheBytes;
         copy.idempotencyRetention = idempotencyRetention;
         copy.attempts = attempts;
+        copy.valueCodecs.addAll(valueCodecs);
         copy.resources.addAll(resources);
         copy.children.addAll(children);
         copy.shutdownHook = shutdownHook;
@@ -116,6 +119,10 @@ public final class Settings {
             throw new IllegalArgumentException("attempts is " + attempts + ": give 1 or more");
         }
         this.attempts = attempts;
+    }
+
+    public void valueCodec(ValueCodec<?> codec) {
+        valueCodecs.add(requireNonNull(codec, "codec"));
     }
 
     public void resources(Resources more) {

@@ -156,7 +156,6 @@ final class Turn implements ProcessBody {
             pending.afterCommit.add(() -> reply(answer));
         }
         commit();
-        activation.idleNanos = idleNanos();
         if (handler().hasStopped()) {
             passivate();
         }
@@ -185,8 +184,12 @@ final class Turn implements ProcessBody {
             idempotent.loaded(loaded.answers());
             inbox = loaded.inbox();
         }
+        if (!isLoaded) {
+            activation.idleNanos = idleNanos();
+        }
         activation.token = hold.token();
-        leftItems = inbox.size() >= Operation.Load.ITEMS_MAX;
+        // The store withholds the messages behind one that has failed before.
+        leftItems = inbox.size() >= Operation.Load.ITEMS_MAX || inbox.stream().anyMatch(item -> item.attempts() > 0);
         return inbox;
     }
 
@@ -337,6 +340,7 @@ final class Turn implements ProcessBody {
         }
         activation.state = state;
         activation.header = headerBytes;
+        activation.idleNanos = idleNanos();
         idempotent.committed(changes.answers);
         wakeReceivers(changes);
         changes.afterCommit.forEach(Runnable::run);
@@ -371,7 +375,7 @@ final class Turn implements ProcessBody {
 
     private long idleNanos() {
         Duration standard = runtime.settings().idleTimeout;
-        if (activation.state != null && handler().entity() instanceof InMemoryEntity<?, ?> entity) {
+        if (activation.state != null && handler != null && handler.entity() instanceof InMemoryEntity<?, ?> entity) {
             return entity.idleTimeout()
                     .map(timeout -> Settings.positive("idleTimeout", timeout).toNanos())
                     .orElse(0L);

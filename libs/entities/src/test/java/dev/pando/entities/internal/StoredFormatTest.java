@@ -39,7 +39,8 @@ final class StoredFormatTest {
 
         assertThat(new EntityId(Seat.class).write(seat))
                 .isEqualTo("a%002fb/00000000-0000-0001-0000-000000000002/5%0025/-7/2026-01-02/MONDAY/true");
-        assertThat(new Kinds(List.of(Cart.class), 1024).keyOf(new Cart("ada"))).isEqualTo(new Key(368, "Cart", "ada"));
+        assertThat(new Kinds(new Settings(List.of(Cart.class))).keyOf(new Cart("ada")))
+                .isEqualTo(new Key(368, "Cart", "ada"));
         assertThat(HexFormat.of().formatHex(header.write()))
                 .isEqualTo("0100" + "0000000000000000" + "0000000000000001" + "0000000000000002" + "0000000000000004"
                         + "00000001" + "0000000000000003" + "00000002" + "0009");
