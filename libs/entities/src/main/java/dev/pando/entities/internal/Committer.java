@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -151,6 +152,12 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
 
         private void flush() {
             flushing = false;
+            // A circuit breaker: an attempt would probably fail too, and put the outcome of its requests in doubt.
+            Optional<String> outage = runtime.lease().outage();
+            if (outage.isPresent() && !runtime.lease().isCurrent(runtime.nanos())) {
+                failQueued(unavailable(outage.get()));
+                return;
+            }
             List<Submit> batch = new ArrayList<>();
             long bytes = 0;
             while (!queue.isEmpty() && batch.size() < BATCH_OPERATIONS_MAX && bytes < BATCH_BYTES_MAX) {
@@ -180,10 +187,9 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
                                 batch.stream().map(Submit::operation).toList());
             } catch (StateStoreException e) {
                 if (e.isTemporary()) {
-                    String cause = "the database is unavailable: " + e.getMessage();
+                    String cause = unavailable(String.valueOf(e.getMessage()));
                     batch.forEach(submit -> answer(submit, new Failed(cause, true)));
-                    queue.forEach(submit -> answer(submit, new Failed(cause, false)));
-                    queue.clear();
+                    failQueued(cause);
                 } else if (batch.size() > 1) {
                     run(batch.subList(0, batch.size() / 2));
                     run(batch.subList(batch.size() / 2, batch.size()));
@@ -203,6 +209,15 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
                 }
                 answer(submit, new Succeeded(results.get(i)));
             }
+        }
+
+        private void failQueued(String cause) {
+            queue.forEach(submit -> answer(submit, new Failed(cause, false)));
+            queue.clear();
+        }
+
+        private static String unavailable(String cause) {
+            return "the database is unavailable: " + cause;
         }
 
         private static void answer(Submit submit, Outcome outcome) {
