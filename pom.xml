@@ -43,6 +43,7 @@
     <module>libs/horde</module>
     <module>libs/global</module>
     <module>libs/entities</module>
+    <module>libs/entities-testkit</module>
     <module>libs/observer</module>
     <module>libs/opentelemetry</module>
     <module>apps/donations</module>
@@ -136,6 +137,11 @@
       <dependency>
         <groupId>dev.pando</groupId>
         <artifactId>pando-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.pando</groupId>
+        <artifactId>pando-entities-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -62,6 +62,10 @@
     </dependency>
     <dependency>
       <groupId>dev.pando</groupId>
+      <artifactId>pando-entities-testkit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.pando</groupId>
       <artifactId>pando-donations</artifactId>
     </dependency>
     <dependency>

@@ -1,5 +1,6 @@
 package dev.pando.entities.internal;
 
+import dev.pando.Entity;
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.topics.Topics;
 import dev.pando.core.ChildSpec;
@@ -94,6 +95,11 @@ public final class EntityRuntime {
 
     public EntityStore store() {
         return store;
+    }
+
+    /// @throws IllegalArgumentException if the kind is unknown, or the id is invalid
+    public int shardOf(Entity<?, ?> entity) {
+        return kinds.keyOf(entity).shard();
     }
 
     /// How many entities of each kind are in this node's memory.

@@ -82,7 +82,7 @@ final class Handler {
             Object before = state.value();
             HandlerScope scope = new HandlerScope(entity, runtime.now());
             Step<?> step = scope.handle(request, before);
-            Handled handled = accept(before, step, isCall ? answer(request, step) : Value.NONE, scope.effects());
+            Handled handled = accept(before, step, isCall ? answer(node, request, step) : Value.NONE, scope.effects());
             succeeded = true;
             return handled;
         } finally {
@@ -92,7 +92,7 @@ final class Handler {
         }
     }
 
-    private Value answer(Object request, @Nullable Step<?> step) {
+    static Value answer(Node node, Object request, @Nullable Step<?> step) {
         if (!Payloads.hasAnswer(request)) {
             return Value.NONE;
         }
@@ -110,15 +110,7 @@ final class Handler {
 
     @SuppressWarnings("ReferenceEquality") // see WorkingState.prepare
     private Handled accept(Object before, @Nullable Step<?> step, Value answer, List<Effect> effects) throws Exception {
-        Object next = switch (step) {
-            case Step.Reply<?> reply -> reply.state();
-            case Step.NoReply<?> noReply -> noReply.state();
-            case Step.Stop<?> stop -> stop.state();
-            case null -> null;
-        };
-        if (next == null) {
-            throw new IllegalStateException("handle has returned no state. To delete it, call effects().delete()");
-        }
+        Object next = stateOf(step);
         boolean deletes = effects.contains(new Effect.Delete());
         Object stored = deletes ? null : state.prepare(next);
         List<Consumer<PendingChanges>> serialized = new ArrayList<>();
@@ -140,11 +132,24 @@ final class Handler {
         return new Handled(answer, changed || effects.stream().anyMatch(Handler::isStored));
     }
 
+    static Object stateOf(@Nullable Step<?> step) {
+        Object next = switch (step) {
+            case Step.Reply<?> reply -> reply.state();
+            case Step.NoReply<?> noReply -> noReply.state();
+            case Step.Stop<?> stop -> stop.state();
+            case null -> null;
+        };
+        if (next == null) {
+            throw new IllegalStateException("handle has returned no state. To delete it, call effects().delete()");
+        }
+        return next;
+    }
+
     private static boolean isStored(Effect effect) {
         return !(effect instanceof Effect.AfterCommit || effect instanceof Effect.Publish);
     }
 
-    private static Object typeOf(Object state) {
+    static Object typeOf(Object state) {
         return state instanceof Enum<?> ? state : state.getClass();
     }
 

@@ -1,0 +1,170 @@
+package dev.pando.entities.testkit;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.pando.Action;
+import dev.pando.Ask;
+import dev.pando.Entity;
+import dev.pando.Pando;
+import dev.pando.entities.internal.DryRun;
+import dev.pando.entities.internal.Effect;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Runs the handler of one entity on the test's thread, and records its effects.
+///
+/// ```java
+/// var order = EntityTester.of(new Order("17"));
+/// order.call(new Order.Place());
+/// order.advance(Duration.ofMinutes(30));
+/// assertThat(order.state()).isEqualTo("expired");
+/// ```
+///
+/// As in production, requests, answers, states and effects must be serializable, and a handler that throws changes
+/// nothing. Its exception reaches the test unwrapped, unless it is a checked one. Timers fire in [#advance], and
+/// `afterCommit` code runs at once. Messages and actions are only recorded.
+///
+/// There is no node, so use [SimulatedEntities] or [InMemoryPando] for a handler that needs `Pando.current()` or
+/// `Self.resource`. Not thread-safe.
+///
+/// @param <E> the entity
+/// @param <M> its requests
+/// @param <S> its state
+public final class EntityTester<E extends Entity<M, S>, M, S> {
+
+    /// The name of the state timeout in [#timers].
+    public static final String STATE_TIMEOUT = "(state timeout)";
+
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+    /// A message in the outbox.
+    public record Message(Entity<?, ?> receiver, Object message) {}
+
+    public record Timer(Instant due, Object message) {}
+
+    private final DryRun entity;
+    private final List<Message> messages = new ArrayList<>();
+    private final List<Action> actions = new ArrayList<>();
+    private final Map<String, Timer> timers = new LinkedHashMap<>();
+    private Instant now = START;
+
+    private EntityTester(E entity) {
+        this.entity = new DryRun(entity);
+    }
+
+    /// An entity that does not exist yet. The time is midnight UTC on 1 January 2026.
+    ///
+    /// @throws IllegalArgumentException if it would be invalid for [Pando#builder]
+    public static <E extends Entity<M, S>, M, S> EntityTester<E, M, S> of(E entity) {
+        return new EntityTester<>(requireNonNull(entity, "entity"));
+    }
+
+    /// As [#of(Entity)], with a stored state.
+    public static <E extends Entity<M, S>, M, S> EntityTester<E, M, S> of(E entity, S state) {
+        EntityTester<E, M, S> tester = of(entity);
+        tester.entity.store(requireNonNull(state, "state"));
+        return tester;
+    }
+
+    /// Handles a request, and returns its answer; null for an `Ask<E, Void>`.
+    @SuppressWarnings({"unchecked", "NullAway"}) // Step.reply has checked the type
+    public <R> R call(Ask<E, R> request) {
+        return (R) handle(request, true, null);
+    }
+
+    /// Handles a request as the message of a timer or of another entity, and ignores its answer.
+    public void send(M message) {
+        var _ = handle(message, false, null);
+    }
+
+    /// Sets the clock forward, and fires each timer at its due time, including those that other timers set.
+    public void advance(Duration time) {
+        if (time.isNegative()) {
+            throw new IllegalArgumentException("cannot advance by " + time + "; give a positive time");
+        }
+        Instant end = now.plus(time);
+        for (var next = firstDue(end); next.isPresent(); next = firstDue(end)) {
+            Timer timer = next.get().getValue();
+            now = timer.due().isAfter(now) ? timer.due() : now;
+            var _ = handle(timer.message(), false, next.get().getKey());
+        }
+        now = end;
+    }
+
+    private Optional<Map.Entry<String, Timer>> firstDue(Instant end) {
+        return timers.entrySet().stream()
+                .filter(timer -> !timer.getValue().due().isAfter(end))
+                .min(Comparator.comparing(timer -> timer.getValue().due()));
+    }
+
+    /// @param firedTimer the timer that a success consumes
+    private @Nullable Object handle(Object request, boolean isCall, @Nullable String firedTimer) {
+        DryRun.Result result = entity.handle(requireNonNull(request, "request"), isCall, now);
+        timers.remove(firedTimer);
+        if (result.endsStateTimeout()) {
+            timers.remove(STATE_TIMEOUT);
+        }
+        List<Runnable> afterCommit = new ArrayList<>();
+        for (Effect effect : result.effects()) {
+            switch (effect) {
+                case Effect.Send send -> messages.add(new Message(send.receiver(), send.message()));
+                case Effect.SetTimer timer -> setTimer(timer.name(), new Timer(timer.due(), timer.message()));
+                case Effect.SetStateTimeout timer -> setTimer(STATE_TIMEOUT, new Timer(timer.due(), timer.message()));
+                case Effect.CancelTimer timer -> timers.remove(timer.name());
+                case Effect.Perform perform -> actions.add(perform.action());
+                case Effect.AfterCommit code -> afterCommit.add(code.code());
+                default -> {}
+            }
+        }
+        if (result.effects().contains(new Effect.Delete())) {
+            timers.clear();
+        }
+        afterCommit.forEach(Runnable::run);
+        return result.answer();
+    }
+
+    /// Timers with the same due time fire in the order in which they were last set.
+    private void setTimer(String name, Timer timer) {
+        timers.remove(name);
+        timers.put(name, timer);
+    }
+
+    /// The current state; that of [Entity#init] if the entity does not exist.
+    @SuppressWarnings("unchecked") // the handler has returned it
+    public S state() {
+        return (S) entity.state();
+    }
+
+    /// Whether a state is stored: a request has changed the initial one, and none has deleted it since.
+    public boolean exists() {
+        return entity.exists();
+    }
+
+    /// All messages that the entity has sent, in their order.
+    public List<Message> messages() {
+        return List.copyOf(messages);
+    }
+
+    /// All actions that the entity has asked for, in their order.
+    public List<Action> actions() {
+        return List.copyOf(actions);
+    }
+
+    /// The timers that are set, by name.
+    public Map<String, Timer> timers() {
+        return Collections.unmodifiableMap(new LinkedHashMap<>(timers));
+    }
+
+    /// The time that a handler gets from `effects().now()`.
+    public Instant now() {
+        return now;
+    }
+}

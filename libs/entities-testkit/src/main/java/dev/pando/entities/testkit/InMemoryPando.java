@@ -1,0 +1,44 @@
+package dev.pando.entities.testkit;
+
+import dev.pando.Pando;
+import dev.pando.cluster.Cluster;
+import dev.pando.core.ChildSpec;
+import dev.pando.core.Node;
+import dev.pando.entities.internal.Launcher;
+import dev.pando.entities.testkit.internal.MemoryEntityStore;
+import dev.pando.entities.testkit.internal.SingleMemberEngine;
+
+/// Starts one node in real time, with an empty store on the heap and without a socket. Use it to test the code that
+/// calls your entities, such as a web controller.
+///
+/// ```java
+/// try (Pando pando = InMemoryPando.start(Counter.class)) {
+///     assertThat(pando.call(new Counter("ada"), new Counter.Add(1))).isEqualTo(1);
+/// }
+/// ```
+///
+/// Requests and states are serialized as in production. All data is lost when the node closes.
+public final class InMemoryPando {
+
+    /// @param types as for [Pando#builder]
+    public static Pando start(Class<?>... types) {
+        return start(Pando.builder(types));
+    }
+
+    /// Starts a node with the builder's resources and settings. Its names and cluster settings have no effect.
+    public static Pando start(Pando.Builder builder) {
+        Node node = Node.start("test");
+        try {
+            Cluster cluster = Cluster.of(node, SingleMemberEngine::new);
+            ChildSpec membership = cluster.childSpec();
+            node.start(membership.behaviour(), membership.name().orElseThrow());
+            return builder.start(new Launcher.Attachment(
+                    cluster, new MemoryEntityStore(node.host().clock()::nanos)));
+        } catch (RuntimeException | Error e) {
+            node.close();
+            throw e;
+        }
+    }
+
+    private InMemoryPando() {}
+}

@@ -1,0 +1,205 @@
+package dev.pando.entities.testkit;
+
+import dev.pando.Ask;
+import dev.pando.Entity;
+import dev.pando.Pando;
+import dev.pando.cluster.Cluster;
+import dev.pando.core.Node;
+import dev.pando.core.NodeName;
+import dev.pando.core.Protocols;
+import dev.pando.entities.internal.Launcher;
+import dev.pando.entities.testkit.internal.Interceptor;
+import dev.pando.entities.testkit.internal.MemoryEntityStore;
+import dev.pando.entities.testkit.internal.SimulatedEntityStore;
+import dev.pando.sql.internal.entities.EntityStore;
+import dev.pando.testkit.Setup;
+import dev.pando.testkit.SimulatedNodes;
+import dev.pando.testkit.SimulatedStateStore;
+import dev.pando.testkit.Simulation;
+import dev.pando.testkit.TestCluster.Member;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+
+/// A cluster of entities with its database, in virtual time. The same seed gives the same run.
+///
+/// ```java
+/// try (var cluster = SimulatedEntities.start(17, 3, Counter.class)) {
+///     cluster.call(new Counter("ada"), new Counter.Add(1));
+///     cluster.nodes().crash(cluster.nodeOf(new Counter("ada")).orElseThrow());
+///     assertThat(cluster.call(new Counter("ada"), new Counter.Add(1))).isEqualTo(2);
+/// }
+/// ```
+///
+/// The nodes `n1`, `n2`, … run Pando's real runtime with its default settings, except that they have 16 shards. Time
+/// passes only while a method of this class or of [#nodes] runs. Handlers and actions must follow the rules of a
+/// [Simulation]: they block only in calls to Pando or in `Self.sleep`, and start no threads.
+///
+/// Not thread-safe.
+public final class SimulatedEntities implements AutoCloseable {
+
+    private static final int SHARDS = 16;
+    private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(1);
+
+    /// Time for the nodes to find the timers that are due, and to handle them.
+    private static final Duration CATCH_UP_TIME = Duration.ofSeconds(2);
+
+    private final Simulation simulation;
+    private final RandomGenerator callers;
+    private final MemoryEntityStore tables;
+    private final SimulatedNodes<Pando> nodes;
+    private Duration skipped = Duration.ZERO;
+
+    private SimulatedEntities(
+            Simulation simulation,
+            int count,
+            Interceptor interceptor,
+            UnaryOperator<Pando.Builder> settings,
+            Class<?>[] types) {
+        this.simulation = simulation;
+        this.callers = simulation.random("callers");
+        this.tables = new MemoryEntityStore(simulation::nanos);
+        this.nodes = SimulatedNodes.start(simulation, count, new Setup<>() {
+            @Override
+            public Protocols protocols() {
+                return Protocols.none();
+            }
+
+            @Override
+            public Pando boot(Node node, Cluster cluster) {
+                if (!skipped.isZero()) {
+                    simulation.ahead(node.name().name(), skipped);
+                }
+                var database = node.resources().get(SimulatedStateStore.class).database();
+                EntityStore store = new SimulatedEntityStore(database, tables, interceptor);
+                return settings.apply(Pando.builder(types).shards(SHARDS))
+                        .start(new Launcher.Attachment(cluster, store));
+            }
+
+            @Override
+            public void shutDown(Pando pando) {
+                pando.close();
+            }
+        });
+    }
+
+    /// Starts a cluster, and returns when its nodes see each other.
+    ///
+    /// @param types as for [Pando#builder]
+    public static SimulatedEntities start(long seed, int nodes, Class<?>... types) {
+        return start(seed, nodes, UnaryOperator.identity(), types);
+    }
+
+    /// As [#start(long, int, Class...)], with resources and other settings.
+    ///
+    /// ```java
+    /// SimulatedEntities.start(17, 3, builder -> builder.resource(mailer).attempts(3), Order.class)
+    /// ```
+    ///
+    /// @param settings runs at each start of a node. Names and cluster settings have no effect
+    public static SimulatedEntities start(
+            long seed, int nodes, UnaryOperator<Pando.Builder> settings, Class<?>... types) {
+        return start(Simulation.traced(seed), nodes, Interceptor.NONE, settings, types);
+    }
+
+    /// For `pando simulate`, which injects bugs into the store.
+    ///
+    /// @hidden
+    public static SimulatedEntities start(
+            Simulation simulation,
+            int nodes,
+            Interceptor interceptor,
+            UnaryOperator<Pando.Builder> settings,
+            Class<?>... types) {
+        return new SimulatedEntities(simulation, nodes, interceptor, settings, types);
+    }
+
+    /// Runs [Pando#call(Entity, Ask)] on a living node that the seed chooses.
+    public <E extends Entity<?, ?>, R> R call(E entity, Ask<E, R> request) {
+        return callOn(anyNode(), pando -> pando.call(entity, request));
+    }
+
+    /// Runs code in a process of a node, and lets time pass until it has returned. Its exceptions are rethrown here.
+    /// The code must not wait for a future, because that would block the simulation.
+    ///
+    /// @throws IllegalStateException if the node is down
+    public <T> T callOn(String node, Function<Pando, T> code) {
+        Member<Pando> member = booted(node);
+        return nodes.call(member.node(), () -> code.apply(member.app()));
+    }
+
+    /// As [#callOn], without a result.
+    public void runOn(String node, Consumer<Pando> code) {
+        Member<Pando> member = booted(node);
+        nodes.run(member.node(), () -> code.accept(member.app()));
+    }
+
+    /// Lets time pass, so that messages, timers and actions are handled. The nodes poll the database meanwhile, so
+    /// prefer [#skip] for more than some minutes.
+    public void runFor(Duration time) {
+        nodes.runFor(time);
+    }
+
+    /// Sets the wall clocks of all nodes forward at once, and then runs for 2 seconds. The timers that are due by
+    /// then fire, and idempotency keys expire. A timer that sets another one does not catch up.
+    public void skip(Duration time) {
+        if (time.isNegative()) {
+            throw new IllegalArgumentException("cannot skip " + time + "; give a positive time");
+        }
+        skipped = skipped.plus(time);
+        nodes.names().forEach(name -> simulation.ahead(name, skipped));
+        runFor(CATCH_UP_TIME);
+    }
+
+    /// The node that holds the entity's shard in the database. Empty before the first request to that shard, and
+    /// during a failover.
+    public Optional<String> nodeOf(Entity<?, ?> entity) {
+        return tables.holder(booted(anyNode()).app().runtime().shardOf(entity))
+                .map(holder -> NodeName.of(holder).name());
+    }
+
+    /// Crashes, pauses, partitions, adds and shuts down nodes. Its `heal` also ends the faults of the [#database].
+    public SimulatedNodes<Pando> nodes() {
+        return nodes;
+    }
+
+    /// Injects faults into the database of the entities.
+    public SimulatedStateStore database() {
+        return nodes.store();
+    }
+
+    /// @hidden
+    public MemoryEntityStore tables() {
+        return tables;
+    }
+
+    private String anyNode() {
+        List<Member<Pando>> alive = nodes.alive();
+        if (alive.isEmpty()) {
+            throw new IllegalStateException("all nodes are down; call nodes().heal() or nodes().restart(name) first");
+        }
+        List<Member<Pando>> ready = alive.stream().filter(Member::isUp).toList();
+        List<Member<Pando>> candidates = ready.isEmpty() ? alive : ready;
+        return candidates.get(callers.nextInt(candidates.size())).name();
+    }
+
+    private Member<Pando> booted(String node) {
+        Member<Pando> member = nodes.member(node);
+        if (!nodes.alive().contains(member)) {
+            throw new IllegalStateException(node + " is down; call nodes().restart(\"" + node + "\") first");
+        }
+        if (!member.isUp() && !nodes.until(member::isUp, BOOT_TIMEOUT)) {
+            throw new IllegalStateException(node + " has not booted within " + BOOT_TIMEOUT + "; see its log");
+        }
+        return member;
+    }
+
+    @Override
+    public void close() {
+        nodes.close();
+    }
+}

@@ -1,0 +1,210 @@
+package dev.pando.entities.testkit.internal;
+
+import static java.util.Comparator.comparing;
+
+import dev.pando.core.TimerStore.Position;
+import dev.pando.sql.internal.entities.EntityStore.Dead;
+import dev.pando.sql.internal.entities.EntityStore.DuePage;
+import dev.pando.sql.internal.entities.Item;
+import dev.pando.sql.internal.entities.Key;
+import dev.pando.sql.internal.entities.Operation;
+import dev.pando.sql.internal.entities.Settlement;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The messages, timers and actions of all entities.
+final class Inboxes {
+
+    private static final Comparator<Position> BY_TIME =
+            comparing(Position::time).thenComparingLong(Position::number);
+
+    /// @param notBefore the item waits until then
+    /// @param dead set for a dead letter
+    record Entry(
+            Key entity,
+            Item item,
+            Instant notBefore,
+            @Nullable Dead dead) {
+
+        Position position() {
+            return new Position(notBefore, item.number());
+        }
+
+        boolean waits(Instant now) {
+            return dead != null || notBefore.isAfter(now);
+        }
+    }
+
+    private final NavigableMap<Long, Entry> byNumber = new TreeMap<>();
+    private final Map<Key, NavigableMap<Long, Entry>> byEntity = new HashMap<>();
+
+    /// Without the dead letters.
+    private final NavigableMap<Position, Entry> byTime = new TreeMap<>(BY_TIME);
+
+    private long lastNumber;
+
+    void add(Key entity, Item.Type type, String name, Instant due, byte[] payload) {
+        Item item = new Item(++lastNumber, type, name, due, payload, 0);
+        put(new Entry(entity, item, type == Item.Type.TIMER ? due : Instant.MIN, null));
+    }
+
+    void cancelTimers(Key entity, Predicate<String> names) {
+        for (Entry entry : List.copyOf(inbox(entity))) {
+            if (entry.item().type() == Item.Type.TIMER
+                    && names.test(entry.item().name())) {
+                remove(entry.item().number());
+            }
+        }
+    }
+
+    void settle(Settlement settlement, Instant now) {
+        Entry entry = byNumber.get(settlement.number());
+        if (entry == null) {
+            return;
+        }
+        switch (settlement) {
+            case Settlement.Done(long number) -> remove(number);
+            case Settlement.Postponed postponed -> {
+                if (entry.dead() == null && entry.item().attempts() == postponed.attempts()) {
+                    put(new Entry(entry.entity(), entry.item(), postponed.until(), null));
+                }
+            }
+            case Settlement.Failed failed -> {
+                Item item = withAttempts(entry.item(), failed.attempts());
+                Dead dead = failed.retryAt().isEmpty() ? new Dead(entry.entity(), item, now, failed.error()) : null;
+                put(new Entry(entry.entity(), item, failed.retryAt().orElse(now), dead));
+            }
+        }
+    }
+
+    /// The first available items of an entity, in the order of [dev.pando.sql.internal.entities.Result.Loaded].
+    List<Item> load(Key entity, Instant now) {
+        List<Item> available = available(entity, now);
+        return Stream.of(
+                        ofType(available, Item.Type.TIMER).sorted(comparing(Item::due)),
+                        ofType(available, Item.Type.MESSAGE),
+                        ofType(available, Item.Type.ACTION))
+                .flatMap(items -> items.limit(Operation.Load.ITEMS_MAX))
+                .toList();
+    }
+
+    private static Stream<Item> ofType(List<Item> items, Item.Type type) {
+        return items.stream().filter(item -> item.type() == type);
+    }
+
+    /// By number.
+    private List<Item> available(Key entity, Instant now) {
+        List<Item> available = new ArrayList<>();
+        Set<String> blockedSenders = new HashSet<>();
+        for (Entry entry : inbox(entity)) {
+            Item item = entry.item();
+            boolean isMessage = item.type() == Item.Type.MESSAGE;
+            if (isMessage && entry.waits(now)) {
+                blockedSenders.add(item.name());
+            }
+            if (isMessage ? !blockedSenders.contains(item.name()) : !entry.waits(now)) {
+                available.add(item);
+            }
+        }
+        return available;
+    }
+
+    DuePage due(IntPredicate shards, Instant now, Optional<Position> after, int max) {
+        List<Key> due = new ArrayList<>();
+        Set<Key> seen = new HashSet<>();
+        for (Entry entry :
+                after.map(last -> byTime.tailMap(last, false)).orElse(byTime).values()) {
+            if (entry.waits(now)) {
+                break;
+            }
+            Key entity = entry.entity();
+            if (shards.test(entity.shard())
+                    && seen.add(entity)
+                    && !available(entity, now).isEmpty()) {
+                due.add(entity);
+                if (due.size() == max) {
+                    return new DuePage(due, Optional.of(entry.position()));
+                }
+            }
+        }
+        return new DuePage(due, Optional.empty());
+    }
+
+    Stream<Dead> deadLetters(long after) {
+        return byNumber.tailMap(after, false).values().stream().flatMap(entry -> Stream.ofNullable(entry.dead()));
+    }
+
+    boolean retryDeadLetter(long number) {
+        Entry entry = byNumber.get(number);
+        if (entry == null || entry.dead() == null) {
+            return false;
+        }
+        put(new Entry(entry.entity(), withAttempts(entry.item(), 0), Instant.MIN, null));
+        return true;
+    }
+
+    boolean discardDeadLetter(long number) {
+        Entry entry = byNumber.get(number);
+        if (entry == null || entry.dead() == null) {
+            return false;
+        }
+        remove(number);
+        return true;
+    }
+
+    /// By number.
+    Collection<Entry> all() {
+        return byNumber.values();
+    }
+
+    Set<String> kinds() {
+        Set<String> kinds = new TreeSet<>();
+        byEntity.keySet().forEach(entity -> kinds.add(entity.kind()));
+        return kinds;
+    }
+
+    private Collection<Entry> inbox(Key entity) {
+        NavigableMap<Long, Entry> inbox = byEntity.get(entity);
+        return inbox == null ? List.of() : inbox.values();
+    }
+
+    private void put(Entry entry) {
+        long number = entry.item().number();
+        remove(number);
+        byNumber.put(number, entry);
+        byEntity.computeIfAbsent(entry.entity(), _ -> new TreeMap<>()).put(number, entry);
+        if (entry.dead() == null) {
+            byTime.put(entry.position(), entry);
+        }
+    }
+
+    private void remove(long number) {
+        Entry entry = byNumber.remove(number);
+        if (entry != null) {
+            byTime.remove(entry.position());
+            byEntity.computeIfPresent(entry.entity(), (_, inbox) -> {
+                inbox.remove(number);
+                return inbox.isEmpty() ? null : inbox;
+            });
+        }
+    }
+
+    private static Item withAttempts(Item item, int attempts) {
+        return new Item(item.number(), item.type(), item.name(), item.due(), item.payload(), attempts);
+    }
+}

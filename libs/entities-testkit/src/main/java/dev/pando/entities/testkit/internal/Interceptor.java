@@ -1,0 +1,18 @@
+package dev.pando.entities.testkit.internal;
+
+import dev.pando.sql.internal.entities.Operation;
+import dev.pando.sql.internal.entities.Result;
+import java.util.List;
+import java.util.function.Function;
+
+/// Sits between the nodes and their store, to observe transactions or to inject bugs.
+@FunctionalInterface
+public interface Interceptor {
+
+    Interceptor NONE = (operations, transaction) -> transaction.apply(operations);
+
+    /// Runs in a process of the calling node.
+    ///
+    /// @param transaction runs operations in one transaction
+    List<Result> execute(List<Operation> operations, Function<List<Operation>, List<Result>> transaction);
+}

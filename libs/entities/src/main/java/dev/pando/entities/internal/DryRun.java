@@ -1,0 +1,115 @@
+package dev.pando.entities.internal;
+
+import dev.pando.Entity;
+import dev.pando.core.Node;
+import dev.pando.core.Protocols;
+import dev.pando.core.Step;
+import dev.pando.entities.internal.ShardProtocol.Value;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/// Runs an entity's handler for a unit test. It serializes and checks all that a [Handler] does, and stores nothing.
+public final class DryRun {
+
+    /// @param answer null if there is none
+    /// @param endsStateTimeout whether the type of the state has changed
+    public record Result(@Nullable Object answer, List<Effect> effects, boolean endsStateTimeout) {}
+
+    /// Closed, and used only as a codec.
+    private final Node node;
+
+    private final Entity<Object, Object> entity;
+    private final Kind kind;
+    private final WorkingState state;
+
+    @SuppressWarnings("unchecked") // requests are checked against the kind
+    public DryRun(Entity<?, ?> entity) {
+        this.node = Node.start("test");
+        node.close();
+        this.entity = (Entity<Object, Object>) entity;
+        this.kind = register(entity);
+        this.state = new WorkingState(node, kind, this.entity, null);
+    }
+
+    private Kind register(Entity<?, ?> address) {
+        Kinds kinds = new Kinds(new Settings(List.of(address.getClass())));
+        node.addProtocols(kinds.protocols());
+        var _ = kinds.keyOf(address);
+        return kinds.of(address.getClass());
+    }
+
+    public Object state() {
+        return unchecked(state::value);
+    }
+
+    public boolean exists() {
+        return state.stored() != null;
+    }
+
+    public void store(Object next) {
+        var _ = state();
+        accept(unchecked(() -> state.prepare(next)), next);
+    }
+
+    /// @param isCall whether the request needs an answer
+    public Result handle(Object request, boolean isCall, Instant now) {
+        kind.requireHandles(request);
+        Object received = node.decode(Payloads.write(node, request));
+        try {
+            Object before = state();
+            HandlerScope scope = new HandlerScope(entity, now);
+            Step<?> step = unchecked(() -> scope.handle(received, before));
+            byte[] answer = (isCall ? Handler.answer(node, received, step) : Value.NONE).value();
+            Object next = Handler.stateOf(step);
+            scope.effects().forEach(this::checkSerializable);
+            if (scope.effects().contains(new Effect.Delete())) {
+                state.delete();
+            } else {
+                accept(unchecked(() -> state.prepare(next)), next);
+            }
+            return new Result(
+                    answer.length == 0 ? null : node.decode(answer),
+                    scope.effects(),
+                    !Handler.typeOf(before).equals(Handler.typeOf(next)));
+        } finally {
+            state.rollBack();
+        }
+    }
+
+    /// The next handler reads the stored form, as in a new turn.
+    private void accept(@Nullable Object stored, Object next) {
+        state.accept(stored, next);
+        state.rollBack();
+    }
+
+    private void checkSerializable(Effect effect) {
+        Object payload = switch (effect) {
+            case Effect.Send send -> {
+                register(send.receiver()).requireHandles(send.message());
+                yield send.message();
+            }
+            case Effect.SetTimer timer -> timer.message();
+            case Effect.SetStateTimeout timer -> timer.message();
+            case Effect.Perform perform -> {
+                node.addProtocols(Protocols.of(perform.action().getClass()));
+                yield perform.action();
+            }
+            default -> null;
+        };
+        if (payload != null) {
+            var _ = Payloads.write(node, payload);
+        }
+    }
+
+    private <T extends @Nullable Object> T unchecked(Callable<T> code) {
+        try {
+            return code.call();
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IllegalStateException(entity + " has thrown " + e, e);
+        }
+    }
+}
