@@ -1,0 +1,98 @@
+package dev.pando.entities.testkit.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.EntityException.Reason;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+final class IdempotencyKeyTest extends RuntimeFixture {
+
+    private int appendOnce(String key, Journal journal, String text) {
+        return cluster.callOn(otherThan(), pando -> pando.callOnce(key, journal, Journal.append(text)));
+    }
+
+    @Test
+    void concurrentCallsWithOneKeyTakeEffectOnce() {
+        start();
+
+        var calls = cluster.nodes().names().stream()
+                .map(node -> spawn(node, pando -> pando.callOnce("key", ADA, Journal.append("a"))))
+                .toList();
+
+        assertThat(calls.stream().map(this::await)).containsExactly(1, 1, 1);
+        assertThat(read(ADA)).containsExactly("a");
+    }
+
+    @Test
+    void theFirstAnswerSurvivesAMove() {
+        start();
+        appendOnce("key", ADA, "a");
+        append(ADA, "b");
+
+        cluster.nodes().crash(owner(ADA));
+
+        assertThat(appendOnce("key", ADA, "a")).isEqualTo(1);
+        assertThat(read(ADA)).containsExactly("a", "b");
+    }
+
+    @Test
+    void aKeyBelongsToOneEntity() {
+        start();
+        appendOnce("key", ADA, "a");
+
+        appendOnce("key", BOB, "b");
+
+        assertThat(read(BOB)).containsExactly("b");
+    }
+
+    @Test
+    void aKeyWithAnotherRequestIsRejected() {
+        start();
+        appendOnce("key", ADA, "a");
+
+        assertThat(failure(() -> appendOnce("key", ADA, "b")).reason()).isEqualTo(Reason.REJECTED);
+        assertThat(read(ADA)).containsExactly("a");
+    }
+
+    @Test
+    void aFailedRequestDoesNotUseUpItsKey() {
+        start();
+        world.failing.add("a");
+        assertThat(failure(() -> appendOnce("key", ADA, "a")).reason()).isEqualTo(Reason.FAILED);
+        world.failing.clear();
+
+        assertThat(appendOnce("key", ADA, "a")).isEqualTo(1);
+    }
+
+    @Test
+    void aKeyExpiresAfter24HoursByDefault() {
+        start();
+        appendOnce("key", ADA, "a");
+
+        cluster.skip(Duration.ofHours(24).minus(MINUTE));
+        assertThat(appendOnce("key", ADA, "a")).isEqualTo(1);
+        cluster.skip(MINUTE);
+        assertThat(appendOnce("key", ADA, "a")).isEqualTo(2);
+    }
+
+    @Test
+    void theRetentionIsASetting() {
+        start(builder -> builder.idempotencyRetention(MINUTE));
+        appendOnce("key", ADA, "a");
+
+        cluster.skip(MINUTE);
+
+        assertThat(appendOnce("key", ADA, "a")).isEqualTo(2);
+    }
+
+    @Test
+    void aRepeatAfterADeleteDoesNotRecreateTheEntity() {
+        start();
+        appendOnce("key", ADA, "a");
+        cluster.runOn("n1", pando -> pando.delete(ADA));
+
+        assertThat(appendOnce("key", ADA, "a")).isEqualTo(1);
+        assertThat(read(ADA)).isEmpty();
+    }
+}
