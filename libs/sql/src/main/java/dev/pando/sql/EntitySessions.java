@@ -45,7 +45,13 @@ final class EntitySessions implements Database {
     }
 
     Optional<String> durabilityProblem() {
-        return inSession(session -> transact(session, Mode.READ, session.dialect()::durabilityProblem));
+        return inSession(session -> transact(session, Mode.READ, connection -> {
+            if (session.dialect() instanceof PostgresDialect
+                    && Dialect.text(connection, "show fsync").equals("off")) {
+                return Optional.of("has fsync=off, so a power failure can corrupt it. Set fsync=on");
+            }
+            return session.dialect().durabilityProblem(connection);
+        }));
     }
 
     @Override

@@ -14,7 +14,7 @@ import javax.sql.DataSource;
 /// a small pool is not starved. Thread-safe.
 final class SessionCache implements AutoCloseable {
 
-    private static final int IDLE_MAX = 4;
+    private static final int IDLE_MAX = 6;
 
     /// A firewall may have forgotten a connection that was idle for longer.
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);

@@ -5,6 +5,7 @@ import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.jdbc.JdbcEntityStore;
 import dev.pando.sql.internal.entities.jdbc.Product;
 import javax.sql.DataSource;
+import org.flywaydb.core.api.FlywayException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,11 +26,20 @@ public final class SqlEntityStore {
         var sessions = new EntitySessions(source);
         try {
             Product product = Product.named(sessions.productName());
+            migrate(source, product);
             sessions.durabilityProblem().ifPresent(problem -> log.warn("the database of entities {}", problem));
             return new JdbcEntityStore(sessions, product, clusterName);
         } catch (RuntimeException e) {
             sessions.close();
             throw e;
+        }
+    }
+
+    private static void migrate(DataSource source, Product product) {
+        try {
+            new Migration(product == Product.H2 ? "h2/entities" : "entities", "pando_entity_history", 1).run(source);
+        } catch (FlywayException e) {
+            throw new StateStoreException("cannot create the tables of entities: " + SqlFailures.line(e), true, e);
         }
     }
 }

@@ -93,7 +93,11 @@ interface Database extends AutoCloseable {
     /// Of the server that all tests of the module share.
     static Database postgres() throws SQLException {
         Tools.need(PostgresServer.programs().isPresent(), PostgresServer.MISSING);
-        String url = SharedPostgres.newDatabase();
+        return at(SharedPostgres.newDatabase());
+    }
+
+    /// An existing database of that server.
+    static Database at(String url) {
         return new Database() {
             @Override
             public Connection connect() throws SQLException {

@@ -2,13 +2,14 @@ package dev.pando.sql;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.sqlite.SQLiteDataSource;
 
 /// A data source that opens a connection of the driver for each call. The superclass only supplies the other methods.
 final class PlainSource extends SQLiteDataSource {
 
-    final AtomicInteger opened = new AtomicInteger();
+    final List<Connection> connections = new CopyOnWriteArrayList<>();
 
     private final Database database;
 
@@ -18,7 +19,8 @@ final class PlainSource extends SQLiteDataSource {
 
     @Override
     public Connection getConnection() throws SQLException {
-        opened.incrementAndGet();
-        return database.connect();
+        Connection connection = database.connect();
+        connections.add(connection);
+        return connection;
     }
 }

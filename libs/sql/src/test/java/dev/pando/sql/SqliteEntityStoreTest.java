@@ -1,10 +1,14 @@
 package dev.pando.sql;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.sql.internal.entities.EntityStore;
 import java.sql.SQLException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 
 final class SqliteEntityStoreTest extends SqlEntityStoreContract {
 
@@ -25,5 +29,15 @@ final class SqliteEntityStoreTest extends SqlEntityStoreContract {
     @Override
     Database database() {
         return Objects.requireNonNull(database);
+    }
+
+    @Test
+    void commitsAreForcedToTheDiskAgainAfterARenewal() throws SQLException {
+        var source = new PlainSource(database());
+        try (EntityStore plain = SqlEntityStore.open(source, clusterName("one"))) {
+            assertThat(plain.renew(ANN)).hasSize(2);
+            assertThat(Dialect.text(source.connections.getFirst(), "pragma synchronous"))
+                    .isEqualTo("2");
+        }
     }
 }

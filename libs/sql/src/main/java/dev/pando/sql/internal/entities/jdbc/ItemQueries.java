@@ -1,5 +1,7 @@
 package dev.pando.sql.internal.entities.jdbc;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.pando.sql.internal.entities.EntityStore.Dead;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
@@ -20,14 +22,16 @@ record ItemQueries(Statements sql, int cluster) {
         return sql.list(
                 "select " + ItemTable.ITEM + ", i.shard, i.kind, i.id, i.dead_since, i.error from "
                         + sql.product().items("i", "dead")
-                        + " where i.cluster = ? and i.status = 3 and i.nr > ? order by i.nr limit ?",
+                        + " where (i.cluster, i.nr) > (?, ?) and i.cluster <= ? and i.status = 3"
+                        + " order by i.cluster, i.nr limit ?",
                 row -> new Dead(
                         new Key(row.getInt("shard"), row.getString("kind"), row.getString("id")),
                         ItemTable.item(row),
                         Columns.instant(row.getLong("dead_since")),
-                        row.getString("error")),
+                        new String(row.getBytes("error"), UTF_8)),
                 cluster,
                 after,
+                cluster,
                 max);
     }
 

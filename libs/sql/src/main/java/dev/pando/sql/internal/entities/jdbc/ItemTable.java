@@ -1,6 +1,7 @@
 package dev.pando.sql.internal.entities.jdbc;
 
 import static dev.pando.sql.internal.entities.Operation.Load.ITEMS_MAX;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
@@ -32,7 +33,7 @@ record ItemTable(Statements sql, int cluster) {
     /// The columns that [#item] reads.
     static final String ITEM = "i.nr, i.type, i.name, i.due_at, i.payload, i.attempts";
 
-    /// The sum keeps planners off the indexes that begin with the cluster.
+    /// A sum such as `cluster + 0` keeps planners off the indexes on that column.
     private static final String NUMBERED = " where nr = ? and cluster + 0 = ?";
 
     static Item item(ResultSet row) throws SQLException {
@@ -49,7 +50,7 @@ record ItemTable(Statements sql, int cluster) {
     static String blocker(Product product) {
         return "select 1 from " + product.items("b", "blocker")
                 + " where b.name_digest = i.name_digest and (b.name_digest, b.nr) < (i.name_digest, i.nr)"
-                + " and b.type = 0 and b.status <> 0 limit 1";
+                + " and b.type = 0 and b.status > 0 limit 1";
     }
 
     /// Orders and limits the first ready and the first waiting items of each type.
@@ -135,7 +136,7 @@ record ItemTable(Statements sql, int cluster) {
                         retryAt.map(Columns::micros).orElse(null),
                         retryAt.isPresent() ? null : now,
                         attempts,
-                        error,
+                        error.getBytes(UTF_8),
                         number,
                         cluster);
             }
@@ -145,14 +146,14 @@ record ItemTable(Statements sql, int cluster) {
     boolean retryDeadLetter(long number) throws SQLException {
         return sql.update(
                         "update pando_entity_item set status = 0, dead_since = null, attempts = 0" + NUMBERED
-                                + " and status = 3",
+                                + " and status + 0 = 3",
                         number,
                         cluster)
                 == 1;
     }
 
     boolean discardDeadLetter(long number) throws SQLException {
-        return delete(number, " and status = 3");
+        return delete(number, " and status + 0 = 3");
     }
 
     private boolean delete(long number, String condition) throws SQLException {
@@ -171,7 +172,7 @@ record ItemTable(Statements sql, int cluster) {
     /// The range, in place of an equality, keeps PostgreSQL from walking the primary key for the order.
     private void unpark(byte[] digest) throws SQLException {
         String next = "select p.nr from " + sql.product().items("p", "blocker")
-                + " where p.name_digest between ? and ? and p.type = 0 and p.status <> 0 and p.status = 2"
+                + " where p.name_digest between ? and ? and p.type = 0 and p.status > 0 and p.status = 2"
                 + " order by p.name_digest, p.nr limit " + ITEMS_MAX;
         var _ = sql.update(
                 "update pando_entity_item set status = case when wake_at is null then 0 else 1 end"

@@ -1,21 +1,28 @@
 package dev.pando.sql.internal.entities.jdbc;
 
+import dev.pando.core.StateStoreException;
 import dev.pando.core.TimerStore.Position;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.jdbc.Database.Mode;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 /// The store of entities in a SQL database.
 public final class JdbcEntityStore implements EntityStore {
 
     /// For each table. It keeps a purge from delaying the commits of SQLite for long.
     private static final int PURGE_ROWS_MAX = 1000;
+
+    private static final int CALLER_CONNECTIONS = 2;
+    private static final Duration CALLER_TIMEOUT = Duration.ofSeconds(15);
 
     @FunctionalInterface
     private interface Work<T> {
@@ -25,12 +32,27 @@ public final class JdbcEntityStore implements EntityStore {
     private final Database database;
     private final Product product;
     private final int cluster;
+    private final Semaphore callers = new Semaphore(CALLER_CONNECTIONS, true);
 
-    /// Migrates the database. The store closes it.
+    /// @param database has the tables. The store closes it
     public JdbcEntityStore(Database database, Product product, String clusterName) {
         this.database = database;
         this.product = product;
-        this.cluster = new EntitySchema(database, product).open(clusterName);
+        this.cluster = register(clusterName);
+    }
+
+    /// Returns the cluster's number. Only the first node writes.
+    private int register(String name) {
+        String find = "select cluster from pando_entity_cluster where name = ?";
+        Work<Optional<Integer>> number = sql -> sql.first(find, row -> row.getInt(1), name);
+        String insert = product == Product.H2
+                ? "merge into pando_entity_cluster (name) key (name) values (?)"
+                : "insert into pando_entity_cluster (name) values (?) on conflict do nothing";
+        return run(Mode.READ, number)
+                .orElseGet(() -> run(Mode.WRITE, sql -> {
+                    var _ = sql.update(insert, name);
+                    return number.run(sql).orElseThrow();
+                }));
     }
 
     @Override
@@ -90,7 +112,7 @@ public final class JdbcEntityStore implements EntityStore {
     @Override
     public List<String> ids(String kind, Optional<String> after, int max) {
         requirePositive("the size of a page", max);
-        return run(Mode.READ, sql -> new EntityTable(sql, cluster).ids(kind, after, max));
+        return runForCaller(Mode.READ, sql -> new EntityTable(sql, cluster).ids(kind, after, max));
     }
 
     @Override
@@ -105,17 +127,17 @@ public final class JdbcEntityStore implements EntityStore {
     @Override
     public List<Dead> deadLetters(long after, int max) {
         requirePositive("the size of a page", max);
-        return run(Mode.READ, sql -> new ItemQueries(sql, cluster).deadLetters(after, max));
+        return runForCaller(Mode.READ, sql -> new ItemQueries(sql, cluster).deadLetters(after, max));
     }
 
     @Override
     public boolean retryDeadLetter(long number) {
-        return run(Mode.WRITE, sql -> new ItemTable(sql, cluster).retryDeadLetter(number));
+        return runForCaller(Mode.WRITE, sql -> new ItemTable(sql, cluster).retryDeadLetter(number));
     }
 
     @Override
     public boolean discardDeadLetter(long number) {
-        return run(Mode.WRITE, sql -> new ItemTable(sql, cluster).discardDeadLetter(number));
+        return runForCaller(Mode.WRITE, sql -> new ItemTable(sql, cluster).discardDeadLetter(number));
     }
 
     @Override
@@ -138,6 +160,24 @@ public final class JdbcEntityStore implements EntityStore {
                     items.countDeadLetters(),
                     new ShardTable(sql, cluster).countByNode());
         });
+    }
+
+    /// Any number of the application's threads may call these methods, and must not take all connections.
+    private <T> T runForCaller(Mode mode, Work<T> work) {
+        try {
+            if (!callers.tryAcquire(CALLER_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+                throw new StateStoreException(
+                        "no connection was free within " + CALLER_TIMEOUT.toSeconds() + " s", true, null);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StateStoreException("interrupted while waiting for a connection", true, e);
+        }
+        try {
+            return run(mode, work);
+        } finally {
+            callers.release();
+        }
     }
 
     private <T> T run(Mode mode, Work<T> work) {

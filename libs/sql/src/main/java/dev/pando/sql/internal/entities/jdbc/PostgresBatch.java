@@ -1,5 +1,7 @@
 package dev.pando.sql.internal.entities.jdbc;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.EntityStore.Holder;
 import dev.pando.sql.internal.entities.Item;
@@ -21,7 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Runs operations on PostgreSQL in one round trip, through the two functions of `postgres-1.sql`.
+/// Runs operations on PostgreSQL in one round trip, through the two functions in `db/entities`.
 ///
 /// **Problem.** Under READ COMMITTED a former holder could read its token, and write after another node has taken the
 /// shard and read the state. A lock prevents that, but a frozen node must not keep the lock.
@@ -32,7 +34,8 @@ import java.util.stream.Stream;
 ///
 /// The `commit` goes out with the statement, so the server never waits for this node while it holds locks. The reads
 /// come first, because the server may have to wait until the node has received their results. Reads and writes are
-/// one statement, because client and server could both block in sending if they were two.
+/// one statement, because client and server could both block in sending if they were two. If a node stalls
+/// within that round trip, the next acquisition of its shard ends its session after 2 seconds.
 ///
 /// **Invariant.** Every commit under a token is visible before that token is replaced.
 final class PostgresBatch {
@@ -63,7 +66,7 @@ final class PostgresBatch {
             new ArrayArguments("row", "guard int4", "kind text", "id text", "state bytea", "header bytea");
     private final ArrayArguments done = new ArrayArguments("done", "guard int4", "nr int8");
     private final ArrayArguments delays =
-            new ArrayArguments("delay", "guard int4", "nr int8", "attempts int4", "until int8", "error text");
+            new ArrayArguments("delay", "guard int4", "nr int8", "attempts int4", "until int8", "error bytea");
     private final ArrayArguments cancelAll = new ArrayArguments("cancel_all", "guard int4", "owner bytea");
     private final ArrayArguments cancels = new ArrayArguments("cancel", "guard int4", "digest bytea");
     private final ArrayArguments items = new ArrayArguments(
@@ -202,7 +205,7 @@ final class PostgresBatch {
             case Settlement.Postponed(long number, int attempts, var until) ->
                 delays.add(guard, number, attempts, Columns.micros(until), null);
             case Settlement.Failed(long number, int attempts, var retryAt, String error) ->
-                delays.add(guard, number, attempts, retryAt.map(Columns::micros).orElse(null), error);
+                delays.add(guard, number, attempts, retryAt.map(Columns::micros).orElse(null), error.getBytes(UTF_8));
         }
     }
 

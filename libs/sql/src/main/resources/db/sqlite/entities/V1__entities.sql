@@ -1,6 +1,4 @@
--- The format "entities 1", which postgres-1.sql explains.
-
-create table pando_entity_format (format integer primary key) strict;
+-- The format "entities 1", which db/entities explains.
 
 create table pando_entity_cluster (
     cluster integer primary key autoincrement,
@@ -63,7 +61,7 @@ create table pando_entity_item (
     owner       blob    not null,
     name        text    not null,
     name_digest blob    not null,
-    error       text,
+    error       blob,
     payload     blob    not null
 ) strict;
 
@@ -71,8 +69,6 @@ create index pando_entity_item_inbox on pando_entity_item (owner, status, type, 
 create index pando_entity_item_ready on pando_entity_item (cluster, due_at, nr) where status = 0;
 create index pando_entity_item_waiting on pando_entity_item (cluster, wake_at, nr) where status = 1;
 create index pando_entity_item_dead on pando_entity_item (cluster, nr) where status = 3;
-create index pando_entity_item_blocker on pando_entity_item (name_digest, nr) where type = 0 and status <> 0;
+create index pando_entity_item_blocker on pando_entity_item (name_digest, nr) where type = 0 and status > 0;
 create index pando_entity_item_age on pando_entity_item (cluster, kind, type, dead_since, due_at);
 create unique index pando_entity_item_timer on pando_entity_item (name_digest) where type = 1;
-
-insert into pando_entity_format values (1);

@@ -1,15 +1,13 @@
--- The format "entities 1", which postgres-1.sql explains.
--- H2 commits each statement of this script alone, so each can be repeated. It has no partial indexes.
+-- The format "entities 1", which db/entities explains.
+-- H2 has no partial indexes.
 
-create table if not exists pando_entity_format (format integer primary key);
-
-create table if not exists pando_entity_cluster (
+create table pando_entity_cluster (
     cluster integer generated always as identity primary key,
     name    varchar not null unique,
     shards  integer
 );
 
-create table if not exists pando_entity_lease (
+create table pando_entity_lease (
     cluster integer not null,
     holder  bigint  not null,
     node    varchar not null,
@@ -17,7 +15,7 @@ create table if not exists pando_entity_lease (
     primary key (cluster, holder)
 );
 
-create table if not exists pando_entity_shard (
+create table pando_entity_shard (
     cluster integer not null,
     shard   integer not null,
     holder  bigint  not null,
@@ -26,7 +24,7 @@ create table if not exists pando_entity_shard (
     primary key (cluster, shard)
 );
 
-create table if not exists pando_entity (
+create table pando_entity (
     cluster     integer not null,
     kind        varchar not null,
     -- Bytes, because H2 orders texts by UTF-16.
@@ -37,9 +35,9 @@ create table if not exists pando_entity (
     primary key (cluster, kind, id)
 );
 
-create index if not exists pando_entity_empty on pando_entity (cluster, empty_since);
+create index pando_entity_empty on pando_entity (cluster, empty_since);
 
-create table if not exists pando_entity_answer (
+create table pando_entity_answer (
     cluster         integer not null,
     expires_at      bigint  not null,
     owner           varbinary not null,
@@ -48,9 +46,9 @@ create table if not exists pando_entity_answer (
     primary key (owner, idempotency_key)
 );
 
-create index if not exists pando_entity_answer_expiry on pando_entity_answer (cluster, expires_at);
+create index pando_entity_answer_expiry on pando_entity_answer (cluster, expires_at);
 
-create table if not exists pando_entity_item (
+create table pando_entity_item (
     nr          bigint generated always as identity primary key,
     due_at      bigint  not null,
     wake_at     bigint,
@@ -65,16 +63,14 @@ create table if not exists pando_entity_item (
     owner       varbinary not null,
     name        varchar not null,
     name_digest varbinary not null,
-    error       varchar,
+    error       varbinary,
     payload     varbinary not null
 );
 
-create index if not exists pando_entity_item_inbox on pando_entity_item (owner, status, type, wake_at, nr);
-create index if not exists pando_entity_item_ready on pando_entity_item (cluster, status, due_at, nr);
-create index if not exists pando_entity_item_waiting on pando_entity_item (cluster, status, wake_at, nr);
-create index if not exists pando_entity_item_dead on pando_entity_item (cluster, status, nr);
-create index if not exists pando_entity_item_blocker on pando_entity_item (name_digest, nr);
-create index if not exists pando_entity_item_age on pando_entity_item (cluster, kind, type, dead_since, due_at);
-create index if not exists pando_entity_item_timer on pando_entity_item (name_digest, type);
-
-merge into pando_entity_format values (1);
+create index pando_entity_item_inbox on pando_entity_item (owner, status, type, wake_at, nr);
+create index pando_entity_item_ready on pando_entity_item (cluster, status, due_at, nr);
+create index pando_entity_item_waiting on pando_entity_item (cluster, status, wake_at, nr);
+create index pando_entity_item_dead on pando_entity_item (cluster, status, nr);
+create index pando_entity_item_blocker on pando_entity_item (name_digest, status, nr);
+create index pando_entity_item_age on pando_entity_item (cluster, kind, type, dead_since, due_at);
+create index pando_entity_item_timer on pando_entity_item (name_digest, type);

@@ -1,8 +1,5 @@
 -- The format "entities 1". A time is a number of microseconds since the epoch.
 
--- The formats in which nodes may use these tables. A change that older nodes can live with keeps their row.
-create table pando_entity_format (format integer primary key);
-
 create table pando_entity_cluster (
     cluster integer generated always as identity primary key,
     name    text not null unique,
@@ -76,16 +73,26 @@ create table pando_entity_item (
     -- Of the owner and the name. It identifies a timer, or the messages of one sender to one receiver.
     name_digest bytea   not null,
     payload     bytea   not null,
-    error       text
+    -- In UTF-8, so that the database's encoding cannot refuse it.
+    error       bytea
 ) with (autovacuum_vacuum_scale_factor = 0.01, autovacuum_vacuum_threshold = 10000);
 
-create index pando_entity_item_inbox on pando_entity_item (owner, status, type, wake_at, nr);
-create index pando_entity_item_ready on pando_entity_item (cluster, due_at, nr) where status = 0;
-create index pando_entity_item_waiting on pando_entity_item (cluster, wake_at, nr) where status = 1;
-create index pando_entity_item_dead on pando_entity_item (cluster, nr) where status = 3;
-create index pando_entity_item_blocker on pando_entity_item (name_digest, nr) where type = 0 and status <> 0;
-create index pando_entity_item_age on pando_entity_item (cluster, kind, type, dead_since, due_at);
-create unique index pando_entity_item_timer on pando_entity_item (name_digest) where type = 1;
+-- The table is often empty when it is analyzed. All indexes then cost the same, and the planner may walk a whole one
+-- for a condition on its last column. "is not null" makes an index usable only with a condition on that column.
+create index pando_entity_item_inbox on pando_entity_item (owner, status, type, wake_at, nr)
+    where owner is not null;
+create index pando_entity_item_ready on pando_entity_item (cluster, due_at, nr)
+    where cluster is not null and status = 0;
+create index pando_entity_item_waiting on pando_entity_item (cluster, wake_at, nr)
+    where cluster is not null and status = 1;
+create index pando_entity_item_dead on pando_entity_item (cluster, nr)
+    where cluster is not null and status = 3;
+create index pando_entity_item_blocker on pando_entity_item (name_digest, nr)
+    where name_digest is not null and type = 0 and status > 0;
+create index pando_entity_item_age on pando_entity_item (cluster, kind, type, dead_since, due_at)
+    where kind is not null;
+create unique index pando_entity_item_timer on pando_entity_item (name_digest)
+    where name_digest is not null and type = 1;
 
 -- The two functions below run a batch of operations in one round trip. The class PostgresBatch has the design note.
 -- Arguments with the same prefix are the columns of one list, and "n" is a position in such a list.
@@ -141,14 +148,14 @@ begin
                 where i.owner = inbox.owner and i.status = 0 and i.type = t.type
                     and (select true from pando_entity_item b
                         where b.name_digest = i.name_digest and (b.name_digest, b.nr) < (i.name_digest, i.nr)
-                            and b.type = 0 and b.status <> 0 limit 1) is null
+                            and b.type = 0 and b.status > 0 limit 1) is null
                 order by i.wake_at, i.nr limit in_items_max)
                 union all
                 (select i.* from pando_entity_item i
                 where i.owner = inbox.owner and i.status = 1 and i.type = t.type and i.wake_at <= in_now
                     and (select true from pando_entity_item b
                         where b.name_digest = i.name_digest and (b.name_digest, b.nr) < (i.name_digest, i.nr)
-                            and b.type = 0 and b.status <> 0 limit 1) is null
+                            and b.type = 0 and b.status > 0 limit 1) is null
                 order by i.wake_at, i.nr limit in_items_max)) i;
     end if;
 
@@ -173,7 +180,7 @@ create function pando_entity_write(
     done_guard integer[] = null, done_nr bigint[] = null,
     -- Without an error the item is postponed. Without a time it becomes a dead letter.
     delay_guard integer[] = null, delay_nr bigint[] = null, delay_attempts integer[] = null,
-    delay_until bigint[] = null, delay_error text[] = null,
+    delay_until bigint[] = null, delay_error bytea[] = null,
     cancel_all_guard integer[] = null, cancel_all_owner bytea[] = null,
     cancel_guard integer[] = null, cancel_digest bytea[] = null,
     item_guard integer[] = null, item_shard integer[] = null, item_kind text[] = null, item_id text[] = null,
@@ -214,22 +221,21 @@ begin
         set state = excluded.state, header = excluded.header, empty_since = excluded.empty_since;
     end if;
 
-    -- "cluster + 0" keeps the planner off the indexes that begin with the cluster.
     if done_guard is not null then
         with deleted as (
             delete from pando_entity_item
-            where cluster + 0 = in_cluster and nr = any(array(
+            where cluster = in_cluster and nr = any(array(
                 select d.nr from unnest(done_guard, done_nr) d (guard, nr) where fenced[d.guard] is not true))
             returning type, name_digest)
         select array_agg(name_digest) into digests from deleted where type = 0;
 
         -- A statement of its own sees what was parked while the deletion waited for a lock.
         update pando_entity_item set status = case when wake_at is null then 0 else 1 end
-        where status + 0 = 2 and nr = any(array(
+        where status = 2 and nr = any(array(
             select p.nr from (select distinct unnest(digests)) d (digest),
                 lateral (
                     select p.nr from pando_entity_item p
-                    where p.name_digest between d.digest and d.digest and p.type = 0 and p.status <> 0
+                    where p.name_digest between d.digest and d.digest and p.type = 0 and p.status > 0
                         and p.status = 2
                     order by p.name_digest, p.nr limit in_items_max) p));
     end if;
@@ -243,13 +249,13 @@ begin
         set status = case when change.until is null then 3 else 1 end, wake_at = change.until,
             dead_since = case when change.until is null then in_now end,
             attempts = change.attempts, error = coalesce(change.error, error)
-        where nr = change.nr and cluster + 0 = in_cluster
+        where nr = change.nr and cluster = in_cluster
             and (change.error is not null or (status <> 3 and attempts = change.attempts));
     end loop;
 
     if cancel_all_guard is not null then
         delete from pando_entity_item
-        where status in (0, 1, 3) and type between 1 and 1 and owner = any(array(
+        where status in (0, 1, 3) and type = 1 and owner = any(array(
             select c.owner from unnest(cancel_all_guard, cancel_all_owner) c (guard, owner) where not fenced[c.guard]));
     end if;
 
@@ -311,6 +317,14 @@ begin
                 acquired := true;
                 continue;
             end if;
+
+            -- No timeout ends a session whose client has stalled inside a round trip, for instance just before the
+            -- "commit". The next attempt finds the row unlocked.
+            perform pg_terminate_backend(a.pid) from pg_stat_activity a
+            where a.usename = current_user and a.state = 'active' and a.wait_event_type = 'Client'
+                and a.xact_start < clock_timestamp() - interval '2 seconds'
+                and a.backend_xid = (
+                    select xmax from pando_entity_shard where cluster = in_cluster and shard = change.shard);
         end if;
         return next ('refused', change.n, 0, 0, 0, 0, coalesce(seen.node, ''), null, null)::pando_entity_result;
     end loop;
@@ -322,5 +336,3 @@ begin
     end if;
 end
 $$;
-
-insert into pando_entity_format values (1);

@@ -1,0 +1,367 @@
+package dev.pando.sql;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.pando.core.StateStoreException;
+import dev.pando.core.TimerStore.Position;
+import dev.pando.postgres.PgBouncer;
+import dev.pando.postgres.PostgresServer;
+import dev.pando.postgres.SharedPostgres;
+import dev.pando.sql.internal.entities.Changes;
+import dev.pando.sql.internal.entities.EntityStore;
+import dev.pando.sql.internal.entities.EntityStore.Holder;
+import dev.pando.sql.internal.entities.Item;
+import dev.pando.sql.internal.entities.Key;
+import dev.pando.sql.internal.entities.Operation;
+import dev.pando.sql.internal.entities.Result;
+import dev.pando.sql.internal.entities.Row;
+import dev.pando.sql.internal.entities.Settlement;
+import dev.pando.tools.Tools;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.ds.PGSimpleDataSource;
+import org.postgresql.jdbc.PreferQueryMode;
+
+/// The store of entities on a PostgreSQL with locks, frozen clients, unusual settings and large tables.
+@Execution(ExecutionMode.CONCURRENT)
+@Timeout(180)
+final class PostgresEntityFaultsTest {
+
+    private static final Holder ANN = new Holder(1, "ann");
+    private static final Holder BOB = new Holder(2, "bob");
+    private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
+    private static final Key KEY = new Key(0, "Account", "a");
+    private static final byte[] BYTES = "secret".getBytes(UTF_8);
+
+    private final PGSimpleDataSource source = new PGSimpleDataSource();
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final List<EntityStore> stores = Collections.synchronizedList(new ArrayList<>());
+    private String url = "";
+
+    @BeforeEach
+    void createDatabase() throws SQLException {
+        Tools.need(PostgresServer.programs().isPresent(), PostgresServer.MISSING);
+        url = SharedPostgres.newDatabase();
+        source.setURL(url);
+        source.setUser(PostgresServer.USER);
+    }
+
+    @AfterEach
+    void close() {
+        threads.shutdownNow();
+        stores.forEach(EntityStore::close);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"read committed", "repeatable read"})
+    void aCommitThatWaitsForATakeoverIsFenced(String isolation) throws Exception {
+        run("alter database " + source.getDatabaseName() + " set default_transaction_isolation = '" + isolation + "'");
+        EntityStore store = open();
+        long token = acquire(store, ANN);
+        try (Connection takeover = source.getConnection()) {
+            takeover.setAutoCommit(false);
+            Dialect.execute(takeover, "update pando_entity_shard set token = token + 1");
+            Future<Result> late = threads.submit(() -> execute(store, write(KEY, token)));
+            await("wait_event_type = 'Lock'");
+            // Reads take no lock, and come before the takeover.
+            assertThat(execute(store, new Operation.Check(0, token))).isEqualTo(new Result.Done());
+            takeover.commit();
+            assertThat(late.get()).isEqualTo(new Result.Fenced());
+        }
+        assertThat(store.kinds()).isEmpty();
+    }
+
+    @Test
+    void theShardOfANodeThatFreezesBeforeItsCommitIsTakenOverAndTheCommitIsLost() throws Exception {
+        EntityStore healthy = open();
+        var stalling = new PGSimpleDataSource();
+        stalling.setURL(url);
+        stalling.setUser(PostgresServer.USER);
+        stalling.setSslMode("disable");
+        stalling.setSocketFactory(StallingSockets.class.getName());
+        EntityStore frozen = SqlEntityStore.open(stalling, "test");
+        stores.add(frozen);
+        long token = acquire(frozen, ANN);
+        StallingSockets.ARMED.set(true);
+        Future<Result> late = threads.submit(() -> execute(frozen, write(KEY, token)));
+        await("backend_xid is not null and wait_event = 'ClientRead'");
+
+        try {
+            while (healthy.execute(BOB, NOW, List.of(new Operation.Acquire(0))).getFirst() instanceof Result.Refused) {
+                Thread.sleep(Duration.ofMillis(100));
+            }
+        } finally {
+            StallingSockets.THAWED.release();
+        }
+
+        assertThatExceptionOfType(ExecutionException.class)
+                .isThrownBy(late::get)
+                .havingCause()
+                .matches(e -> e instanceof StateStoreException failure && failure.isTemporary());
+        assertThat(healthy.kinds()).isEmpty();
+    }
+
+    @Test
+    void aReadOnlyDatabaseIsUnavailableForReadsToo() throws Exception {
+        EntityStore store = open();
+        long token = acquire(store, ANN);
+        run("alter database " + source.getDatabaseName() + " set default_transaction_read_only = on");
+        run("select pg_terminate_backend(pid, 60000) from pg_stat_activity"
+                + " where datname = current_database() and pid <> pg_backend_pid()");
+        assertThatExceptionOfType(StateStoreException.class).isThrownBy(store::kinds);
+
+        for (Runnable read : List.<Runnable>of(() -> execute(store, new Operation.Check(0, token)), store::kinds)) {
+            assertThatExceptionOfType(StateStoreException.class)
+                    .isThrownBy(read::run)
+                    .withMessageContaining("read-only")
+                    .matches(StateStoreException::isTemporary);
+        }
+    }
+
+    @Test
+    void aRefusalDoesNotQuoteTheValue() throws Exception {
+        EntityStore store = open();
+        long token = acquire(store, ANN);
+        run("alter table pando_entity add check (id::integer > 0)");
+        assertThatExceptionOfType(StateStoreException.class)
+                .isThrownBy(() -> execute(store, write(new Key(0, "Account", "secret"), token)))
+                .withMessageNotContaining("secret")
+                .withNoCause()
+                .matches(e -> !e.isTemporary());
+    }
+
+    @Test
+    void theSimpleQueryModeAndAnotherEncodingWork() throws Exception {
+        String latin = source.getDatabaseName() + "_latin";
+        run("create database " + latin + " encoding 'LATIN1' locale 'C' template template0");
+        source.setDatabaseName(latin);
+        source.setPreferQueryMode(PreferQueryMode.SIMPLE);
+        EntityStore store = open();
+        long token = acquire(store, ANN);
+        assertThat(execute(store, effects(KEY, token, 1, 1))).isEqualTo(new Result.Done());
+        long number = inbox(store, token).getFirst().number();
+        var _ = execute(store, new Operation.Settle(new Settlement.Failed(number, 1, Optional.empty(), "5 €")));
+        assertThat(store.deadLetters(0, 9)).extracting(EntityStore.Dead::error).containsExactly("5 €");
+        assertThat(due(store)).isEmpty();
+    }
+
+    @Test
+    void nodesStartAtOnceThroughPgBouncerAndExactlyOneGetsAShard(@TempDir Path folder) throws Exception {
+        Tools.need(PgBouncer.program().isPresent(), PgBouncer.MISSING);
+        try (PgBouncer bouncer = PgBouncer.start(folder, url)) {
+            source.setURL(bouncer.url(url));
+            source.setPrepareThreshold(1);
+            List<Callable<EntityStore>> starts = Collections.nCopies(6, this::open);
+            List<Callable<Boolean>> attempts = new ArrayList<>();
+            for (Future<EntityStore> started : threads.invokeAll(starts)) {
+                EntityStore store = started.get();
+                var holder = new Holder(attempts.size() + 1L, "node");
+                attempts.add(() -> store.execute(holder, NOW, List.of(new Operation.Acquire(0)))
+                                .getFirst()
+                        instanceof Result.Acquired);
+            }
+            // Leases that never end, however slow this machine is.
+            run("insert into pando_entity_lease select 1, n, 'node', 9e18 from generate_series(1, 6) n;"
+                    + " create function keep() returns trigger language plpgsql as 'begin return old; end';"
+                    + " create trigger keep before update on pando_entity_lease for each row execute function keep()");
+            assertThat(threads.invokeAll(attempts))
+                    .filteredOn(Future::resultNow)
+                    .hasSize(1);
+        }
+    }
+
+    /// The session has made its plans while the tables were empty, with or without statistics that say so.
+    @ParameterizedTest
+    @ValueSource(strings = {"never", "empty", "full"})
+    @Tag("thorough")
+    void theWorkDoesNotGrowWithRowsOrWithHeldBackFutureAndDeadItems(String analyzed) throws Exception {
+        var plain = new PlainSource(Database.at(url));
+        EntityStore store = SqlEntityStore.open(plain, "test");
+        stores.add(store);
+        assertThat(store.shards(1)).isOne();
+        long token = acquire(store, ANN);
+        run("alter table pando_entity_item set (autovacuum_enabled = off);"
+                + " alter table pando_entity set (autovacuum_enabled = off)");
+        if (analyzed.equals("empty")) {
+            run("vacuum analyze");
+        }
+        useEverything(store, token);
+
+        int many = 20_000;
+        var _ = store.execute(
+                ANN,
+                NOW,
+                IntStream.range(0, many)
+                        .mapToObj(i -> write(new Key(0, "Account", "k" + i), token))
+                        .toList());
+        var _ = execute(store, effects(new Key(0, "Account", "blocked"), token, many, 0));
+        var _ = execute(store, dead(inbox(store, token).getFirst()));
+        var _ = execute(store, effects(KEY, token, 0, many));
+        run("update pando_entity_item set status = 3, wake_at = null, dead_since = 0, error = ''"
+                + " where type = 1 and nr % 2 = 0");
+        assertThat(due(store)).isEmpty();
+        run(analyzed.equals("full") ? "vacuum analyze" : "vacuum pando_entity_answer");
+        // The first pass marks the index entries of dead rows, which a vacuum would remove.
+        useEverything(store, token);
+
+        Connection session = plain.connections.getFirst();
+        var _ = statistics(session, "select pg_stat_reset()");
+        useEverything(store, token);
+        assertThat(statistics(session, """
+            select coalesce(string_agg(name || ': ' || rows, ', '), '') from (
+                select relname, seq_tup_read from pg_stat_user_tables
+                union all select indexrelname, idx_tup_read from pg_stat_user_indexes) reads (name, rows)
+            where rows > 300
+            """)).isEmpty();
+    }
+
+    /// Runs each statement that runs often, and leaves no item behind.
+    private static void useEverything(EntityStore store, long token) {
+        var sender = new Key(0, "Account", "sender");
+        var _ = execute(store, effects(sender, token, 2, 1));
+        var _ = execute(store, write(KEY, token));
+        List<Item> inbox = inbox(store, token);
+        assertThat(inbox).hasSize(2);
+        var _ = execute(store, dead(inbox.getFirst()));
+        assertThat(due(store)).isEmpty();
+        assertThat(store.discardDeadLetter(inbox.getFirst().number())).isTrue();
+        assertThat(due(store)).containsExactly(KEY);
+        List<Settlement> done = List.of(new Settlement.Done(inbox.getLast().number()));
+        List<Changes.Answer> answer = List.of(new Changes.Answer("key", BYTES, NOW));
+        var _ = execute(
+                store,
+                new Operation.Commit(
+                        KEY,
+                        token,
+                        new Changes(
+                                Optional.empty(), done, false, List.of("x"), List.of(), List.of(), List.of(), answer)));
+        var _ = execute(
+                store,
+                new Operation.Commit(
+                        sender,
+                        token,
+                        new Changes(
+                                Optional.empty(),
+                                List.of(),
+                                true,
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                List.of())));
+        assertThat(store.purge(NOW, NOW)).isFalse();
+        assertThat(store.kinds()).containsExactly("Account");
+        assertThat(store.ids("Account", Optional.empty(), 1)).hasSize(1);
+        assertThat(store.deadLetters(0, 1)).hasSizeLessThan(2);
+    }
+
+    /// Runs a query after the session has published its statistics.
+    private static String statistics(Connection session, String query) throws SQLException {
+        Dialect.execute(session, "select pg_stat_force_next_flush()");
+        session.commit();
+        String result = Dialect.text(session, query);
+        session.commit();
+        return result;
+    }
+
+    private EntityStore open() {
+        EntityStore store = SqlEntityStore.open(source, "test");
+        stores.add(store);
+        assertThat(store.shards(2)).isEqualTo(2);
+        return store;
+    }
+
+    private static long acquire(EntityStore store, Holder holder) {
+        return ((Result.Acquired) store.execute(holder, NOW, List.of(new Operation.Acquire(0)))
+                        .getFirst())
+                .token();
+    }
+
+    private static Result execute(EntityStore store, Operation operation) {
+        return store.execute(ANN, NOW, List.of(operation)).getFirst();
+    }
+
+    private static List<Item> inbox(EntityStore store, long token) {
+        return ((Result.Loaded) execute(store, new Operation.Load(KEY, token, true, true, List.of("key")))).inbox();
+    }
+
+    private static List<Key> due(EntityStore store) {
+        List<Key> entities = new ArrayList<>();
+        Optional<Position> after = Optional.empty();
+        do {
+            EntityStore.DuePage page = store.due(ANN, NOW, after, 100);
+            entities.addAll(page.entities());
+            after = page.next();
+        } while (after.isPresent());
+        return entities;
+    }
+
+    private static Operation dead(Item item) {
+        return new Operation.Settle(new Settlement.Failed(item.number(), 1, Optional.empty(), "broken"));
+    }
+
+    private static Operation write(Key key, long token) {
+        Optional<Row> row = Optional.of(new Row(BYTES, BYTES));
+        return new Operation.Commit(
+                key, token, new Changes(row, List.of(), false, List.of(), List.of(), List.of(), List.of(), List.of()));
+    }
+
+    /// Sends messages to [#KEY], and sets timers for tomorrow.
+    private static Operation effects(Key sender, long token, int messages, int timers) {
+        return new Operation.Commit(
+                sender,
+                token,
+                new Changes(
+                        Optional.empty(),
+                        List.of(),
+                        false,
+                        List.of(),
+                        IntStream.range(0, timers)
+                                .mapToObj(i -> new Changes.Timer("t" + i, NOW.plus(Duration.ofDays(1)), BYTES))
+                                .toList(),
+                        Collections.nCopies(messages, new Changes.Message(KEY, BYTES)),
+                        List.of(),
+                        List.of()));
+    }
+
+    private void await(String activity) throws Exception {
+        String query = "select 'yes' from pg_stat_activity where datname = current_database() and " + activity;
+        try (Connection connection = source.getConnection()) {
+            while (Dialect.text(connection, query).isEmpty()) {
+                TimeUnit.MILLISECONDS.sleep(10);
+            }
+        }
+    }
+
+    private void run(String sql) throws SQLException {
+        try (Connection connection = source.getConnection()) {
+            Dialect.execute(connection, sql);
+        }
+    }
+}
