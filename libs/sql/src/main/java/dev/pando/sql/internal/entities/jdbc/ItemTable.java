@@ -173,10 +173,12 @@ record ItemTable(Statements sql, int cluster) {
     private void unpark(byte[] digest) throws SQLException {
         String next = "select p.nr from " + sql.product().items("p", "blocker")
                 + " where p.name_digest between ? and ? and p.type = 0 and p.status > 0 and p.status = 2"
-                + " order by p.name_digest, p.nr limit " + ITEMS_MAX;
-        var _ = sql.update(
-                "update pando_entity_item set status = case when wake_at is null then 0 else 1 end"
-                        + " where status + 0 = 2 and " + sql.product().isIn("nr", next),
+                + " order by p.name_digest, p.nr limit " + ITEMS_MAX
+                + sql.product().forUpdate();
+        var _ = sql.changeSelected(
+                "update pando_entity_item set status = case when wake_at is null then 0 else 1 end",
+                "nr",
+                next,
                 digest,
                 digest);
     }
@@ -188,6 +190,6 @@ record ItemTable(Statements sql, int cluster) {
                 + numbers.stream().map(String::valueOf).collect(Collectors.joining(", "))
                 + ") and i.status + 0 <= 1 and (" + blocker(product) + product.skipLocked("share") + ") is not null"
                 + product.skipLocked("update");
-        var _ = sql.update("update pando_entity_item set status = 2 where " + product.isIn("nr", blocked));
+        var _ = sql.changeSelected("update pando_entity_item set status = 2", "nr", blocked);
     }
 }

@@ -54,6 +54,10 @@ public enum Product {
         return this == POSTGRES ? " for " + strength + " skip locked" : "";
     }
 
+    String forUpdate() {
+        return this == POSTGRES ? " for update" : "";
+    }
+
     /// The column by which a statement finds a row that it has selected and locked.
     String rowId() {
         return switch (this) {
@@ -61,10 +65,5 @@ public enum Product {
             case SQLITE -> "rowid";
             case H2 -> "_rowid_";
         };
-    }
-
-    /// The condition that a column has one of a subquery's values.
-    String isIn(String column, String query) {
-        return this == POSTGRES ? column + " = any(array(" + query + "))" : column + " in (" + query + ")";
     }
 }

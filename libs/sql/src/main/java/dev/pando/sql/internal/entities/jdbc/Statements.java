@@ -61,7 +61,17 @@ final class Statements implements AutoCloseable {
     boolean deleteSome(String table, String condition, String order, int max, Object... values) throws SQLException {
         String some = "select " + product.rowId() + " from " + table + " where " + condition + " order by " + order
                 + " limit " + max + product.skipLocked("update");
-        return update("delete from " + table + " where " + product.isIn(product.rowId(), some), values) == max;
+        return changeSelected("delete from " + table, product.rowId(), some, values) == max;
+    }
+
+    /// Runs an `update` or `delete` on the rows whose key a query selects, and returns their number.
+    int changeSelected(String change, String key, String query, Object... values) throws SQLException {
+        if (product == Product.POSTGRES) {
+            return update(change + " where " + key + " = any(array(" + query + "))", values);
+        }
+        // H2 would run a subquery again for each row.
+        List<String> keys = list(query, row -> row.getString(1), values);
+        return keys.isEmpty() ? 0 : update(change + " where " + key + " in (" + String.join(", ", keys) + ")");
     }
 
     private PreparedStatement bind(String sql, @Nullable Object[] values) throws SQLException {
