@@ -46,6 +46,7 @@
     <module>libs/entities-testkit</module>
     <module>libs/observer</module>
     <module>libs/opentelemetry</module>
+    <module>libs/spring-boot-starter</module>
     <module>apps/donations</module>
   </modules>
 
@@ -69,6 +70,8 @@
     <flyway.version>13.12.0</flyway.version>
     <!-- API and, for tests, its SDK. -->
     <opentelemetry.version>1.68.0</opentelemetry.version>
+    <!-- The starter imports its BOM; build/lint names single artifacts. -->
+    <spring-boot.version>4.2.1</spring-boot.version>
     <palantir-java-format.version>2.101.0</palantir-java-format.version>
 
     <pando.lint>-Xlint:all</pando.lint>
@@ -152,6 +155,11 @@
       <dependency>
         <groupId>dev.pando</groupId>
         <artifactId>pando-opentelemetry</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.pando</groupId>
+        <artifactId>pando-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

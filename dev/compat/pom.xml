@@ -73,6 +73,18 @@
       <artifactId>pando-opentelemetry</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Only to have it built first: the API check reads its class files. -->
+    <dependency>
+      <groupId>dev.pando</groupId>
+      <artifactId>pando-spring-boot-starter</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>dev.pando</groupId>
       <artifactId>pando-donations</artifactId>

@@ -54,6 +54,13 @@ public final class Rules {
                     resideInAnyPackage("org.apache.pekko..", "scala..", "org.apache.fory..", "org.openjdk.jmh.."))
             .as("only bench sees Pekko, Fory and JMH");
 
+    /// Binds every module, so [#check] adds it.
+    private static final ArchRule NO_SPRING = noClasses()
+            .that(resideOutsideOfPackages("dev.pando.spring.."))
+            .should()
+            .dependOnClassesThat(resideInAnyPackage("org.springframework..", "dev.pando.spring.."))
+            .as("only the Spring Boot starter sees Spring");
+
     public static final ArchRule NO_REFLECTION = noClasses()
             .that(resideOutsideOfPackages("dev.pando.core.wire..", "..jmh_generated.."))
             .and(notWithin("dev\\.pando\\.core\\.internal\\.(Mailbox|ProducerEnd|ReplySlot)"))
@@ -167,7 +174,7 @@ public final class Rules {
             throw new IllegalStateException(
                     "no classes in target/classes: run in the module's folder, after compiling");
         }
-        return Arrays.stream(rules)
+        return Stream.concat(Arrays.stream(rules), Stream.of(NO_SPRING))
                 .map(rule -> dynamicTest(
                         rule.getDescription(), () -> rule.allowEmptyShould(true).check(module)));
     }

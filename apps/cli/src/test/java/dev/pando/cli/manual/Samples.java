@@ -19,6 +19,9 @@ final class Samples {
     private static final Pattern FENCED =
             Pattern.compile("^ *```(\\w*)\n(.*?)^ *```$", Pattern.DOTALL | Pattern.MULTILINE);
 
+    /// The starter's `SamplesTest` compiles these, because no other module sees Spring.
+    private static final Pattern SPRING_PAGE = Pattern.compile("spring-boot");
+
     private Samples() {}
 
     /// The blocks of the root pages and of all pages in `docs` and `examples`.
@@ -54,7 +57,8 @@ final class Samples {
             }
             if (block.language().equals("sh")) {
                 setup.append(block.text());
-            } else if (block.language().equals("java")) {
+            } else if (block.language().equals("java")
+                    && !SPRING_PAGE.matcher(block.page()).find()) {
                 Optional<String> output = blocks.stream()
                         .skip(i + 1L)
                         .findFirst()

@@ -21,6 +21,7 @@ public final class ReleasedApi {
             "global",
             "observer",
             "opentelemetry",
+            "spring-boot-starter",
             "donations");
 
     private static final Path FOLDER = Path.of("src", "test", "resources", "api");

@@ -1,0 +1,59 @@
+package dev.pando.spring;
+
+import dev.pando.Pando;
+import dev.pando.spring.internal.ApplicationExit;
+import dev.pando.spring.internal.Builders;
+import dev.pando.spring.internal.Database;
+import dev.pando.spring.internal.PandoLifecycle;
+import dev.pando.spring.internal.PandoProperties;
+import dev.pando.spring.internal.schedule.Scheduler;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+
+/// Makes [Pando] a bean, on the application's `DataSource`, with the entities and actions of the application's
+/// packages. `Self.resource` provides its beans.
+///
+/// The node joins its cluster when the bean is created, after the application's database migrations. Topics work
+/// from then on. Entities start once all beans exist, and before the web server; so call them from a runner or a
+/// request, and not from a constructor. At shutdown the node hands its entities over after the requests have
+/// drained, and before any bean is destroyed.
+///
+/// If the application defines a [Pando] bean, the starter starts no node and no schedules.
+@AutoConfiguration
+@ConditionalOnBooleanProperty(name = "pando.enabled", matchIfMissing = true)
+@ConditionalOnMissingBean(Pando.class)
+@EnableConfigurationProperties(PandoProperties.class)
+public final class PandoAutoConfiguration {
+
+    PandoAutoConfiguration() {}
+
+    @Bean
+    Database pandoDatabase(ListableBeanFactory beans, PandoProperties properties) {
+        return Database.of(beans, properties);
+    }
+
+    /// The application's Flyway runs first, because it refuses a schema that has tables but no history.
+    @Bean
+    @DependsOnDatabaseInitialization
+    Pando pando(ApplicationContext context, PandoProperties properties, Database database) {
+        return Builders.of(context, properties, new ApplicationExit(context, properties.exitOnFailure()))
+                .start(database.source());
+    }
+
+    @Bean
+    PandoLifecycle pandoLifecycle(Pando pando) {
+        return new PandoLifecycle(pando);
+    }
+
+    @Bean
+    Scheduler pandoScheduler(Pando pando, ConfigurableListableBeanFactory beans) {
+        return new Scheduler(pando, beans);
+    }
+}

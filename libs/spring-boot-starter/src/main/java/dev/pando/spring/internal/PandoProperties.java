@@ -1,0 +1,97 @@
+package dev.pando.spring.internal;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.unit.DataSize;
+
+/// The properties `pando.*`. IDEs show the descriptions below, so they are plain text. A null leaves the default of
+/// [dev.pando.Pando.Builder] in place.
+///
+/// @param enabled Whether to start Pando.
+/// @param name Name of the cluster, under which its entities are stored. A cluster that is renamed starts empty.
+///     Different applications on one database schema need different names.
+/// @param nodeName Name of this instance in logs and in the console, unique in the cluster. Random by default.
+/// @param packages Packages to scan for entities and actions, besides that of the application class.
+/// @param dataSource Name of the DataSource bean to use. By default the only or the primary one.
+/// @param poolSize Maximum size of Pando's own connection pool, which copies the settings of the application's
+///     HikariCP pool. 0 shares the application's pool.
+/// @param shards Number of shards, 1024 by default. It cannot change after the first start.
+/// @param callTimeout How long a call waits and retries, 15s by default.
+/// @param idleTimeout How long an entity stays in memory after its last request, 2m by default.
+/// @param cacheSize Heap that idle entities may use, by default a quarter of the maximum.
+/// @param idempotencyRetention How long callOnce remembers an answer, 24h by default.
+/// @param attempts How often a message, timer or action is tried before it becomes a dead letter, 15 by default.
+/// @param exitOnFailure Whether to exit the JVM with status 1 if Pando's supervision tree gives up. The application
+///     context closes in any case.
+@ConfigurationProperties(prefix = "pando", ignoreUnknownFields = false)
+public record PandoProperties(
+        @DefaultValue("true") boolean enabled,
+        @DefaultValue("pando") String name,
+        @Nullable String nodeName,
+        @DefaultValue List<String> packages,
+        @Nullable String dataSource,
+        @DefaultValue("5") int poolSize,
+        @Nullable Integer shards,
+        @Nullable Duration callTimeout,
+        @Nullable Duration idleTimeout,
+        @Nullable DataSize cacheSize,
+        @Nullable Duration idempotencyRetention,
+        @Nullable Integer attempts,
+        @DefaultValue("true") boolean exitOnFailure,
+        @DefaultValue Cluster cluster,
+        @DefaultValue Events events) {
+
+    private static final int PORT_MAX = 65_535;
+
+    public PandoProperties {
+        if (poolSize < 0) {
+            throw new IllegalArgumentException(
+                    "pando.pool-size is " + poolSize + "; give a size, or 0 to share the application's pool");
+        }
+    }
+
+    /// The connections between instances.
+    ///
+    /// @param host Address at which other instances reach this one. Detected by default.
+    /// @param port Port for other instances. Any free one by default.
+    /// @param labels Labels of this node, such as its region.
+    /// @param failureTimeout How long an instance may be silent before the others treat it as lost.
+    public record Cluster(
+            @Nullable String host,
+            @Nullable Integer port,
+            @DefaultValue Map<String, String> labels,
+            @Nullable Duration failureTimeout) {
+
+        public Cluster {
+            if (port != null && (port < 1 || port > PORT_MAX)) {
+                throw new IllegalArgumentException("pando.cluster.port is " + port + "; give 1 to " + PORT_MAX
+                        + ", or remove it for any free port");
+            }
+        }
+    }
+
+    /// Server-sent events.
+    ///
+    /// @param heartbeat Interval of the comments that keep a stream of server-sent events open through proxies.
+    /// @param presenceHeartbeat Heartbeat interval of a stream that tracks a presence. A closed tab leaves within
+    ///     two.
+    public record Events(
+            @DefaultValue("15s") Duration heartbeat,
+            @DefaultValue("1s") Duration presenceHeartbeat) {
+
+        public Events {
+            requirePositive("pando.events.heartbeat", heartbeat);
+            requirePositive("pando.events.presence-heartbeat", presenceHeartbeat);
+        }
+
+        private static void requirePositive(String property, Duration interval) {
+            if (!interval.isPositive()) {
+                throw new IllegalArgumentException(property + " is " + interval + "; give an interval such as 15s");
+            }
+        }
+    }
+}

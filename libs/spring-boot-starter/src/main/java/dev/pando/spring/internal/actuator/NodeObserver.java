@@ -1,0 +1,89 @@
+package dev.pando.spring.internal.actuator;
+
+import dev.pando.Pando;
+import dev.pando.core.Pid;
+import dev.pando.core.Strategy;
+import dev.pando.core.Supervisable;
+import dev.pando.core.Supervisor;
+import dev.pando.observer.ClusterMonitor;
+import dev.pando.observer.MonitorConfig;
+import dev.pando.observer.console.Console;
+import dev.pando.observer.http.HealthChecks;
+import dev.pando.observer.http.HealthProblem.Severity;
+import dev.pando.spring.internal.PandoLifecycle;
+import dev.pando.spring.internal.schedule.Scheduler;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.SmartLifecycle;
+
+/// The node's health checks, meters and console. Their processes run beside the node's supervision tree, so that a
+/// fault of theirs cannot end the application.
+final class NodeObserver implements SmartLifecycle {
+
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
+
+    private final Pando pando;
+    private final @Nullable MeterRegistry meters;
+    private final HealthChecks checks;
+    private final Console console;
+    private final boolean consoleExposed;
+    private volatile @Nullable Pid supervisor;
+
+    NodeObserver(Pando pando, @Nullable Scheduler scheduler, @Nullable MeterRegistry meters, boolean consoleExposed) {
+        this.pando = pando;
+        this.meters = meters;
+        this.consoleExposed = consoleExposed;
+        HealthChecks entities = HealthChecks.of(pando.node());
+        this.checks = scheduler == null ? entities : entities.check("schedules", Severity.WARNING, scheduler::problem);
+        Console checked = Console.of(pando.cluster()).health(checks);
+        this.console = meters == null ? checked : checked.meters(meters);
+    }
+
+    HealthChecks checks() {
+        return checks;
+    }
+
+    Console console() {
+        return console;
+    }
+
+    @Override
+    public void start() {
+        List<Supervisable> children = new ArrayList<>();
+        if (meters != null) {
+            checks.bindTo(meters);
+            children.add(ClusterMonitor.of(pando.cluster(), meters, MonitorConfig.of(1)));
+        }
+        if (consoleExposed) {
+            children.add(console);
+        }
+        supervisor = pando.node().start(Supervisor.of(Strategy.ONE_FOR_ONE, children.toArray(Supervisable[]::new)));
+    }
+
+    @Override
+    public void stop() {
+        Pid running = supervisor;
+        supervisor = null;
+        if (running != null && !pando.node().isClosed()) {
+            var _ = pando.node().stop(running, STOP_TIMEOUT);
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return supervisor != null;
+    }
+
+    @Override
+    public boolean isPauseable() {
+        return false;
+    }
+
+    @Override
+    public int getPhase() {
+        return PandoLifecycle.PHASE + 1;
+    }
+}

@@ -1,0 +1,164 @@
+package dev.pando.spring.internal.schedule;
+
+import dev.pando.Ask;
+import dev.pando.Entity;
+import dev.pando.core.Step;
+import dev.pando.spring.ClusterScheduled;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The record of one schedule's runs. Its name, and the names of its types, are stored.
+///
+/// **Problem.** A lock or a singleton says where a job runs, but not which run has happened. A failover at the due
+/// time, or two clocks that differ, then repeat a run or drop it.
+///
+/// **Approach.** Every instance computes the same due times, and claims each one here. The claim commits before the
+/// run starts. A durable timer, which the running instance renews, reports a run whose instance has died.
+///
+/// **Invariant.** A claim is granted only for a due time after `claimedUntil`, and that never decreases. No clock
+/// takes part in this decision.
+public record PandoSchedule(String name) implements Entity<PandoSchedule.Request, PandoSchedule.State> {
+
+    static final Duration LEASE = Duration.ofSeconds(10);
+
+    private static final Logger log = LoggerFactory.getLogger(ClusterScheduled.class);
+    private static final String LEASE_TIMER = "lease";
+
+    /// @param claimedUntil no run that is due up to this time will be granted
+    public record State(String timetable, Instant claimedUntil, Optional<Run> last) {
+
+        State with(Run run) {
+            return new State(timetable, claimedUntil, Optional.of(run));
+        }
+
+        Optional<Run> runOf(Claim claim) {
+            return last.filter(run -> run.claim().equals(claim));
+        }
+
+        boolean isRunning() {
+            return last.filter(run -> run.status() == Status.RUNNING).isPresent();
+        }
+    }
+
+    /// @param after the `claimedUntil` before this run; due times between the two were skipped
+    record Run(Claim claim, Instant after, Status status, String error) {
+
+        Run with(Status status, String error) {
+            return new Run(claim, after, status, error);
+        }
+    }
+
+    enum Status {
+        RUNNING,
+        SUCCEEDED,
+        FAILED,
+        /// The lease has expired, so the outcome is unknown.
+        ABANDONED
+    }
+
+    public sealed interface Request {}
+
+    /// An instance has started. A new or changed timetable begins now: its earlier due times were not missed.
+    record Register(String timetable, Instant now) implements Request, Ask<PandoSchedule, State> {}
+
+    /// Granted if the answer has a run of this claim. Repeating it gives the same answer, and renews the lease.
+    ///
+    /// @param claimant tells apart two starts of a node with a fixed name
+    record Claim(Instant due, String node, UUID claimant) implements Request, Ask<PandoSchedule, State> {}
+
+    record Finish(Claim claim, Optional<String> error) implements Request, Ask<PandoSchedule, State> {}
+
+    record Expire() implements Request {}
+
+    record Look() implements Request, Ask<PandoSchedule, State> {
+        @Override
+        public boolean allowsStaleAnswer() {
+            return true;
+        }
+    }
+
+    @Override
+    public State init() {
+        return new State("", Instant.EPOCH, Optional.empty());
+    }
+
+    @Override
+    public Step<State> handle(Request request, State state) {
+        return switch (request) {
+            case Register register -> reply(register, register(register, state));
+            case Claim claim -> reply(claim, claim(claim, state));
+            case Finish finish -> reply(finish, finish(finish, state));
+            case Expire _ -> Step.noReply(expire(state));
+            case Look look -> reply(look, state);
+        };
+    }
+
+    private static Step<State> reply(Ask<PandoSchedule, State> request, State state) {
+        return Step.reply(request, state, state);
+    }
+
+    private static State register(Register register, State state) {
+        if (register.timetable().equals(state.timetable())) {
+            return state;
+        }
+        Instant later = register.now().isAfter(state.claimedUntil()) ? register.now() : state.claimedUntil();
+        return new State(register.timetable(), later, state.last());
+    }
+
+    private State claim(Claim claim, State state) {
+        Optional<Run> own = state.runOf(claim);
+        if (own.isPresent()) {
+            // A renewal that has timed out may arrive after the run's end.
+            Status status = own.get().status();
+            return status == Status.RUNNING || status == Status.ABANDONED
+                    ? lease(state.with(own.get().with(Status.RUNNING, "")))
+                    : state;
+        }
+        if (state.isRunning() || !claim.due().isAfter(state.claimedUntil())) {
+            return state;
+        }
+        Run run = new Run(claim, state.claimedUntil(), Status.RUNNING, "");
+        return lease(new State(state.timetable(), claim.due(), Optional.of(run)));
+    }
+
+    private State lease(State state) {
+        effects().setTimer(LEASE_TIMER, LEASE, new Expire());
+        return state;
+    }
+
+    private State finish(Finish finish, State state) {
+        Optional<Run> own = state.runOf(finish.claim());
+        if (own.isEmpty()) {
+            return state;
+        }
+        effects().cancelTimer(LEASE_TIMER);
+        Status status = finish.error().isPresent() ? Status.FAILED : Status.SUCCEEDED;
+        return state.with(own.get().with(status, finish.error().orElse("")));
+    }
+
+    private State expire(State state) {
+        Run run = state.last().orElseThrow().with(Status.ABANDONED, "");
+        effects()
+                .afterCommit(
+                        () -> log.error("schedule '{}': {}", name, problem(run).orElseThrow()));
+        return state.with(run);
+    }
+
+    /// What an operator should know about a run.
+    static Optional<String> problem(Run run) {
+        String subject =
+                "the run of " + run.claim().due() + " on " + run.claim().node();
+        return switch (run.status()) {
+            case RUNNING, SUCCEEDED -> Optional.empty();
+            case FAILED -> Optional.of(subject + " has failed, and is not repeated: " + run.error());
+            case ABANDONED ->
+                Optional.of(
+                        subject + " may be incomplete, and is not repeated: its instance has ended, or was silent for "
+                                + LEASE.toSeconds() + " s");
+        };
+    }
+}

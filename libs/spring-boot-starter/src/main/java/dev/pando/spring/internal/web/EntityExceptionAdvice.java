@@ -1,0 +1,75 @@
+package dev.pando.spring.internal.web;
+
+import dev.pando.EntityException;
+import dev.pando.EntityException.Reason;
+import dev.pando.Pando;
+import jakarta.servlet.http.HttpServletRequest;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ProblemDetail;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.RestControllerAdvice;
+
+/// Answers a failed call with a status that tells the client whether it may retry. The application's own advice is
+/// registered earlier, so it takes precedence.
+///
+/// The exception's message goes only to the log, because it names classes, nodes and errors of the database.
+@RestControllerAdvice
+@Order(Ordered.LOWEST_PRECEDENCE)
+final class EntityExceptionAdvice {
+
+    private static final Logger log = LoggerFactory.getLogger(Pando.class);
+
+    private static final String RETRY_AFTER_SECONDS = "1";
+
+    @ExceptionHandler
+    ResponseEntity<ProblemDetail> answer(EntityException failure, HttpServletRequest request) {
+        ProblemDetail problem = problem(failure.reason());
+        problem.setProperty("reason", failure.reason());
+        String line = "{} {} is answered with {}: {}";
+        if (failure.reason() == Reason.FAILED) {
+            log.error(
+                    line,
+                    request.getMethod(),
+                    request.getRequestURI(),
+                    problem.getStatus(),
+                    failure.getMessage(),
+                    failure);
+        } else {
+            log.warn(line, request.getMethod(), request.getRequestURI(), problem.getStatus(), failure.getMessage());
+        }
+        ResponseEntity.BodyBuilder answer = ResponseEntity.status(problem.getStatus());
+        if (failure.reason() == Reason.UNAVAILABLE) {
+            answer.header(HttpHeaders.RETRY_AFTER, RETRY_AFTER_SECONDS);
+        }
+        return answer.body(problem);
+    }
+
+    private static ProblemDetail problem(Reason reason) {
+        return switch (reason) {
+            case REJECTED ->
+                ProblemDetail.forStatusAndDetail(
+                        HttpStatus.UNPROCESSABLE_CONTENT,
+                        "The request cannot be handled as it is. Nothing has changed.");
+            case FAILED ->
+                ProblemDetail.forStatusAndDetail(
+                        HttpStatus.INTERNAL_SERVER_ERROR, "The request has failed. Nothing has changed.");
+            case UNAVAILABLE ->
+                ProblemDetail.forStatusAndDetail(
+                        HttpStatus.SERVICE_UNAVAILABLE, "The service is unavailable. Nothing has changed; try again.");
+            case UNKNOWN_OUTCOME ->
+                ProblemDetail.forStatusAndDetail(
+                        HttpStatus.GATEWAY_TIMEOUT, "No answer came in time. The request may have taken effect.");
+        };
+    }
+
+    /// Whether the same read may succeed later.
+    static boolean isTransient(EntityException failure) {
+        return failure.reason() == Reason.UNAVAILABLE || failure.reason() == Reason.UNKNOWN_OUTCOME;
+    }
+}

@@ -1,0 +1,37 @@
+package dev.pando.spring.test;
+
+import dev.pando.Pando;
+import dev.pando.entities.testkit.InMemoryPando;
+import dev.pando.spring.PandoAutoConfiguration;
+import dev.pando.spring.internal.ApplicationExit;
+import dev.pando.spring.internal.Builders;
+import dev.pando.spring.internal.PandoLifecycle;
+import dev.pando.spring.internal.PandoProperties;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.util.ClassUtils;
+
+/// Defines the [Pando] bean first, so that [PandoAutoConfiguration] backs off.
+@AutoConfiguration(
+        before = PandoAutoConfiguration.class,
+        beforeName = "dev.pando.spring.internal.web.PandoWebMvcAutoConfiguration")
+@EnableConfigurationProperties(PandoProperties.class)
+final class InMemoryPandoAutoConfiguration {
+
+    @Bean
+    Pando pando(ApplicationContext context, PandoProperties properties) {
+        if (!ClassUtils.isPresent("dev.pando.entities.testkit.InMemoryPando", context.getClassLoader())) {
+            throw new IllegalStateException(
+                    "@PandoTest and @AutoConfigurePando need the dependency dev.pando:pando-entities-testkit, with"
+                            + " scope test");
+        }
+        return InMemoryPando.start(Builders.of(context, properties, new ApplicationExit(context, false)));
+    }
+
+    @Bean
+    PandoLifecycle pandoLifecycle(Pando pando) {
+        return new PandoLifecycle(pando);
+    }
+}

@@ -1,0 +1,85 @@
+package dev.pando.shop;
+
+import dev.pando.EntityException;
+import dev.pando.Pando;
+import dev.pando.cluster.topics.Presence;
+import dev.pando.cluster.topics.Topic;
+import dev.pando.spring.EventStreams;
+import java.util.concurrent.Semaphore;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
+
+@RestController
+public final class ShopController {
+
+    public record Sum(long value) {}
+
+    /// `/slow` waits for a permit.
+    public final Semaphore gate = new Semaphore(0);
+
+    private final Pando pando;
+    private final EventStreams streams;
+
+    ShopController(Pando pando, EventStreams streams) {
+        this.pando = pando;
+        this.streams = streams;
+    }
+
+    @GetMapping("/add/{id}/{n}")
+    long add(@PathVariable String id, @PathVariable long n) {
+        long sum = pando.call(new Counter(id), new Counter.Add(n));
+        sums(id).publish(new Sum(sum));
+        return sum;
+    }
+
+    @GetMapping("/slow/{id}")
+    long slow(@PathVariable String id) throws InterruptedException {
+        gate.acquire();
+        return add(id, 1);
+    }
+
+    @GetMapping("/fail/{reason}")
+    void fail(@PathVariable EntityException.Reason reason) {
+        throw new EntityException(reason, "a secret", null);
+    }
+
+    @GetMapping("/blow")
+    void blow() {
+        pando.node().cast(Fuse.NAME, new Fuse.Blow());
+    }
+
+    @GetMapping("/text/{topic}")
+    SseEmitter text(@PathVariable String topic) {
+        return streams.of(pando.topic(topic, String.class));
+    }
+
+    @GetMapping("/watch/{id}/{user}")
+    SseEmitter watch(@PathVariable String id, @PathVariable String user) {
+        return streams.builder()
+                .snapshot("counter", () -> new Sum(pando.call(new Counter(id), new Counter.Add(0))))
+                .topic("sum", sums(id))
+                .presence("viewers", viewers(id))
+                .track(viewers(id), user, "here")
+                .open();
+    }
+
+    @GetMapping("/watch-failure/{reason}")
+    SseEmitter watchFailure(@PathVariable EntityException.Reason reason) {
+        return streams.builder()
+                .topic("sum", sums("failure"))
+                .snapshot("counter", () -> {
+                    throw new EntityException(reason, "a secret", null);
+                })
+                .open();
+    }
+
+    public Topic<Sum> sums(String id) {
+        return pando.topic("sums/" + id, Sum.class);
+    }
+
+    public Presence<String> viewers(String id) {
+        return sums(id).presence(String.class);
+    }
+}

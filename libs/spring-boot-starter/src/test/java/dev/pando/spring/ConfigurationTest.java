@@ -1,0 +1,152 @@
+package dev.pando.spring;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.Pando;
+import dev.pando.shop.Counter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.boot.diagnostics.FailureAnalyzer;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.io.support.SpringFactoriesLoader;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
+import org.springframework.util.ClassUtils;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+final class ConfigurationTest {
+
+    private final ApplicationContextRunner application =
+            new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(PandoAutoConfiguration.class));
+
+    @Test
+    void aMissingDataSourceIsExplained() {
+        application.run(context -> {
+            FailureAnalysis analysis = analyze(requireNonNull(context.getStartupFailure()));
+            assertThat(analysis.getDescription()).contains("Pando needs a DataSource");
+            assertThat(analysis.getAction()).contains("spring.datasource.url=jdbc:postgresql:", "pando.enabled=false");
+        });
+    }
+
+    @Test
+    void aMissingUrlIsExplained() {
+        application
+                .withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class))
+                .run(context -> assertThat(analyze(requireNonNull(context.getStartupFailure()))
+                                .getDescription())
+                        .isEqualTo("Pando needs a DataSource, and spring.datasource.url is not set."));
+    }
+
+    @Test
+    void severalDataSourcesAreListed() {
+        application
+                .withBean("orders", DataSource.class, SimpleDriverDataSource::new)
+                .withBean("archive", DataSource.class, SimpleDriverDataSource::new)
+                .run(context -> {
+                    FailureAnalysis analysis = analyze(requireNonNull(context.getStartupFailure()));
+                    assertThat(analysis.getDescription()).contains("orders", "archive");
+                    assertThat(analysis.getAction()).contains("pando.data-source");
+                });
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "shards=0",
+                "call-timeout=-1s",
+                "attempts=0",
+                "pool-size=-1",
+                "events.heartbeat=0s",
+                "shard=8",
+                "cluster.port=70000"
+            })
+    void anInvalidPropertyIsNamed(String property) {
+        application
+                .withBean(DataSource.class, SimpleDriverDataSource::new)
+                .withPropertyValues("pando." + property)
+                .run(context -> assertThat(context.getStartupFailure())
+                        .hasStackTraceContaining("pando." + property.substring(0, property.indexOf('='))));
+    }
+
+    @Test
+    void aCallBeforeAllBeansExistFailsAtOnceAndSaysWhatToDo(@TempDir Path folder) {
+        application
+                .withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class))
+                .withPropertyValues(
+                        "spring.datasource.url=" + Instance.sqlite(folder),
+                        "pando.cluster.host=127.0.0.1",
+                        "pando.packages=dev.pando.shop")
+                .withBean(EarlyCaller.class)
+                .run(context ->
+                        assertThat(context.getStartupFailure()).rootCause().hasMessageContaining("ApplicationRunner"));
+    }
+
+    record EarlyCaller(Pando pando) {
+        EarlyCaller {
+            pando.call(new Counter("ada"), new Counter.Add(1));
+        }
+    }
+
+    @Test
+    void aDisabledPandoNeedsNoDataSource() {
+        application
+                .withPropertyValues("pando.enabled=false")
+                .run(context -> assertThat(context).hasNotFailed().doesNotHaveBean(Pando.class));
+    }
+
+    @Test
+    void everyPropertyHasMetadataAndARowInTheReference() throws IOException {
+        JsonNode metadata =
+                JsonMapper.shared().readTree(Path.of("target/classes/META-INF/spring-configuration-metadata.json"));
+        String reference = Files.readString(Path.of("../../docs/reference/configuration.md"), UTF_8);
+
+        assertThat(metadata.path("properties").values())
+                .filteredOn(property -> property.path("name").asString().startsWith("pando."))
+                .hasSizeGreaterThan(15)
+                .allSatisfy(property -> {
+                    assertThat(property.path("description").asString(""))
+                            .endsWith(".")
+                            .doesNotContain("@param");
+                    assertThat(reference).contains("`" + property.path("name").asString() + "`");
+                });
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "com.fasterxml.jackson.databind.ObjectMapper",
+                "io.microraft.RaftNode",
+                "io.micrometer.prometheusmetrics.PrometheusMeterRegistry"
+            })
+    void theStarterBringsNoLibraryThatAnApplicationDoesNotNeed(String type) {
+        assertThat(ClassUtils.isPresent(type, null)).isFalse();
+    }
+
+    /// As `SpringApplication` does.
+    private static FailureAnalysis analyze(Throwable failure) {
+        return SpringFactoriesLoader.forDefaultResourceLocation()
+                .load(
+                        FailureAnalyzer.class,
+                        SpringFactoriesLoader.ArgumentResolver.of(Environment.class, new StandardEnvironment()),
+                        (_, _, _) -> {})
+                .stream()
+                .map(analyzer -> analyzer.analyze(failure))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,62 @@
+package dev.pando.spring;
+
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.stream.Stream;
+
+/// Reads server-sent events, as a browser's tab does.
+final class EventClient implements AutoCloseable {
+
+    private final HttpResponse<Stream<String>> response;
+    private volatile String text = "";
+    private volatile boolean ended;
+
+    private EventClient(HttpResponse<Stream<String>> response) {
+        this.response = response;
+    }
+
+    static EventClient open(HttpRequest.Builder request) throws IOException, InterruptedException {
+        EventClient client = new EventClient(
+                Instance.HTTP.send(request.header("Accept", "text/event-stream").build(), BodyHandlers.ofLines()));
+        Thread.startVirtualThread(client::read);
+        return client;
+    }
+
+    private void read() {
+        StringBuilder all = new StringBuilder();
+        try {
+            response.body().forEach(line -> text = all.append(line).append('\n').toString());
+            ended = true;
+        } catch (UncheckedIOException e) {
+            text = all.append(e).toString();
+        }
+    }
+
+    int status() {
+        return response.statusCode();
+    }
+
+    String text() {
+        return text;
+    }
+
+    void awaitText(String part) {
+        await().pollInterval(Duration.ofMillis(10)).until(this::text, all -> all.contains(part));
+    }
+
+    /// Fails if the connection breaks instead.
+    void awaitEnd() {
+        await().pollInterval(Duration.ofMillis(10)).until(() -> ended);
+    }
+
+    @Override
+    public void close() {
+        response.body().close();
+    }
+}

@@ -1,0 +1,75 @@
+package dev.pando.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Compiles the Java blocks of the guide and of this module's Javadoc. Each is a member of a class.
+final class SamplesTest {
+
+    private static final Pattern BLOCK = Pattern.compile("^```java\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
+
+    private static final String HEAD = """
+        import static org.junit.jupiter.api.Assertions.assertEquals;
+        import dev.pando.*;
+        import dev.pando.cluster.topics.*;
+        import dev.pando.core.Step;
+        import dev.pando.spring.*;
+        import dev.pando.spring.test.*;
+        import java.security.Principal;
+        import java.time.Instant;
+        import org.junit.jupiter.api.Test;
+        import org.springframework.beans.factory.annotation.Autowired;
+        import org.springframework.boot.security.autoconfigure.actuate.web.servlet.EndpointRequest;
+        import org.springframework.boot.webmvc.test.autoconfigure.WebMvcTest;
+        import org.springframework.context.annotation.Bean;
+        import org.springframework.core.annotation.Order;
+        import org.springframework.security.config.Customizer;
+        import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+        import org.springframework.security.web.SecurityFilterChain;
+        import org.springframework.test.web.servlet.assertj.MockMvcTester;
+        import org.springframework.web.bind.annotation.*;
+        import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
+        class Guide {
+            Pando pando;
+            EventStreams streams;
+        """;
+
+    @Test
+    void everySampleCompiles(@TempDir Path folder) throws IOException {
+        List<String> samples = new ArrayList<>(blocks(Path.of("../../docs/guide/spring-boot.md")));
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                samples.addAll(blocks(file));
+            }
+        }
+        // The guide's first block declares the entity that the others use.
+        StringBuilder source = new StringBuilder(HEAD).append(samples.getFirst());
+        for (int i = 1; i < samples.size(); i++) {
+            source.append("class Sample%d {%n%s}%n".formatted(i, samples.get(i)));
+        }
+        Path file = Files.writeString(folder.resolve("Guide.java"), source.append('}'));
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+
+        int status = ToolProvider.getSystemJavaCompiler().run(null, null, errors, "-proc:none", file.toString());
+
+        assertThat(samples).hasSizeGreaterThan(8);
+        assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
+    }
+
+    private static List<String> blocks(Path file) throws IOException {
+        String text = Files.readString(file).replace("\r\n", "\n").replaceAll("(?m)^ */// ?", "");
+        return BLOCK.matcher(text).results().map(block -> block.group(1)).toList();
+    }
+}

@@ -1,0 +1,185 @@
+package dev.pando.spring.internal.schedule;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pando.Pando;
+import dev.pando.entities.testkit.InMemoryPando;
+import dev.pando.spring.internal.schedule.PandoSchedule.Claim;
+import dev.pando.spring.internal.schedule.PandoSchedule.Finish;
+import dev.pando.spring.internal.schedule.PandoSchedule.Look;
+import dev.pando.spring.internal.schedule.PandoSchedule.Register;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+@ExtendWith(OutputCaptureExtension.class)
+final class ScheduleTest {
+
+    private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
+    private static final Timetable HOURLY = new Timetable.Every(Duration.ofHours(1));
+    private static final PandoSchedule SCHEDULE = new PandoSchedule("job");
+
+    private final Pando pando =
+            InMemoryPando.start(Pando.builder(PandoSchedule.class).shards(2));
+    private final List<Instant> runs = new CopyOnWriteArrayList<>();
+    private final List<JobRunner> runners = new ArrayList<>();
+    private final List<Thread> threads = new ArrayList<>();
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        stopRunners();
+        pando.close();
+    }
+
+    @Test
+    void instancesWithSkewedClocksRunEachDueTimeOnce() {
+        Timetable often = new Timetable.Every(Duration.ofMillis(20));
+        for (int skew : List.of(0, 0, 3, -500)) {
+            start(often, InstantSource.offset(InstantSource.system(), Duration.ofMillis(skew)), runs::add);
+        }
+
+        await().atMost(60, SECONDS).until(() -> runs.size() >= 10);
+
+        assertThat(List.copyOf(runs)).doesNotHaveDuplicates().isSorted();
+    }
+
+    @Test
+    void afterADowntimeTheLatestRunCatchesUpAndTheOthersAreLogged(CapturedOutput log) throws InterruptedException {
+        pando.call(SCHEDULE, new Register(HOURLY.text(), NOON));
+
+        start(HOURLY, at(Duration.ofMinutes(200)), runs::add);
+        await().until(() -> !runs.isEmpty());
+        stopRunners();
+
+        assertThat(runs).containsExactly(NOON.plus(Duration.ofHours(3)));
+        assertThat(log).contains("schedule 'job' skips its runs from 2026-03-01T13:00:00Z on");
+    }
+
+    @Test
+    void aNewOrChangedTimetableHasNothingToCatchUp() {
+        pando.call(SCHEDULE, new Register("every PT24H", NOON));
+        Instant deployed = NOON.plus(Duration.ofMinutes(90));
+
+        pando.call(SCHEDULE, new Register(HOURLY.text(), deployed));
+
+        assertThat(isGranted(claim(1))).isFalse();
+        assertThat(isGranted(claim(2))).isTrue();
+    }
+
+    @Test
+    void aRepeatedClaimIsGrantedAgainButNoOtherOne() {
+        Claim first = claim(1);
+
+        assertThat(isGranted(first)).isTrue();
+        assertThat(isGranted(first)).isTrue();
+        assertThat(isGranted(claim(2))).as("an overlapping run").isFalse();
+        pando.call(SCHEDULE, new Finish(first, Optional.empty()));
+        assertThat(isGranted(claim(1))).as("the same due time").isFalse();
+        assertThat(isGranted(claim(2))).isTrue();
+    }
+
+    @Test
+    void aFailedRunIsReportedAndNotRepeated(CapturedOutput log) throws InterruptedException {
+        pando.call(SCHEDULE, new Register(HOURLY.text(), NOON));
+
+        JobRunner runner = start(HOURLY, at(Duration.ofHours(1)), due -> {
+            runs.add(due);
+            throw new IllegalStateException("no paper");
+        });
+        await().until(() -> runner.problem().isPresent());
+        stopRunners();
+
+        assertThat(runner.problem().orElseThrow()).contains("has failed", "no paper");
+        assertThat(log).contains("ERROR", "no paper");
+        assertThat(runs).hasSize(1);
+    }
+
+    @Test
+    void aClaimFromTheFutureIsAProblem() {
+        assertThat(isGranted(claim(24))).isTrue();
+
+        assertThat(start(HOURLY, at(Duration.ZERO), runs::add).problem().orElseThrow())
+                .contains("nothing is due before 2026-03-02T12:00:00Z");
+    }
+
+    @Test
+    void stoppingWaitsForTheRun() throws InterruptedException {
+        pando.call(SCHEDULE, new Register(HOURLY.text(), NOON));
+        Semaphore gate = new Semaphore(0);
+        JobRunner runner = start(HOURLY, at(Duration.ofHours(1)), _ -> gate.acquireUninterruptibly());
+        await().until(gate::hasQueuedThreads);
+
+        runner.stop();
+        gate.release();
+        stopRunners();
+
+        assertThat(pando.call(SCHEDULE, new Look()).last().orElseThrow().status())
+                .isEqualTo(PandoSchedule.Status.SUCCEEDED);
+    }
+
+    @Tag("thorough")
+    @Test
+    void theRunOfAKilledInstanceIsReportedAndTheNextOneStarts(CapturedOutput log) {
+        pando.call(SCHEDULE, new Register(HOURLY.text(), NOON));
+        assertThat(isGranted(claim(1))).isTrue();
+
+        start(HOURLY, at(Duration.ofHours(2)), runs::add);
+        await().atMost(PandoSchedule.LEASE.multipliedBy(3)).until(() -> !runs.isEmpty());
+
+        assertThat(runs).containsExactly(NOON.plus(Duration.ofHours(2)));
+        assertThat(log).contains("the run of 2026-03-01T13:00:00Z on other may be incomplete");
+    }
+
+    @Tag("thorough")
+    @Test
+    void aLongRunKeepsItsLease() {
+        pando.call(SCHEDULE, new Register(HOURLY.text(), NOON));
+        Semaphore gate = new Semaphore(0);
+        start(HOURLY, at(Duration.ofHours(1)), _ -> gate.acquireUninterruptibly());
+        await().until(gate::hasQueuedThreads);
+
+        await().during(PandoSchedule.LEASE.plusSeconds(2)).atMost(30, SECONDS).until(() -> !isGranted(claim(2)));
+        gate.release();
+    }
+
+    private static Claim claim(int hoursAfterNoon) {
+        return new Claim(NOON.plus(Duration.ofHours(hoursAfterNoon)), "other", UUID.randomUUID());
+    }
+
+    private boolean isGranted(Claim claim) {
+        return pando.call(SCHEDULE, claim).runOf(claim).isPresent();
+    }
+
+    private static InstantSource at(Duration afterNoon) {
+        return InstantSource.fixed(NOON.plus(afterNoon));
+    }
+
+    private JobRunner start(Timetable timetable, InstantSource clock, Consumer<Instant> work) {
+        JobRunner runner = new JobRunner(pando, new Job(SCHEDULE.name(), timetable, work), clock);
+        runners.add(runner);
+        threads.add(Thread.startVirtualThread(runner));
+        return runner;
+    }
+
+    private void stopRunners() throws InterruptedException {
+        runners.forEach(JobRunner::stop);
+        for (Thread thread : threads) {
+            assertThat(thread.join(Duration.ofSeconds(30))).isTrue();
+        }
+    }
+}

@@ -1,0 +1,1 @@
+create table report (due bigint not null, node varchar(200) not null);
