@@ -14,6 +14,7 @@ import dev.pando.core.wire.WireNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -34,6 +35,10 @@ final class Distribution implements Transport.Inbound {
 
     private final Node node;
     private final AtomicReference<Codec> codec;
+
+    /// Each singleton, registry or scope adds the same ones, and building a codec is slow.
+    private final Set<Protocols> addedProtocols = ConcurrentHashMap.newKeySet();
+
     private final AtomicReference<@Nullable Transport> transport = new AtomicReference<>();
     private final Map<NodeName, Session> sessions = new ConcurrentHashMap<>();
     /// The unanswered calls from other nodes to servers of this node.
@@ -142,7 +147,10 @@ final class Distribution implements Transport.Inbound {
     }
 
     void addProtocols(Protocols more) {
-        codec.updateAndGet(more::addTo);
+        if (!addedProtocols.contains(more)) {
+            codec.updateAndGet(more::addTo);
+            addedProtocols.add(more);
+        }
     }
 
     /// The codec for the protocols that are registered now.
