@@ -1,5 +1,7 @@
 package dev.pando.proof.simulate;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.Singleton;
 import dev.pando.core.Call;
@@ -49,6 +51,9 @@ final class SimulatedSingletons {
     private static final Duration CONVERGENCE_TIMEOUT = Duration.ofSeconds(60);
     private static final int MISHAP_INTERVAL_MAX_MILLIS = 8_000;
     private static final int TERMINATE_MAX_MILLIS = 3_000;
+
+    /// Voters take most of the time of a run, so only one seed of this many has them.
+    private static final int SEEDS_PER_VOTERS = 4;
 
     /// Two clocks then differ by up to 9 %. A lease tolerates 10 %.
     private static final int DRIFT_MAX_PPM = 43_000;
@@ -167,8 +172,11 @@ final class SimulatedSingletons {
         this.voters = GlobalConfig.firstOf(names.subList(0, Math.min(names.size(), trial.nodes())))
                 .lease(LEASE)
                 .disks(new MemoryDisks(simulation.random("disks"))::open);
+        boolean withVoters = simulation.random("forms").nextInt(SEEDS_PER_VOTERS) == 0;
         for (Form form : Form.values()) {
-            histories.put(form, new History(form));
+            if (form != Form.VOTERS || withVoters) {
+                histories.put(form, new History(form));
+            }
         }
     }
 
@@ -194,7 +202,6 @@ final class SimulatedSingletons {
     private App boot(Node node, Cluster cluster) {
         LeaseStore leases =
                 trial.bug().<LeaseStore>map(bug -> new Faulty(store, bug)).orElse(store);
-        GlobalRegistry registry = GlobalRegistry.start(cluster, "names", voters);
         Map<Form, Singleton> singletons = new EnumMap<>(Form.class);
         histories.forEach((form, history) -> {
             ChildSpec spec = ChildSpec.of(form.name(), new Worker(history));
@@ -202,7 +209,8 @@ final class SimulatedSingletons {
                     form,
                     switch (form) {
                         case DATABASE -> Singleton.of(cluster, spec, leases);
-                        case VOTERS -> registry.singleton(spec);
+                        case VOTERS ->
+                            GlobalRegistry.start(cluster, "names", voters).singleton(spec);
                         case MAY_RUN_TWICE -> Singleton.mayRunTwice(cluster, spec);
                     });
         });
@@ -233,8 +241,10 @@ final class SimulatedSingletons {
         }
     }
 
+    /// The node of the latest holder; of the one with a database if this run lacks the form.
     private String holder(Form form) {
-        return history(form).holders.getLast().node().name();
+        History history = histories.getOrDefault(form, requireNonNull(histories.get(Form.DATABASE)));
+        return history.holders.getLast().node().name();
     }
 
     private void pause(String name, Duration time) {
@@ -252,7 +262,7 @@ final class SimulatedSingletons {
             if (simulation.nanos() >= endNanos) {
                 return;
             }
-            Singleton singleton = List.copyOf(app.singletons().values()).get(random.nextInt(Form.values().length));
+            Singleton singleton = List.copyOf(app.singletons().values()).get(random.nextInt(histories.size()));
             ChildSpec server = singleton.childSpec();
             switch (random.nextInt(3)) {
                 case 0 -> singleton.whereis().ifPresent(pid -> node.exit(pid, ExitReason.killed()));
@@ -266,10 +276,6 @@ final class SimulatedSingletons {
     }
 
     // ---- checks
-
-    private History history(Form form) {
-        return histories.computeIfAbsent(form, History::new);
-    }
 
     private Verdict neverTwo() {
         return new Verdict(histories.values().stream()
