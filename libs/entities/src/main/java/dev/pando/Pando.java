@@ -4,8 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.ClusterConfig;
+import dev.pando.cluster.Singleton;
 import dev.pando.cluster.topics.Topic;
 import dev.pando.cluster.topics.Topics;
+import dev.pando.core.Behaviour;
+import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.Resources;
@@ -198,6 +201,13 @@ public final class Pando implements AutoCloseable {
         node().addResources(Resources.of(resource));
     }
 
+    /// A singleton of [Builder#singleton], to call it on whichever node it runs.
+    ///
+    /// @throws IllegalArgumentException if this node was built without it
+    public Singleton singleton(String name) {
+        return lifecycle.singletons().named(name);
+    }
+
     /// The node below, for servers and supervisors.
     public Node node() {
         return cluster().node();
@@ -319,6 +329,19 @@ public final class Pando implements AutoCloseable {
         /// Offers services to `Self.resource`, such as those of a container: see [Resources#from].
         public Builder resources(Resources resources) {
             settings.resources(resources);
+            return this;
+        }
+
+        /// Runs one process in the whole cluster, under a lease in the database; see [Singleton]. It starts after the
+        /// entities, and stops before them. Its messages need not be listed among the types.
+        ///
+        /// ```java
+        /// Pando.builder().singleton("poller", (ProcessBody) () -> Self.sleep(Node.FOREVER));
+        /// ```
+        ///
+        /// @param name the same on all nodes and in all releases: two names are two singletons
+        public Builder singleton(String name, Behaviour behaviour) {
+            settings.singleton(ChildSpec.of(name, behaviour));
             return this;
         }
 

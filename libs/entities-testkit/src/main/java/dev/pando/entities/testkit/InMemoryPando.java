@@ -33,7 +33,7 @@ public final class InMemoryPando {
             ChildSpec membership = cluster.childSpec();
             node.start(membership.behaviour(), membership.name().orElseThrow());
             return builder.start(new Launcher.Attachment(
-                    cluster, new MemoryEntityStore(node.host().clock()::nanos)));
+                    cluster, new MemoryEntityStore(node.host().clock()::nanos), MemoryLeaseStore::new));
         } catch (RuntimeException | Error e) {
             node.close();
             throw e;

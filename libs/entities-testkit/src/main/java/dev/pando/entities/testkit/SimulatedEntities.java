@@ -13,6 +13,7 @@ import dev.pando.entities.testkit.internal.MemoryEntityStore;
 import dev.pando.entities.testkit.internal.SimulatedEntityStore;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.testkit.Setup;
+import dev.pando.testkit.SimulatedLeaseStore;
 import dev.pando.testkit.SimulatedNodes;
 import dev.pando.testkit.SimulatedStateStore;
 import dev.pando.testkit.Simulation;
@@ -63,6 +64,7 @@ public final class SimulatedEntities implements AutoCloseable {
         this.simulation = simulation;
         this.callers = simulation.random("callers");
         this.tables = new MemoryEntityStore(simulation::nanos);
+        SimulatedLeaseStore leases = SimulatedLeaseStore.of(simulation);
         this.nodes = SimulatedNodes.start(simulation, count, new Setup<>() {
             @Override
             public Protocols protocols() {
@@ -77,7 +79,7 @@ public final class SimulatedEntities implements AutoCloseable {
                 var database = node.resources().get(SimulatedStateStore.class).database();
                 EntityStore store = new SimulatedEntityStore(database, tables, interceptor);
                 return settings.apply(Pando.builder(types).shards(SHARDS))
-                        .start(new Launcher.Attachment(cluster, store));
+                        .start(new Launcher.Attachment(cluster, store, () -> leases));
             }
 
             @Override

@@ -5,6 +5,7 @@ import dev.pando.cluster.Cluster;
 import dev.pando.core.Cast;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.GenServer;
+import dev.pando.core.LeaseStore;
 import dev.pando.core.Node;
 import dev.pando.core.Resources;
 import dev.pando.core.Step;
@@ -13,6 +14,7 @@ import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
 import dev.pando.sql.DatabaseCluster;
 import dev.pando.sql.SqlEntityStore;
+import dev.pando.sql.SqlLeaseStore;
 import dev.pando.sql.SqliteDatabase;
 import dev.pando.sql.internal.entities.EntityStore;
 import java.nio.file.Path;
@@ -22,6 +24,8 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /// Assembles a node: its store, its cluster and its supervision tree.
@@ -31,7 +35,7 @@ public final class Launcher {
     private static final Duration PEERS_TIMEOUT = Duration.ofSeconds(15);
 
     /// A running cluster and a store that a test provides. Closing the [Pando] closes the node and the store.
-    public record Attachment(Cluster cluster, EntityStore store) {}
+    public record Attachment(Cluster cluster, EntityStore store, Supplier<LeaseStore> leases) {}
 
     public static Pando start(Settings settings, Path folder, Function<Lifecycle, Pando> facade) {
         Kinds kinds = new Kinds(settings);
@@ -45,7 +49,8 @@ public final class Launcher {
     public static Pando start(Settings settings, Attachment attachment, Function<Lifecycle, Pando> facade) {
         Kinds kinds = new Kinds(settings);
         requireShards(settings, attachment.store());
-        var lifecycle = new Lifecycle(new EntityRuntime(settings, kinds, attachment.cluster(), attachment.store()));
+        var lifecycle = new Lifecycle(
+                new EntityRuntime(settings, kinds, attachment.cluster(), attachment.store()), attachment.leases());
         return startTree(lifecycle, List.of(), facade);
     }
 
@@ -57,7 +62,8 @@ public final class Launcher {
             store = SqlEntityStore.open(database, settings.name);
             requireShards(settings, store);
             DatabaseCluster discovery = DatabaseCluster.of(node, database, settings.name, settings.cluster);
-            var lifecycle = new Lifecycle(new EntityRuntime(settings, kinds, discovery.cluster(), store));
+            var lifecycle = new Lifecycle(
+                    new EntityRuntime(settings, kinds, discovery.cluster(), store), () -> SqlLeaseStore.of(database));
             List<Supervisable> base =
                     List.of(discovery.cluster(), discovery, ChildSpec.of("peers", new PeersAwaited(discovery)));
             Pando pando = startTree(lifecycle, base, facade);
@@ -95,8 +101,10 @@ public final class Launcher {
         settings.resources.forEach(runtime.node()::addResources);
 
         List<Supervisable> tree = new ArrayList<>(runtime.children());
-        Supervisable[] own =
-                settings.children.stream().map(child -> child.apply(pando)).toArray(Supervisable[]::new);
+        Supervisable[] own = Stream.concat(
+                        settings.children.stream().map(child -> child.apply(pando)),
+                        lifecycle.singletons().all().stream())
+                .toArray(Supervisable[]::new);
         tree.add(ChildSpec.of("application", Supervisor.of(Strategy.ONE_FOR_ONE, own)));
         if (settings.entitiesDeferred) {
             lifecycle.defer(tree);

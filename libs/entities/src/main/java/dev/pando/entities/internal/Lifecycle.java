@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Down;
 import dev.pando.core.ExitReason;
+import dev.pando.core.LeaseStore;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +36,7 @@ public final class Lifecycle {
     private static final Duration CLOSED_POLL_INTERVAL = Duration.ofMillis(10);
 
     private final EntityRuntime runtime;
+    private final Singletons singletons;
     private final Node node;
     private final AtomicBoolean closing = new AtomicBoolean();
     private final Queue<Supervisable> deferred = new ConcurrentLinkedQueue<>();
@@ -41,13 +44,18 @@ public final class Lifecycle {
     private volatile @Nullable Pid root;
     private volatile @Nullable Thread hook;
 
-    Lifecycle(EntityRuntime runtime) {
+    Lifecycle(EntityRuntime runtime, Supplier<LeaseStore> leases) {
+        this.singletons = new Singletons(runtime.cluster(), runtime.settings().singletons, leases);
         this.runtime = runtime;
         this.node = runtime.node();
     }
 
     public EntityRuntime runtime() {
         return runtime;
+    }
+
+    public Singletons singletons() {
+        return singletons;
     }
 
     void start(Supervisor tree) {

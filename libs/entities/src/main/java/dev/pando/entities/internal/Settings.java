@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.pando.Pando;
 import dev.pando.cluster.ClusterConfig;
 import dev.pando.core.BackOff;
+import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.Resources;
@@ -39,6 +40,7 @@ public final class Settings {
     final List<ValueCodec<?>> valueCodecs = new ArrayList<>();
     final List<Resources> resources = new ArrayList<>();
     final List<Function<Pando, Supervisable>> children = new ArrayList<>();
+    final List<ChildSpec> singletons = new ArrayList<>();
     boolean shutdownHook = true;
     Consumer<ExitReason> onFailure = _ -> {};
 
@@ -61,6 +63,7 @@ public final class Settings {
         copy.valueCodecs.addAll(valueCodecs);
         copy.resources.addAll(resources);
         copy.children.addAll(children);
+        copy.singletons.addAll(singletons);
         copy.shutdownHook = shutdownHook;
         copy.onFailure = onFailure;
         return copy;
@@ -131,6 +134,13 @@ public final class Settings {
 
     public void child(Function<Pando, Supervisable> child) {
         children.add(requireNonNull(child, "child"));
+    }
+
+    public void singleton(ChildSpec spec) {
+        if (singletons.stream().anyMatch(other -> other.id().equals(spec.id()))) {
+            throw new IllegalArgumentException("singleton '" + spec.id() + "' is added twice; give each its own name");
+        }
+        singletons.add(spec);
     }
 
     public void shutdownHook(boolean enabled) {
