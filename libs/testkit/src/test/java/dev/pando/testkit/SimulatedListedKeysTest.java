@@ -114,7 +114,7 @@ final class SimulatedListedKeysTest {
 
         assertThat(accepts("unlisted")).isFalse();
 
-        assertThat(Duration.ofNanos(simulation.nanos() - start)).isLessThan(Duration.ofSeconds(2));
+        assertThat(Duration.ofNanos(simulation.nanos() - start)).isLessThan(Duration.ofSeconds(6));
     }
 
     @Test

@@ -23,8 +23,8 @@ final class Registration implements Discovery {
 
     private static final Logger log = LoggerFactory.getLogger(Topology.class);
 
-    /// Below the 2 seconds of a TLS handshake.
-    private static final Duration KEY_TIMEOUT = Duration.ofMillis(1500);
+    /// Both sides of a TLS handshake may wait this long, within its 15 seconds.
+    private static final Duration KEY_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration KEY_READ_INTERVAL = Duration.ofMillis(100);
     private static final Duration DELETE_TIMEOUT = Duration.ofSeconds(2);

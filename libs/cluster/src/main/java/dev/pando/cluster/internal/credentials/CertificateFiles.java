@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
@@ -83,6 +84,11 @@ final class CertificateFiles implements TlsCredentials {
     @Override
     public SSLContext ssl() {
         return files.value().context();
+    }
+
+    @Override
+    public Duration handshakeTimeout() {
+        return Duration.ofSeconds(2);
     }
 
     @Override

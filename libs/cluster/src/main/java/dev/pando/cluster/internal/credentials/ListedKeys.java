@@ -6,6 +6,7 @@ import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.Predicate;
 import javax.net.ssl.KeyManager;
@@ -37,6 +38,13 @@ final class ListedKeys implements TlsCredentials {
     @Override
     public SSLContext ssl() {
         return context;
+    }
+
+    /// Each side may have to read the database. And JVMs that start together on few processors do all their handshakes
+    /// at once, with cold code: if those time out, the retries keep the processors just as busy.
+    @Override
+    public Duration handshakeTimeout() {
+        return Duration.ofSeconds(15);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.pando.cluster.internal.credentials;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
@@ -39,6 +40,11 @@ public final class TlsContext {
     /// Reloads credentials that have changed. An engine calls this every second.
     public void refresh(Instant now) {
         credentials.refresh(now);
+    }
+
+    /// How long a peer may take for its part of a handshake.
+    public Duration handshakeTimeout() {
+        return credentials.handshakeTimeout();
     }
 
     /// The connecting side of a connection, after its handshake. The other side has shown a certificate that is

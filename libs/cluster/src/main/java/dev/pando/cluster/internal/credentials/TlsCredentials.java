@@ -1,6 +1,7 @@
 package dev.pando.cluster.internal.credentials;
 
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.time.Instant;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -16,6 +17,9 @@ sealed interface TlsCredentials permits CertificateFiles, ListedKeys {
 
     /// Describes this node's certificate after a peer has refused it, with the remedy.
     String whyRefused();
+
+    /// How long a peer may take for its part of a handshake.
+    Duration handshakeTimeout();
 
     default void refresh(Instant now) {}
 

@@ -192,16 +192,20 @@ final class HandshakeServerSocket extends ServerSocket {
         }
     }
 
+    private Duration timeout() {
+        return tls == null ? HANDSHAKE_TIMEOUT : tls.handshakeTimeout();
+    }
+
     private void hurry(Guest guest, Thread greeter) {
         try {
-            if (greeter.join(HANDSHAKE_TIMEOUT)) {
+            if (greeter.join(timeout())) {
                 return;
             }
             if (guest.isDismissed) {
                 // Its greeter says why.
                 close(guest);
             } else if (isHalfOpen(guest)) {
-                refuse(Refusal.HALF_OPEN, guest, "it had not greeted after " + HANDSHAKE_TIMEOUT.toSeconds() + " s");
+                refuse(Refusal.HALF_OPEN, guest, "it had not greeted after " + timeout().toSeconds() + " s");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -217,7 +221,7 @@ final class HandshakeServerSocket extends ServerSocket {
 
     private void greet(Guest guest) {
         try {
-            guest.setSoTimeout((int) HANDSHAKE_TIMEOUT.toMillis());
+            guest.setSoTimeout((int) timeout().toMillis());
             Socket ready = tls == null ? greeting(guest) : guest.secured(tls);
             ready.setSoTimeout(0);
             if (isHalfOpen(guest) && !greeted.offer(ready)) {

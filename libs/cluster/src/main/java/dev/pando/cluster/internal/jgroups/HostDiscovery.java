@@ -38,6 +38,7 @@ final class HostDiscovery extends TCPPING {
     private static final int LISTED_RUNS = 5;
 
     private final Runnable beforeJoin;
+    private final Set<PhysicalAddress> beingAsked = ConcurrentHashMap.newKeySet();
     private final Set<PhysicalAddress> listed = ConcurrentHashMap.newKeySet();
     /// Whether a joining member need not wait, because the ports of all its hosts are closed.
     private volatile boolean hasNobodyToAsk;
@@ -143,7 +144,8 @@ final class HostDiscovery extends TCPPING {
         ask(List.of(host));
     }
 
-    /// Each in a thread of its own, since connecting to a host that does not answer takes a while.
+    /// Each in a thread of its own, since connecting to a host that does not answer takes a while. A host whose
+    /// last request is still connecting is skipped, or requests would queue up behind a slow handshake.
     private void ask(Collection<PhysicalAddress> hosts) {
         PingData self = new PingData(local_addr, false, NameCache.get(local_addr), address(local_addr));
         PingHeader question = new PingHeader(PingHeader.GET_MBRS_REQ).clusterName(cluster_name);
@@ -153,7 +155,15 @@ final class HostDiscovery extends TCPPING {
                     .setFlag(Message.TransientFlag.DONT_LOOPBACK)
                     .putHeader(id, question)
                     .setArray(marshal(self));
-            timer.execute(() -> sendDiscoveryRequest(request));
+            if (beingAsked.add(host)) {
+                timer.execute(() -> {
+                    try {
+                        sendDiscoveryRequest(request);
+                    } finally {
+                        beingAsked.remove(host);
+                    }
+                });
+            }
         }
     }
 }

@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 /// a plain socket that fails normally, and this class reports the reason.
 final class TlsClientSocket extends Socket {
 
-    private static final int HANDSHAKE_MILLIS = 2000;
-
     private final TlsContext tls;
     private final ConnectionFailures contacts;
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -44,7 +42,7 @@ final class TlsClientSocket extends Socket {
             throw e;
         }
         try {
-            setSoTimeout(HANDSHAKE_MILLIS);
+            setSoTimeout(Math.toIntExact(tls.handshakeTimeout().toMillis()));
             secured = tls.client(this);
             setSoTimeout(0);
             // From now on a close does not wait for the peer to read. Earlier, a refusal still had to reach the
