@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A PostgreSQL server with a folder of its own, from the programs that this machine has. It listens on 127.0.0.1, and
-/// can be killed and started again.
+/// can be killed and started again. It may run in a network namespace: see [Place].
 public final class PostgresServer implements AutoCloseable {
 
     /// The superuser, who needs no password on 127.0.0.1.
@@ -34,13 +35,25 @@ public final class PostgresServer implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(1);
     private static final int PAUSE_MILLIS = 20;
 
+    private final Place place;
     private final Path programs;
     private final Path folder;
     private final int port;
     private final List<String> settings;
     private @Nullable Process server;
 
-    private PostgresServer(Path programs, Path folder, int port, List<String> settings) {
+    /// The network in which a server runs.
+    ///
+    /// @param address where clients reach it. It trusts all clients of that subnet
+    /// @param wrapper the words before a command that make it run in this network
+    public record Place(String address, List<String> wrapper) {
+
+        /// The network of this process.
+        public static final Place LOOPBACK = new Place("127.0.0.1", List.of());
+    }
+
+    private PostgresServer(Place place, Path programs, Path folder, int port, List<String> settings) {
+        this.place = place;
         this.programs = programs;
         this.folder = folder;
         this.port = port;
@@ -76,22 +89,34 @@ public final class PostgresServer implements AutoCloseable {
     /// @param settings as in `postgresql.conf`, such as `fsync=off`
     public static PostgresServer create(Path programs, Path folder, int port, String... settings)
             throws IOException, InterruptedException {
-        PostgresServer created = new PostgresServer(programs, folder, port, List.of(settings));
+        return create(Place.LOOPBACK, programs, folder, port, settings);
+    }
+
+    /// As [#create(Path, Path, int, String...)], in another network.
+    public static PostgresServer create(Place place, Path programs, Path folder, int port, String... settings)
+            throws IOException, InterruptedException {
+        // The PATH may have links to some of the programs only.
+        Path all =
+                Objects.requireNonNull(programs.resolve("initdb").toRealPath().getParent());
+        PostgresServer created = new PostgresServer(place, all, folder, port, List.of(settings));
         created.execute(
                 "initdb", "-D", created.data().toString(), "-U", USER, "-A", "trust", "-E", "UTF8", "--no-sync");
+        if (!place.equals(Place.LOOPBACK)) {
+            Files.writeString(
+                    created.data().resolve("pg_hba.conf"),
+                    "host all,replication all samenet trust\n",
+                    StandardOpenOption.APPEND);
+        }
         return created;
     }
 
     /// Makes a streaming standby of this running server, with the same settings. The standby does not run yet.
     public PostgresServer createStandby(Path folder, int port) throws IOException, InterruptedException {
-        // The PATH may have links to some of the programs only.
-        Path all =
-                Objects.requireNonNull(programs.resolve("initdb").toRealPath().getParent());
-        PostgresServer standby = new PostgresServer(all, folder, port, settings);
+        PostgresServer standby = new PostgresServer(place, programs, folder, port, settings);
         standby.execute(
                 "pg_basebackup",
                 "--pgdata=" + standby.data(),
-                "--host=127.0.0.1",
+                "--host=" + place.address(),
                 "--port=" + this.port,
                 "--username=" + USER,
                 "--write-recovery-conf",
@@ -122,7 +147,7 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     public String url(String database) {
-        return "jdbc:postgresql://127.0.0.1:" + port + "/" + database;
+        return "jdbc:postgresql://" + place.address() + ":" + port + "/" + database;
     }
 
     /// PostgreSQL and PgBouncer refuse to run as root; in a user namespace of their own they are somebody else.
@@ -136,7 +161,8 @@ public final class PostgresServer implements AutoCloseable {
         List<String> command = new ArrayList<>();
         command.add(programs.resolve(program).toString());
         command.addAll(List.of(options));
-        return new ProcessBuilder(unprivileged(command))
+        return new ProcessBuilder(Stream.concat(place.wrapper().stream(), unprivileged(command).stream())
+                        .toList())
                 .redirectErrorStream(true)
                 .redirectOutput(Redirect.appendTo(log().toFile()))
                 .start();
@@ -146,7 +172,7 @@ public final class PostgresServer implements AutoCloseable {
     public void start() throws IOException, InterruptedException {
         List<String> options = new ArrayList<>(List.of("-D", data().toString(), "-p", String.valueOf(port)));
         // Sockets in the file system would be shared with the servers of other networks.
-        Stream.concat(Stream.of("listen_addresses=127.0.0.1", "unix_socket_directories="), settings.stream())
+        Stream.concat(Stream.of("listen_addresses=" + place.address(), "unix_socket_directories="), settings.stream())
                 .forEach(setting -> options.addAll(List.of("-c", setting)));
         long deadline = System.nanoTime() + START_TIMEOUT_NANOS;
         while (!answers()) {
@@ -161,7 +187,13 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    private boolean answers() {
+    private boolean answers() throws IOException, InterruptedException {
+        if (!place.equals(Place.LOOPBACK)) {
+            // It gives up after 3 seconds.
+            return run("pg_isready", "--host=" + place.address(), "--port=" + port, "--username=" + USER)
+                            .waitFor()
+                    == 0;
+        }
         try (Connection connection =
                 DriverManager.getConnection(url(USER) + "?connectTimeout=2&socketTimeout=10", USER, "")) {
             return connection.isValid(1);

@@ -9,7 +9,9 @@ import dev.pando.core.Resources;
 import dev.pando.postgres.PgBouncer;
 import dev.pando.postgres.PostgresServer;
 import dev.pando.proof.chaos.testbed.Choice;
+import dev.pando.proof.chaos.testbed.Database;
 import dev.pando.proof.chaos.testbed.InjectedBug;
+import dev.pando.proof.chaos.testbed.PostgresOption;
 import dev.pando.proof.chaos.testbed.Program;
 import dev.pando.proof.chaos.testbed.Report;
 import dev.pando.proof.chaos.testbed.Scenario;
@@ -36,8 +38,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// Disturbs nodes and their database, one fault after the other, while clients on the nodes change the states of
@@ -86,11 +88,8 @@ public final class DurableScenario extends Scenario {
             description = "Only these: kill-node, kill-database, stop-node, promote-standby, kill-pgbouncer.")
     private List<String> only = new ArrayList<>();
 
-    @Option(
-            names = "--postgres",
-            paramLabel = "FOLDER",
-            description = "The folder of initdb and postgres. Default: the PATH.")
-    private @Nullable Path postgres;
+    @Mixin
+    private PostgresOption postgres = new PostgresOption();
 
     @SuppressWarnings("NullAway.Init") // run sets it
     private Database database;
@@ -114,19 +113,11 @@ public final class DurableScenario extends Scenario {
 
     @Override
     protected Optional<String> obstacle() {
-        if (programs().isEmpty()) {
-            return Optional.of("needs initdb and postgres of PostgreSQL: give their folder with --postgres");
-        }
-        return kinds.contains(DurableFault.KILL_PGBOUNCER)
-                        && PgBouncer.program().isEmpty()
-                ? Optional.of("needs pgbouncer: install it, or give --faults without kill-pgbouncer")
-                : Optional.empty();
-    }
-
-    private Optional<Path> programs() {
-        return postgres == null
-                ? PostgresServer.programs()
-                : Optional.of(postgres).filter(PostgresServer::hasPrograms);
+        return postgres.obstacle()
+                .or(() -> kinds.contains(DurableFault.KILL_PGBOUNCER)
+                                && PgBouncer.program().isEmpty()
+                        ? Optional.of("needs pgbouncer: install it, or give --faults without kill-pgbouncer")
+                        : Optional.empty());
     }
 
     @Override
@@ -166,12 +157,13 @@ public final class DurableScenario extends Scenario {
         cookie = Files.writeString(
                 folder.path().resolve("cookie"), Cookie.random().secret());
         database = own(new Database(
+                PostgresServer.Place.LOOPBACK,
                 folder,
                 ports.subList(NODES, ports.size()),
                 kinds.contains(DurableFault.PROMOTE_STANDBY),
                 kinds.contains(DurableFault.KILL_PGBOUNCER)));
         own(() -> nodes.values().forEach(Program::close));
-        database.start(programs().orElseThrow());
+        database.start(postgres.programs());
         try (HikariDataSource connections = DurableNode.connections(database.url("chaos", false))) {
             SqlStateStore.migrate(connections);
         }

@@ -3,6 +3,7 @@
 ///
 /// - The faults: [PlannedScenario] runs a [Plan] of [PlannedFault]s. [InjectedBug] lists the bugs of `--inject`.
 /// - The nodes: each [Member] is a [Program] that reads its [NodeSettings] and [Request]s, and prints [NodeLine]s.
+/// - PostgreSQL, for the scenarios that need it: [Database], [PostgresOption].
 /// - On the nodes: [Workload], [Sampler], [CallLog], [SkewedClock], [Pauses].
 /// - The observations: [History], [Agreement], [Convergence].
 /// - The findings: [Report], with an [Outcome] for each cycle.

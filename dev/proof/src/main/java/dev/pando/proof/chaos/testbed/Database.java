@@ -1,4 +1,4 @@
-package dev.pando.proof.chaos.durable;
+package dev.pando.proof.chaos.testbed;
 
 import dev.pando.postgres.PgBouncer;
 import dev.pando.postgres.PostgresServer;
@@ -24,10 +24,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Primary and standby swap two ports at each promotion. A direct client lists both addresses, and the driver picks
 /// the primary. PgBouncer is restarted with the new primary's address, as a failover script does it.
-final class Database implements AutoCloseable {
+public final class Database implements AutoCloseable {
 
-    static final int PORTS = 3;
+    public static final int PORTS = 3;
 
+    private final PostgresServer.Place place;
     private final TemporaryFolder folder;
     private final List<Integer> serverPorts;
     private final OptionalInt bouncerPort;
@@ -39,14 +40,21 @@ final class Database implements AutoCloseable {
     private int primary;
 
     /// @param ports [#PORTS] free ones
-    Database(TemporaryFolder folder, List<Integer> ports, boolean standby, boolean pgBouncer) {
+    /// @param pgBouncer works only on the loopback address
+    public Database(
+            PostgresServer.Place place,
+            TemporaryFolder folder,
+            List<Integer> ports,
+            boolean standby,
+            boolean pgBouncer) {
+        this.place = place;
         this.folder = folder;
         this.serverPorts = ports.subList(0, standby ? 2 : 1);
         this.bouncerPort = pgBouncer ? OptionalInt.of(ports.getLast()) : OptionalInt.empty();
     }
 
     /// @param programs the folder with PostgreSQL's programs
-    void start(Path programs) throws IOException, InterruptedException {
+    public void start(Path programs) throws IOException, InterruptedException {
         List<String> settings = new ArrayList<>();
         if (serverPorts.size() > 1) {
             // Without a synchronous standby a promotion loses confirmed commits, whatever a client does.
@@ -55,7 +63,11 @@ final class Database implements AutoCloseable {
         servers.put(
                 primary,
                 PostgresServer.create(
-                        programs, emptyFolder(primary), serverPorts.get(primary), settings.toArray(String[]::new)));
+                        place,
+                        programs,
+                        emptyFolder(primary),
+                        serverPorts.get(primary),
+                        settings.toArray(String[]::new)));
         startPrimary();
         if (serverPorts.size() > 1) {
             startStandby();
@@ -75,21 +87,21 @@ final class Database implements AutoCloseable {
         return Objects.requireNonNull(servers.get(primary));
     }
 
-    void killPrimary() throws InterruptedException {
+    public void killPrimary() throws InterruptedException {
         primary().kill();
     }
 
-    void startPrimary() throws IOException, InterruptedException {
+    public void startPrimary() throws IOException, InterruptedException {
         primary().start();
     }
 
     /// Ends the primary without a checkpoint. It never starts again.
-    void losePrimary() throws IOException {
+    public void losePrimary() throws IOException {
         primary().close();
     }
 
     /// Promotes the standby, and gives it a new standby on the port of the lost primary. Commits wait for that one.
-    void promoteStandby() throws IOException, InterruptedException {
+    public void promoteStandby() throws IOException, InterruptedException {
         primary = 1 - primary;
         primary().promote();
         killPgBouncer();
@@ -104,14 +116,14 @@ final class Database implements AutoCloseable {
         standby.start();
     }
 
-    void killPgBouncer() {
+    public void killPgBouncer() {
         PgBouncer running = bouncer;
         if (running != null) {
             running.close();
         }
     }
 
-    void startPgBouncer() throws IOException, InterruptedException {
+    public void startPgBouncer() throws IOException, InterruptedException {
         if (bouncerPort.isPresent()) {
             bouncer = PgBouncer.start(folder.path(), primary().url(PostgresServer.USER), bouncerPort.getAsInt());
         }
@@ -121,15 +133,15 @@ final class Database implements AutoCloseable {
     ///
     /// @param client its name in `pg_stat_activity`
     /// @param pooled whether to go through PgBouncer, if there is one
-    String url(String client, boolean pooled) {
+    public String url(String client, boolean pooled) {
         String hosts = (pooled && bouncerPort.isPresent() ? List.of(bouncerPort.getAsInt()) : serverPorts)
-                .stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+                .stream().map(port -> place.address() + ":" + port).collect(Collectors.joining(","));
         return "jdbc:postgresql://" + hosts + "/" + PostgresServer.USER + "?user=" + PostgresServer.USER
                 + "&targetServerType=primary&connectTimeout=2&ApplicationName=" + client;
     }
 
     /// Whether a client has written rows in a transaction that now waits for the client.
-    boolean holdsRows(String client) {
+    public boolean holdsRows(String client) {
         try (Connection connection = DriverManager.getConnection(url("chaos", false) + "&socketTimeout=10");
                 PreparedStatement query = connection.prepareStatement("""
                     select 1 from pg_stat_activity
