@@ -4,20 +4,18 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.pando.bench.durable.DurableReport.Database;
 import dev.pando.bench.durable.DurableReport.Recovery;
 import dev.pando.bench.durable.DurableReport.Speed;
+import dev.pando.bench.measure.Callers;
 import dev.pando.bench.measure.Memory;
+import dev.pando.bench.measure.Sql;
+import dev.pando.bench.measure.Waits;
 import dev.pando.bench.pekko.PekkoStates;
 import dev.pando.sql.SqlStateStore;
 import dev.pando.testkit.TemporaryFolder;
 import java.io.IOException;
-import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 public final class DurableBench {
 
     private static final List<Integer> CALLERS = List.of(1, 64);
-    private static final double NANOS = 1e9;
 
     private static final int CONNECTIONS = 66;
     /// Pekko's plugin gives names in both cases.
@@ -58,18 +55,11 @@ public final class DurableBench {
                     new DurableBench("H2", time, servers, log).run(url + "/pando" + H2, url + "/pekko" + H2 + PEKKO));
         }
         if (postgres != null) {
-            execute(postgres, "create schema pekko");
+            Sql.execute(postgres, "create schema pekko");
             databases.add(new DurableBench("PostgreSQL", time, servers, log)
                     .run(postgres, postgres + "&currentSchema=pekko"));
         }
         return new DurableReport(databases);
-    }
-
-    private static void execute(String url, String sql) throws SQLException {
-        try (Connection connection = DriverManager.getConnection(url);
-                Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
     }
 
     /// Opens the accounts of one contender.
@@ -84,8 +74,8 @@ public final class DurableBench {
             source.setJdbcUrl(url);
             source.setMaximumPoolSize(CONNECTIONS);
             SqlStateStore.migrate(source);
-            execute(pekkoUrl, PekkoStates.schema(pekkoUrl));
-            execute(url, PlainAccounts.CREATE);
+            Sql.execute(pekkoUrl, PekkoStates.schema(pekkoUrl));
+            Sql.execute(url, PlainAccounts.CREATE);
             Contender pando = () -> new PandoAccounts(source);
             Contender pekko = () -> new PekkoAccounts(new PekkoStates(pekkoUrl));
             List<Speed> speeds = new ArrayList<>();
@@ -108,50 +98,11 @@ public final class DurableBench {
             for (int i = 0; i < callers; i++) {
                 open.add(accounts.open("of " + callers + "/" + i));
             }
-            count(open);
-            double perSecond = count(open) / (time.toNanos() / NANOS);
+            Callers.Call deposit = caller -> open.get(caller).deposit(1);
+            new Callers(callers).perSecond(time, deposit);
+            double perSecond = new Callers(callers).perSecond(time, deposit);
             log.accept("%s, %s, callers: %d, changes/s: %,.0f".formatted(name, title, callers, perSecond));
             return perSecond;
-        }
-    }
-
-    /// How many changes there are in the time.
-    private long count(List<Accounts.Account> accounts) throws InterruptedException {
-        AtomicLong count = new AtomicLong();
-        long end = System.nanoTime() + time.toNanos();
-        together(accounts.size(), caller -> {
-            while (System.nanoTime() - end < 0) {
-                accounts.get(caller).deposit(1);
-                count.incrementAndGet();
-            }
-        });
-        return count.get();
-    }
-
-    @FunctionalInterface
-    private interface Steps {
-        void run(int caller) throws SQLException;
-    }
-
-    private void together(int callers, Steps steps) throws InterruptedException {
-        AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
-        List<Thread> threads = new ArrayList<>();
-        for (int i = 0; i < callers; i++) {
-            int caller = i;
-            threads.add(Thread.ofVirtual().start(() -> {
-                try {
-                    steps.run(caller);
-                } catch (SQLException | RuntimeException e) {
-                    failure.set(e);
-                }
-            }));
-        }
-        for (Thread thread : threads) {
-            thread.join();
-        }
-        Exception failed = failure.get();
-        if (failed != null) {
-            throw new IllegalStateException("a change has failed in " + name, failed);
         }
     }
 
@@ -164,9 +115,7 @@ public final class DurableBench {
         }
         try (Accounts accounts = contender.open()) {
             long before = Memory.now().heap();
-            long begun = System.nanoTime();
-            start(accounts, 0);
-            double seconds = (System.nanoTime() - begun) / NANOS;
+            double seconds = start(accounts, 0);
             long bytes = (Memory.now().heap() - before) / servers;
             log.accept("%s, %s: %,d servers read their states in %.1f s, and take %,d bytes each"
                     .formatted(name, title, servers, seconds, bytes));
@@ -174,15 +123,14 @@ public final class DurableBench {
         }
     }
 
-    /// Starts all servers, 64 at a time, and has each answer.
-    private void start(Accounts accounts, long cents) throws InterruptedException {
-        AtomicLong next = new AtomicLong();
-        together(CALLERS.getLast(), _ -> {
-            for (long id = next.getAndIncrement(); id < servers; id = next.getAndIncrement()) {
-                if (accounts.open("recovered " + id).deposit(cents) != 1) {
-                    throw new IllegalStateException("account " + id + " has lost its balance");
-                }
-            }
-        });
+    /// Starts all servers, 64 at a time, and returns the seconds until each has answered.
+    private double start(Accounts accounts, long cents) throws InterruptedException {
+        return new Callers(CALLERS.getLast())
+                .secondsFor(
+                        servers,
+                        id -> Waits.check(
+                                "the balance of an account",
+                                1,
+                                accounts.open("recovered " + id).deposit(cents)));
     }
 }

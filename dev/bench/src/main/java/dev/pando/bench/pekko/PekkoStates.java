@@ -22,16 +22,21 @@ public final class PekkoStates implements AutoCloseable {
 
     /// Opens a database that has Pekko's tables.
     public PekkoStates(String url) {
+        actors = new PekkoActors(config(url));
+    }
+
+    /// As many connections and concurrent recoveries as there are callers.
+    static String config(String url) {
         boolean postgres = isPostgres(url);
-        // As many connections as there are callers.
-        actors = new PekkoActors("""
+        return """
+            pekko.persistence.max-concurrent-recoveries = 64
             pekko.persistence.state.plugin = "jdbc-durable-state-store"
             jdbc-durable-state-store.slick {
               profile = "slick.jdbc.%s$"
               db { url = "%s", driver = "%s", numThreads = 64, maxConnections = 64, minConnections = 64 }
             }
             """.formatted(
-                postgres ? "PostgresProfile" : "H2Profile", url, postgres ? "org.postgresql.Driver" : "org.h2.Driver"));
+                postgres ? "PostgresProfile" : "H2Profile", url, postgres ? "org.postgresql.Driver" : "org.h2.Driver");
     }
 
     /// The script that creates Pekko's tables in the connection's schema. It runs as one statement, which cannot build
@@ -48,9 +53,8 @@ public final class PekkoStates implements AutoCloseable {
         }
     }
 
-    private record Deposit(long cents, ActorRef<Long> caller) {}
-
-    private static final class Account extends DurableStateBehavior<Deposit, Long> {
+    /// Adds the number of a request to its balance. A request of 0 stores nothing.
+    static final class Account extends DurableStateBehavior<PekkoMessage.Ask, Long> {
 
         Account(String id) {
             super(PersistenceId.ofUniqueId(id));
@@ -62,26 +66,28 @@ public final class PekkoStates implements AutoCloseable {
         }
 
         @Override
-        public CommandHandler<Deposit, Long> commandHandler() {
+        public CommandHandler<PekkoMessage.Ask, Long> commandHandler() {
             return newCommandHandlerBuilder()
                     .forAnyState()
                     .onCommand(
-                            Deposit.class,
-                            (balance, deposit) -> deposit.cents() == 0
-                                    ? Effect().none().thenReply(deposit.caller(), now -> now)
+                            PekkoMessage.Ask.class,
+                            (balance, deposit) -> deposit.number() == 0
+                                    ? Effect().none().thenReply(deposit.replyTo(), PekkoMessage.Answer::new)
                                     : Effect()
-                                            .persist(balance + deposit.cents())
-                                            .thenReply(deposit.caller(), now -> now))
+                                            .persist(balance + deposit.number())
+                                            .thenReply(deposit.replyTo(), PekkoMessage.Answer::new))
                     .build();
         }
     }
 
     /// Starts an account. The function adds to its balance, and returns that when it is stored.
     public LongUnaryOperator open(String id) {
-        ActorRef<Deposit> account = actors.start(new Account(id));
-        return cents -> actors.<Deposit, Long>ask(account, caller -> new Deposit(cents, caller))
+        ActorRef<PekkoMessage.Ask> account = actors.start(new Account(id));
+        return cents -> actors.<PekkoMessage.Ask, PekkoMessage.Answer>ask(
+                        account, caller -> new PekkoMessage.Ask(cents, caller))
                 .toCompletableFuture()
-                .join();
+                .join()
+                .number();
     }
 
     @Override
