@@ -4,6 +4,7 @@ import dev.pando.cli.Subcommand;
 import dev.pando.proof.chaos.children.HordeScenario;
 import dev.pando.proof.chaos.donations.DonationsScenario;
 import dev.pando.proof.chaos.durable.DurableScenario;
+import dev.pando.proof.chaos.entities.EntitiesScenario;
 import dev.pando.proof.chaos.grants.GlobalScenario;
 import dev.pando.proof.chaos.names.RegistryScenario;
 import dev.pando.proof.chaos.network.NetworkScenario;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Spec;
             GlobalScenario.class,
             DonationsScenario.class,
             DurableScenario.class,
+            EntitiesScenario.class,
             ScaleScenario.class
         })
 public final class ChaosCommand implements Subcommand, Runnable {

@@ -10,6 +10,7 @@
 /// - `scale` for `pando chaos scale`
 /// - `donations` for `pando chaos donations`, whose nodes run `pando serve`
 /// - `durable` for `pando chaos durable`, which needs no network namespaces
+/// - `entities` for `pando chaos entities`
 @NullMarked
 package dev.pando.proof.chaos;
 

@@ -29,6 +29,9 @@ final class ChaosCommandTest {
         donations, --nodes,           2 6
         durable,   --seconds,         0
         durable,   --faults,          kill
+        entities,  --seconds,         0
+        entities,  --per-second,      0
+        entities,  --faults,          kill
         scale,     --nodes,           3 251
         scale,     --entries,         0 100001
         scale,     --idle-seconds,    0

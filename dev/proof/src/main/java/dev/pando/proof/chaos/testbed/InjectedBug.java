@@ -39,16 +39,16 @@ public enum InjectedBug implements Choice {
     FORGET_LOG("global"),
     /// Another process does what a holder does, and goes on when the lease is over.
     IGNORE_LEASE("global"),
-    /// Nodes that do not vote answer reads with what they have heard.
-    STALE_READ("global"),
+    /// Nodes answer reads with what they have heard; in `global`, those that do not vote.
+    STALE_READ("global", "entities"),
     /// The fence ignores tokens.
     FORGET_FENCE("global"),
     /// The service answers before it has recorded the donation.
     ANSWER_EARLY("donations"),
     /// The database says that it has committed what is not in its file yet.
     COMMIT_LATE("donations", "durable"),
-    /// The service does not know a donation again that was sent before.
-    FORGET_KEY("donations");
+    /// The nodes ignore idempotency keys.
+    FORGET_KEY("donations", "entities");
 
     private static final int AFFECTED_NODE = 2;
 

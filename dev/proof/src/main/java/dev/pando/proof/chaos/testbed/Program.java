@@ -80,7 +80,7 @@ public final class Program implements AutoCloseable {
     }
 
     /// Runs an action after the last line of output.
-    void whenDrained(Runnable action) {
+    public void whenDrained(Runnable action) {
         var _ = drained.thenRun(action);
     }
 

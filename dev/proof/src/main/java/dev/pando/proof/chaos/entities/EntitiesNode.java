@@ -1,0 +1,99 @@
+package dev.pando.proof.chaos.entities;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.pando.EntityException;
+import dev.pando.Pando;
+import dev.pando.cli.Json;
+import dev.pando.cli.Subcommand;
+import dev.pando.proof.chaos.entities.Account.Receipt;
+import dev.pando.proof.chaos.entities.Answer.Status;
+import dev.pando.proof.chaos.testbed.InjectedBug;
+import dev.pando.proof.chaos.testbed.Program;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// One node of `pando chaos entities`, in a process of its own. It knows only a JDBC URL, and leaves all options of
+/// Pando and of the connection pool at their defaults. It reads an [Attempt] from each line of its standard input,
+/// and prints a [Reply] for it.
+@Command(name = "chaos-entities-node", hidden = true)
+public final class EntitiesNode implements Subcommand, Callable<Integer> {
+
+    static final String READY = "ready";
+
+    record Attempt(long number, Order order) {}
+
+    record Reply(long number, Answer answer) {}
+
+    @Option(names = "--database", required = true)
+    private String database = "";
+
+    @Option(names = "--bug")
+    private InjectedBug bug = InjectedBug.NONE;
+
+    /// For [InjectedBug#STALE_READ].
+    private final Map<Account, Receipt> firstReads = new ConcurrentHashMap<>();
+
+    @Override
+    public Integer call() throws IOException {
+        HikariDataSource connections = new HikariDataSource();
+        connections.setJdbcUrl(database);
+        Pando pando = Pando.start(connections, Account.class);
+        ObjectMapper json = Json.mapper();
+        Program.print(READY);
+        BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        for (String line = input.readLine(); line != null; line = input.readLine()) {
+            Attempt attempt = json.readValue(line, Attempt.class);
+            Thread.startVirtualThread(() -> {
+                Reply reply = new Reply(attempt.number(), answer(pando, attempt.order()));
+                Program.print(json.valueToTree(reply).toString());
+            });
+        }
+        // The scenario has ended.
+        Runtime.getRuntime().halt(0);
+        return 0;
+    }
+
+    private Answer answer(Pando pando, Order order) {
+        try {
+            return execute(pando, order);
+        } catch (EntityException e) {
+            Status status = switch (e.reason()) {
+                case UNAVAILABLE -> Status.UNAVAILABLE;
+                case UNKNOWN_OUTCOME -> Status.UNKNOWN;
+                case REJECTED, FAILED -> Status.UNEXPECTED;
+            };
+            return Answer.failed(status, e.toString());
+        } catch (RuntimeException e) {
+            return Answer.failed(Status.UNEXPECTED, e.toString());
+        }
+    }
+
+    private Answer execute(Pando pando, Order order) {
+        Account account = new Account(order.account());
+        Account.Deposit deposit = new Account.Deposit(order.id(), order.cents());
+        return switch (order.type()) {
+            case DEPOSIT -> Answer.of(pando.call(account, deposit));
+            case DEPOSIT_ONCE ->
+                Answer.of(
+                        bug == InjectedBug.FORGET_KEY
+                                ? pando.call(account, deposit)
+                                : pando.callOnce("order " + order.id(), account, deposit));
+            case TRANSFER ->
+                Answer.of(pando.call(account, new Account.Transfer(order.id(), order.cents(), order.to())));
+            case HOLD -> Answer.of(pando.call(account, new Account.Hold(order.id(), order.cents())));
+            case READ -> {
+                Receipt read = pando.call(account, new Account.Read());
+                yield Answer.of(bug == InjectedBug.STALE_READ ? firstReads.computeIfAbsent(account, _ -> read) : read);
+            }
+            case READ_JOURNAL -> Answer.of(pando.call(account, new Account.ReadJournal()));
+        };
+    }
+}

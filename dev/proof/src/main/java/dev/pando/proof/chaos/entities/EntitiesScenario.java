@@ -1,0 +1,214 @@
+package dev.pando.proof.chaos.entities;
+
+import dev.pando.cli.UsageException;
+import dev.pando.proof.chaos.entities.Account.Journal;
+import dev.pando.proof.chaos.entities.Answer.Status;
+import dev.pando.proof.chaos.testbed.Choice;
+import dev.pando.proof.chaos.testbed.Outcome;
+import dev.pando.proof.chaos.testbed.PostgresOption;
+import dev.pando.proof.chaos.testbed.Program;
+import dev.pando.proof.chaos.testbed.Report;
+import dev.pando.proof.chaos.testbed.Scenario;
+import dev.pando.proof.chaos.testbed.Times;
+import dev.pando.proof.history.JsonHistory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// Injects one fault after the other while clients use accounts, and then audits the history.
+@Command(
+        name = "entities",
+        description =
+                "Kills, stops and partitions three nodes with entities, and fails their PostgreSQL over. Checks that"
+                        + " the history is linearizable and that no money is lost. Needs Linux, root and the programs"
+                        + " of PostgreSQL.")
+public final class EntitiesScenario extends Scenario {
+
+    private static final int HEALTHY_MILLIS_MAX = 2_000;
+    private static final int FAULT_MILLIS_MAX = 3_000;
+
+    /// The last timers are due after this time.
+    private static final Duration DRAIN_INTERVAL = Duration.ofMillis(Account.HOLD_MILLIS_MAX);
+
+    @Option(
+            names = "--seconds",
+            paramLabel = "S",
+            description = "For how long new faults begin. Each kind comes at least once. Default: ${DEFAULT-VALUE}.")
+    private int seconds = 600;
+
+    @Option(
+            names = "--per-second",
+            paramLabel = "N",
+            description = "How many requests are sent in a second. Default: ${DEFAULT-VALUE}.")
+    private int perSecond = 200;
+
+    @Option(
+            names = "--faults",
+            paramLabel = "FAULT",
+            split = ",",
+            description =
+                    "Only these: kill-node, stop-node, pause-node, restart-node, partition-nodes, partition-database,"
+                            + " isolate-node, kill-database, promote-standby.")
+    private List<String> only = new ArrayList<>();
+
+    @Option(names = "--history", paramLabel = "FILE", description = "Writes the history to this file, as JSON lines.")
+    private @Nullable Path historyFile;
+
+    @Mixin
+    private PostgresOption postgres = new PostgresOption();
+
+    private List<EntitiesFault> kinds = List.of();
+
+    /// @param takeover from the fault until all accounts answered through the other nodes
+    /// @param recovery from the heal until all accounts answered through all nodes
+    record Figures(Optional<Double> takeover, double recovery) {}
+
+    @Override
+    protected void validate() {
+        between("--seconds", seconds, 1, 7_200);
+        between("--per-second", perSecond, 1, 2_000);
+        kinds = Choice.select("--faults", only, List.of(EntitiesFault.values()));
+        if (historyFile != null) {
+            try {
+                Files.writeString(historyFile, "");
+            } catch (IOException e) {
+                throw new UsageException("--history: cannot write " + historyFile + ": " + e);
+            }
+        }
+    }
+
+    @Override
+    protected Optional<String> obstacle() {
+        return postgres.obstacle().or(super::obstacle);
+    }
+
+    @Override
+    protected void run(Report report) throws IOException, InterruptedException {
+        Deployment deployment = own(new Deployment(bug(), logLevel()));
+        deployment.open(postgres.programs());
+        Clients clients = own(new Clients(deployment));
+        clients.awaitAnswers(Deployment.NODES).stream().findFirst().ifPresent(silent -> {
+            throw new IllegalStateException(silent + ", even without a fault");
+        });
+        clients.start(seed(), perSecond);
+        report.cycles(injectFaults(deployment, clients));
+        clients.stop();
+        Audit audit = drain(clients);
+        List<Exchange> exchanges = clients.history();
+        if (historyFile != null) {
+            write(exchanges, historyFile);
+        }
+        Map<Status, Long> answers = exchanges.stream()
+                .collect(Collectors.groupingBy(
+                        exchange -> exchange.answer().status(), TreeMap::new, Collectors.counting()));
+        report.put("confirmed", answers.getOrDefault(Status.CONFIRMED, 0L))
+                .put("unavailable", answers.getOrDefault(Status.UNAVAILABLE, 0L))
+                .put("unknown", answers.getOrDefault(Status.UNKNOWN, 0L))
+                .put("totalCents", audit.total())
+                .put("outboxLateness", Times.of(audit.latenessMillis(Order.Type.TRANSFER)))
+                .put("timerLateness", Times.of(audit.latenessMillis(Order.Type.HOLD)))
+                .violations(clients.violations())
+                .violations(audit.violations());
+    }
+
+    /// Draws the faults in shuffled rounds, and stops after a cycle with a violation.
+    private List<Outcome<Figures>> injectFaults(Deployment deployment, Clients clients)
+            throws IOException, InterruptedException {
+        SplittableRandom random = new SplittableRandom(seed());
+        List<Outcome<Figures>> cycles = new ArrayList<>();
+        List<EntitiesFault> round = new ArrayList<>();
+        long begun = System.nanoTime();
+        do {
+            if (round.isEmpty()) {
+                round.addAll(kinds);
+                Collections.shuffle(round, random);
+            }
+            Thread.sleep(random.nextInt(HEALTHY_MILLIS_MAX));
+            cycles.add(cycle(cycles.size() + 1, round.removeFirst(), random, deployment, clients));
+        } while (cycles.getLast().wrong() == 0
+                && (cycles.size() < kinds.size() || Times.secondsSince(begun) < seconds));
+        return cycles;
+    }
+
+    private Outcome<Figures> cycle(
+            int number, EntitiesFault fault, SplittableRandom random, Deployment deployment, Clients clients)
+            throws IOException, InterruptedException {
+        int victim = Deployment.NODES.get(random.nextInt(Deployment.NODES.size()));
+        String what = fault.hitsNode() ? fault.id() + " " + victim : fault.id();
+        progress("fault %d at %.1f s: %s".formatted(number, clients.now() / 1e9, what));
+        EntitiesFaults faults =
+                new EntitiesFaults(deployment, clients, victim, Duration.ofMillis(random.nextInt(FAULT_MILLIS_MAX)));
+        List<String> violations = new ArrayList<>();
+        try {
+            faults.inject(fault);
+        } catch (Program.FailedException e) {
+            // The history is still worth an audit.
+            violations.add(String.valueOf(e.getMessage()));
+        }
+        long healed = clients.now();
+        violations.addAll(faults.violations());
+        violations.addAll(clients.awaitAnswers(deployment.serving()));
+        violations.addAll(deployment.failures());
+        Figures figures = new Figures(faults.takeoverMillis(), Times.millis(clients.now() - healed));
+        return Outcome.of(number, fault, what, Deployment.NODES.size(), figures, violations);
+    }
+
+    /// Waits until the outbox and the timers are empty, and audits the journals then. These are read twice, because a
+    /// reading of all accounts is no snapshot.
+    private static Audit drain(Clients clients) throws InterruptedException {
+        long begun = clients.now();
+        Map<Integer, Journal> previous = Map.of();
+        while (true) {
+            Thread.sleep(DRAIN_INTERVAL);
+            Map<Integer, Journal> journals = clients.journals();
+            Audit audit = new Audit(clients.history(), journals);
+            if ((audit.isDrained() && journals.equals(previous))
+                    || clients.now() - begun > Clients.RECOVERY_TIMEOUT.toNanos()) {
+                return audit;
+            }
+            previous = journals;
+        }
+    }
+
+    /// Each order is a process of its own.
+    private static void write(List<Exchange> exchanges, Path file) throws IOException {
+        JsonHistory lines = new JsonHistory();
+        for (Exchange exchange : exchanges) {
+            Order order = exchange.order();
+            JsonHistory.Outcome outcome = switch (exchange.answer().status()) {
+                case CONFIRMED -> JsonHistory.Outcome.OK;
+                case UNAVAILABLE -> JsonHistory.Outcome.FAIL;
+                case UNKNOWN, UNEXPECTED -> JsonHistory.Outcome.INFO;
+            };
+            Answer answer = exchange.answer();
+            lines.add(new JsonHistory.Call(
+                    order.id(),
+                    order.type().id(),
+                    "Account/" + order.account(),
+                    order.type().isRead() ? null : new Argument(order.id(), order.cents(), "Account/" + order.to()),
+                    exchange.invokedNanos(),
+                    outcome,
+                    answer.journal().isPresent()
+                            ? answer.journal().get()
+                            : answer.receipt().orElse(null),
+                    exchange.endedNanos()));
+        }
+        lines.write(file);
+    }
+
+    /// The value of a change in the written history.
+    record Argument(long order, int cents, String to) {}
+}
