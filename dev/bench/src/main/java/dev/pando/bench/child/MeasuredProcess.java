@@ -37,8 +37,13 @@ public final class MeasuredProcess implements AutoCloseable {
     ///
     /// @throws IllegalStateException when it fails, or does not end in time
     public static <R> List<R> results(List<String> command, Class<R> type) throws IOException {
+        return results(command, type, LIMIT);
+    }
+
+    /// As [#results(List, Class)], with another time limit.
+    public static <R> List<R> results(List<String> command, Class<R> type, Duration limit) throws IOException {
         List<R> results = new ArrayList<>();
-        for (String line : lines(command, LIMIT)) {
+        for (String line : lines(command, limit)) {
             if (line.startsWith(MeasuredJvm.RESULT)) {
                 results.add(Json.mapper().readValue(line.substring(MeasuredJvm.RESULT.length()), type));
             }

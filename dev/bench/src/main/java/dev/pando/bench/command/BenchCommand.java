@@ -10,6 +10,8 @@ import dev.pando.bench.donations.DonationsBench;
 import dev.pando.bench.donations.DonationsReport;
 import dev.pando.bench.durable.DurableBench;
 import dev.pando.bench.durable.DurableReport;
+import dev.pando.bench.entities.EntitiesBench;
+import dev.pando.bench.entities.EntitiesReport;
 import dev.pando.bench.measure.Effort;
 import dev.pando.bench.measure.Suite;
 import dev.pando.bench.measure.Work;
@@ -161,6 +163,19 @@ public final class BenchCommand implements Subcommand, Callable<Integer> {
         Duration time = Duration.ofSeconds(atLeast("--seconds", seconds, 1));
         DurableReport report = DurableBench.run(postgres, time, atLeast("--servers", servers, 1), this::progress);
         return print(format, report, report.text(), true);
+    }
+
+    @Command(
+            description =
+                    "Measures entities on PostgreSQL: changes and activations beside Pekko's Cluster Sharding with"
+                            + " durable state, ten million in memory, and a failover. Exits with 1 when an answer is"
+                            + " wrong.")
+    int entities(@Mixin EntitiesOptions options) throws Exception {
+        EntitiesBench.Settings settings = options.settings();
+        return orFailure(() -> {
+            EntitiesReport report = options.withDatabase(url -> EntitiesBench.run(url, settings, this::progress));
+            return print(options, report, report.text(), true);
+        });
     }
 
     @Command(

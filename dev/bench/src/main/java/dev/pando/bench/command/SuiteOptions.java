@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
@@ -60,12 +61,15 @@ final class SuiteOptions extends BenchCommand.Format {
         if (only.isEmpty()) {
             return all.stream().filter(work -> work != Work.MILLION).toList();
         }
-        return only.stream()
-                .map(id -> all.stream()
-                        .filter(work -> work.id().equalsIgnoreCase(id))
-                        .findFirst()
-                        .orElseThrow(() -> new UsageException("--only: '" + id + "' is none of " + all)))
-                .toList();
+        return only.stream().map(id -> select(id, all, Work::id)).toList();
+    }
+
+    /// Finds a value of `--only` by its id.
+    static <T> T select(String id, List<T> all, Function<T, String> idOf) {
+        return all.stream()
+                .filter(one -> idOf.apply(one).equalsIgnoreCase(id))
+                .findFirst()
+                .orElseThrow(() -> new UsageException("--only: '" + id + "' is none of " + all));
     }
 
     int rounds() {

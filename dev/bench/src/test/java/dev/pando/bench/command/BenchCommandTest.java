@@ -49,6 +49,10 @@ final class BenchCommandTest {
                 "bench donations --rows 0",
                 "bench donations --rows many",
                 "bench durable --servers 0",
+                "bench entities --only nothing",
+                "bench entities --nodes 0",
+                "bench entities --rounds 0",
+                "bench entities --postgres jdbc:h2:mem:",
                 "bench console --turns 0",
                 "bench service --seconds 0",
                 "bench service --connections 2"

@@ -1,0 +1,110 @@
+package dev.pando.bench.command;
+
+import static dev.pando.bench.command.BenchCommand.atLeast;
+
+import dev.pando.bench.entities.EntitiesBench;
+import dev.pando.bench.entities.EntitiesBench.Part;
+import dev.pando.cli.UsageException;
+import dev.pando.postgres.PostgresServer;
+import dev.pando.testkit.FreePorts;
+import dev.pando.testkit.TemporaryFolder;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The options of `pando bench entities`.
+final class EntitiesOptions extends BenchCommand.Format {
+
+    /// Pekko's pool on each node, and Pando's beside it.
+    private static final int CONNECTIONS_PER_NODE = 100;
+
+    @Option(
+            names = "--only",
+            paramLabel = "PART",
+            split = ",",
+            description = "Measures only these parts: changes, activations, population, failover.")
+    private List<String> only = new ArrayList<>();
+
+    @Option(
+            names = "--postgres",
+            paramLabel = "URL",
+            description =
+                    "The JDBC URL of a PostgreSQL database, with ?user= and password, and 100 connections for each"
+                            + " node. Default: a server of the benchmark's own, from initdb and postgres on the PATH.")
+    private @Nullable String postgres;
+
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "How many nodes each contender has for changes and activations. Default: ${DEFAULT-VALUE}.")
+    private int nodes = 1;
+
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            description =
+                    "How many turns each contender has, and how many nodes are killed. Default: ${DEFAULT-VALUE}.")
+    private int rounds = 5;
+
+    @Option(
+            names = "--seconds",
+            paramLabel = "S",
+            description = "How long a turn of changes takes. Default: ${DEFAULT-VALUE}.")
+    private int seconds = 3;
+
+    @Option(
+            names = "--entities",
+            paramLabel = "N",
+            description = "How many stored entities a turn activates, and a failover calls. Default: ${DEFAULT-VALUE}.")
+    private int entities = 10_000;
+
+    @Option(
+            names = "--population",
+            paramLabel = "N",
+            description = "How many in-memory entities three nodes hold. Default: ${DEFAULT-VALUE}.")
+    private int population = 10_000_000;
+
+    @FunctionalInterface
+    interface Work<T> {
+        T with(String url) throws Exception;
+    }
+
+    EntitiesBench.Settings settings() {
+        List<Part> all = List.of(Part.values());
+        return new EntitiesBench.Settings(
+                only.isEmpty()
+                        ? all
+                        : only.stream()
+                                .map(id -> SuiteOptions.select(id, all, Part::toString))
+                                .toList(),
+                atLeast("--nodes", nodes, 1),
+                atLeast("--rounds", rounds, 1),
+                Duration.ofSeconds(atLeast("--seconds", seconds, 1)),
+                atLeast("--entities", entities, 1),
+                atLeast("--population", population, 1));
+    }
+
+    /// Does some work with the given database, or with a server that ends with the work.
+    <T> T withDatabase(Work<T> work) throws Exception {
+        if (postgres != null) {
+            if (!postgres.startsWith("jdbc:postgresql:")) {
+                throw new UsageException("--postgres: the URL must begin with jdbc:postgresql:");
+            }
+            return work.with(postgres);
+        }
+        Path programs = PostgresServer.programs()
+                .orElseThrow(() -> new UsageException(PostgresServer.MISSING + "; or give a database with --postgres"));
+        try (TemporaryFolder folder = TemporaryFolder.create("bench");
+                PostgresServer server = PostgresServer.create(
+                        programs,
+                        folder.path(),
+                        FreePorts.take(1).getFirst(),
+                        "max_connections=" + CONNECTIONS_PER_NODE * nodes)) {
+            server.start();
+            return work.with(server.url(PostgresServer.USER) + "?user=" + PostgresServer.USER);
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package dev.pando.bench.entities;
+
+import dev.pando.bench.child.NodePorts;
+import dev.pando.bench.pekko.PekkoEntityNode;
+import java.io.IOException;
+import java.util.function.ToLongBiFunction;
+
+/// A cluster of durable accounts, of which one node is in this JVM.
+///
+/// @param accounts adds to a balance through that node, and returns it when it is stored. 0 only reads it
+record Contender(ToLongBiFunction<String, Long> accounts, Runnable stop) implements AutoCloseable {
+
+    static Contender pando(String url, int nodes, FarNodes far) throws IOException, InterruptedException {
+        for (int index = 1; index < nodes; index++) {
+            far.start(EntityJvm.PANDO.command(url));
+        }
+        PandoNode node = new PandoNode(url);
+        node.awaitBalance(nodes);
+        return new Contender(node::deposit, node::close);
+    }
+
+    static Contender pekko(String url, int nodes, FarNodes far) throws IOException, InterruptedException {
+        NodePorts ports = NodePorts.free(nodes);
+        for (int index = 1; index < nodes; index++) {
+            far.start(EntityJvm.PEKKO.command(url, String.valueOf(index), ports.argument()));
+        }
+        PekkoEntityNode node = new PekkoEntityNode(url, nodes, ports);
+        return new Contender(node::deposit, node::close);
+    }
+
+    long deposit(String account, long cents) {
+        return accounts.applyAsLong(account, cents);
+    }
+
+    @Override
+    public void close() {
+        stop.run();
+    }
+}

@@ -1,0 +1,52 @@
+package dev.pando.bench.entities;
+
+import dev.pando.bench.entities.EntitiesReport.Figure;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+
+/// Runs the parts of `pando bench entities`, each in a new schema of one PostgreSQL database.
+public final class EntitiesBench {
+
+    public enum Part {
+        CHANGES,
+        ACTIVATIONS,
+        POPULATION,
+        FAILOVER;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /// @param nodes of each contender, for changes and activations
+    /// @param rounds the turns of each contender, and the kills
+    /// @param turn how long one turn of changes takes
+    /// @param entities how many a turn activates, and how many a failover calls
+    /// @param population how many in-memory entities there are
+    public record Settings(List<Part> parts, int nodes, int rounds, Duration turn, int entities, int population) {}
+
+    /// @throws IllegalStateException when a node fails, or an answer is wrong
+    public static EntitiesReport run(String url, Settings settings, Consumer<String> log)
+            throws SQLException, IOException, InterruptedException {
+        List<Figure> figures = new ArrayList<>();
+        for (Part part : settings.parts()) {
+            try (Schema schema = Schema.create(url)) {
+                switch (part) {
+                    case CHANGES -> figures.add(new BesidePekko(schema, settings, log).changes());
+                    case ACTIVATIONS -> figures.add(new BesidePekko(schema, settings, log).activations());
+                    case POPULATION -> figures.addAll(Population.measure(schema.url(), settings.population()));
+                    case FAILOVER -> figures.addAll(Failover.measure(schema.url(), settings, log));
+                }
+            }
+        }
+        return new EntitiesReport(figures);
+    }
+
+    private EntitiesBench() {}
+}

@@ -1,0 +1,72 @@
+package dev.pando.bench.entities;
+
+import dev.pando.bench.measure.Statistics;
+import java.lang.management.ManagementFactory;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+
+/// The figures of `pando bench entities`.
+public record EntitiesReport(List<Figure> figures) {
+
+    private static final String LINE = "%-52s %12s %12s  %-24s %5s%n";
+
+    public EntitiesReport {
+        figures = List.copyOf(figures);
+    }
+
+    /// @param pando one value for each round
+    /// @param pekko one value for each round, or none
+    /// @param load the machine's load average over the last minute of the measurement; negative if it is unknown
+    public record Figure(String title, List<Double> pando, List<Double> pekko, double load) {
+
+        static Figure of(String title, List<Double> pando, List<Double> pekko) {
+            return new Figure(
+                    title,
+                    pando,
+                    pekko,
+                    ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
+        }
+
+        static Figure of(String title, double value) {
+            return of(title, List.of(value), List.of());
+        }
+
+        /// Pando's value divided by Pekko's, for each round.
+        List<Double> ratios() {
+            return IntStream.range(0, pekko.size())
+                    .mapToObj(round -> pando.get(round) / pekko.get(round))
+                    .toList();
+        }
+    }
+
+    /// Shows the median of the rounds, and the range of the ratios or else of Pando's values.
+    public String text() {
+        StringBuilder text = new StringBuilder(LINE.formatted("", "Pando", "Pekko", "ratio (range)", "load"));
+        for (Figure figure : figures) {
+            boolean alone = figure.pekko.isEmpty();
+            text.append(LINE.formatted(
+                    figure.title,
+                    median(figure.pando),
+                    alone ? "" : median(figure.pekko),
+                    alone ? range(figure.pando) : median(figure.ratios()) + " " + range(figure.ratios()),
+                    number(figure.load)));
+        }
+        return text.toString();
+    }
+
+    private static String median(List<Double> values) {
+        return number(Statistics.median(values));
+    }
+
+    private static String range(List<Double> values) {
+        return values.size() == 1
+                ? ""
+                : "(" + number(Collections.min(values)) + " to " + number(Collections.max(values)) + ")";
+    }
+
+    private static String number(double value) {
+        return String.format(Locale.ROOT, value < 100 ? "%.1f" : "%,.0f", value);
+    }
+}

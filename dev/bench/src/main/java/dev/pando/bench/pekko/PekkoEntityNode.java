@@ -1,0 +1,45 @@
+package dev.pando.bench.pekko;
+
+import dev.pando.bench.child.NodePorts;
+import dev.pando.bench.measure.Waits;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+
+/// A node with Cluster Sharding, whose entities are the durable accounts of [PekkoStates].
+public final class PekkoEntityNode implements AutoCloseable {
+
+    private static final EntityTypeKey<PekkoMessage.Ask> ACCOUNT =
+            EntityTypeKey.create(PekkoMessage.Ask.class, "account");
+
+    /// Pekko's manual advises ten shards for each node.
+    private static final int SHARDS_PER_NODE = 10;
+
+    private final PekkoActors actors;
+    private final ClusterSharding sharding;
+
+    /// Joins, and waits for the nodes before it.
+    ///
+    /// @param index from 1 to the number of nodes
+    public PekkoEntityNode(String url, int index, NodePorts ports) throws InterruptedException {
+        String shards = "pekko.cluster.sharding.number-of-shards = " + SHARDS_PER_NODE * ports.nodes() + "\n";
+        actors = PekkoClusterNode.actors(index, ports, shards + PekkoStates.config(url));
+        sharding = ClusterSharding.get(actors.system());
+        sharding.init(Entity.of(ACCOUNT, entity -> new PekkoStates.Account(entity.getEntityId())));
+        PekkoClusterNode.await(actors, index);
+    }
+
+    /// Adds to a balance, and returns it when it is stored. 0 only reads it.
+    public long deposit(String account, long cents) {
+        return sharding.entityRefFor(ACCOUNT, account)
+                .<PekkoMessage.Answer>ask(caller -> new PekkoMessage.Ask(cents, caller), Waits.LIMIT)
+                .toCompletableFuture()
+                .join()
+                .number();
+    }
+
+    @Override
+    public void close() {
+        actors.close();
+    }
+}

@@ -1,0 +1,60 @@
+package dev.pando.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.pando.cli.Json;
+import dev.pando.cli.Main;
+import dev.pando.postgres.PostgresServer;
+import dev.pando.tools.Tools;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// Each part of `pando bench entities`, with few entities. The benchmark itself checks every answer.
+@Tag("thorough")
+@Timeout(300)
+final class EntitiesIT {
+
+    @BeforeAll
+    static void needsPostgres() {
+        Tools.need(PostgresServer.programs().isPresent(), PostgresServer.MISSING);
+    }
+
+    private static JsonNode figures(String options) throws IOException {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        int exit = Main.commandLine()
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err))
+                .execute(("bench entities --json --rounds 1 --seconds 1 --entities 500 " + options).split(" ", -1));
+        assertThat(exit).as(err.toString()).isZero();
+        return Json.mapper().readTree(out.toString()).get("figures");
+    }
+
+    @Test
+    void bothContendersChangeAndActivateTheirEntities() throws IOException {
+        assertThat(figures("--only changes,activations")).hasSize(2).allSatisfy(figure -> {
+            assertThat(figure.at("/pando/0").asDouble()).isPositive();
+            assertThat(figure.at("/pekko/0").asDouble()).isPositive();
+        });
+    }
+
+    @Test
+    void aJoiningNodeReceivesLessThanAMegabyte() throws IOException {
+        assertThat(figures("--only population --population 20000"))
+                .filteredOn(figure -> figure.get("title").asText().startsWith("a joining node"))
+                .isNotEmpty()
+                .allSatisfy(
+                        figure -> assertThat(figure.at("/pando/0").asDouble()).isBetween(1.0, 1_000.0));
+    }
+
+    @Test
+    void eachEntityConfirmsOneMoreChangeAfterAKill() throws IOException {
+        assertThat(figures("--only failover").at("/0/pando/0").asDouble()).isPositive();
+    }
+}
