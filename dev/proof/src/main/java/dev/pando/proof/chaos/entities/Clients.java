@@ -137,11 +137,16 @@ final class Clients implements AutoCloseable {
         return List.copyOf(silent);
     }
 
-    /// Reads the journals of all accounts that have had orders. One that does not answer is a violation.
+    /// How many accounts may have had orders.
+    int accounts() {
+        return firstAccount + WINDOW;
+    }
+
+    /// Reads the journals of all [#accounts]. One that does not answer is a violation.
     Map<Integer, Journal> journals() {
         Map<Integer, Journal> journals = new ConcurrentHashMap<>();
         try (ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
-            IntStream.range(0, firstAccount + WINDOW)
+            IntStream.range(0, accounts())
                     .forEach(account -> readers.execute(() -> read(Type.READ_JOURNAL, account, anyNode(), violations)
                             .journal()
                             .ifPresent(journal -> journals.put(account, journal))));

@@ -106,7 +106,7 @@ public final class EntitiesScenario extends Scenario {
         clients.start(seed(), perSecond);
         report.cycles(injectFaults(deployment, clients));
         clients.stop();
-        Audit audit = drain(clients);
+        Optional<Audit> audit = drain(clients);
         List<Exchange> exchanges = clients.history();
         if (historyFile != null) {
             write(exchanges, historyFile);
@@ -117,11 +117,11 @@ public final class EntitiesScenario extends Scenario {
         report.put("confirmed", answers.getOrDefault(Status.CONFIRMED, 0L))
                 .put("unavailable", answers.getOrDefault(Status.UNAVAILABLE, 0L))
                 .put("unknown", answers.getOrDefault(Status.UNKNOWN, 0L))
-                .put("totalCents", audit.total())
-                .put("outboxLateness", Times.of(audit.latenessMillis(Order.Type.TRANSFER)))
-                .put("timerLateness", Times.of(audit.latenessMillis(Order.Type.HOLD)))
-                .violations(clients.violations())
-                .violations(audit.violations());
+                .violations(clients.violations());
+        audit.ifPresent(done -> report.put("totalCents", done.total())
+                .put("outboxLateness", Times.of(done.latenessMillis(Order.Type.TRANSFER)))
+                .put("timerLateness", Times.of(done.latenessMillis(Order.Type.HOLD)))
+                .violations(done.violations()));
     }
 
     /// Draws the faults in shuffled rounds, and stops after a cycle with a violation.
@@ -168,16 +168,21 @@ public final class EntitiesScenario extends Scenario {
 
     /// Waits until the outbox and the timers are empty, and audits the journals then. These are read twice, because a
     /// reading of all accounts is no snapshot.
-    private static Audit drain(Clients clients) throws InterruptedException {
+    ///
+    /// @return empty if an account does not answer
+    private static Optional<Audit> drain(Clients clients) throws InterruptedException {
         long begun = clients.now();
         Map<Integer, Journal> previous = Map.of();
         while (true) {
             Thread.sleep(DRAIN_INTERVAL);
             Map<Integer, Journal> journals = clients.journals();
+            if (journals.size() < clients.accounts()) {
+                return Optional.empty();
+            }
             Audit audit = new Audit(clients.history(), journals);
             if ((audit.isDrained() && journals.equals(previous))
                     || clients.now() - begun > Clients.RECOVERY_TIMEOUT.toNanos()) {
-                return audit;
+                return Optional.of(audit);
             }
             previous = journals;
         }
