@@ -572,4 +572,34 @@ class MovesTest {
             assertThat(supervisors.get(1).lookup(id)).map(Pid::node).contains(herd.name(0));
         }
     }
+
+    @Test
+    void aCopyThatLosesAConflictWhileItStopsForAMoveDoesNotRestart() {
+        try (Herd herd = new Herd(3, Stubborn.class)) {
+            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
+            String id = Supervisors.placedOn(herd, 0, 1).getFirst();
+            Pid winner = supervisors
+                    .getFirst()
+                    .startOrGet(Stubborn.spec(id).shutdown(LIMIT.multipliedBy(2)))
+                    .pid();
+            awaitOn(herd, supervisors, id, herd.name(0));
+            herd.cut(List.of(0), List.of(1, 2));
+            Supervisors.awaitRunningWithout(supervisors.get(1), id, herd.name(0));
+            Supervisors.awaitRunningWithout(supervisors.get(2), id, herd.name(0));
+            Pid loser = supervisors.get(1).lookup(id).orElseThrow();
+            int at = herd.indexOf(loser.node());
+            Thread.ofVirtual().start(new FutureTask<>(() -> supervisors.get(at).move(id, herd.name(3 - at), LIMIT)));
+            Eventually.holds(() -> assertThat(herd.census.ends(id)).hasSize(1));
+            herd.heal();
+            herd.awaitAll();
+            awaitOn(herd, supervisors, id, herd.name(0));
+
+            herd.node(at).exit(loser, ExitReason.killed());
+            Eventually.holds(() -> assertThat(herd.node(at).isAlive(loser)).isFalse());
+            supervisors.get(at).statusOf(herd.name(at), LIMIT);
+
+            assertThat(supervisors.get(at).lookup(id)).contains(winner);
+            assertThat(herd.census.births(id)).hasSize(2);
+        }
+    }
 }

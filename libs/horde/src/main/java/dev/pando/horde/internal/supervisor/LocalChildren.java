@@ -55,6 +55,8 @@ final class LocalChildren {
         /// The requester whose request started the child.
         Optional<Pid> starter = Optional.empty();
         final List<From<Terminated>> terminators = new ArrayList<>();
+        /// Its latest process, which may have ended.
+        Optional<Pid> process = Optional.empty();
         /// The state that the child starts with.
         Optional<Inheritance> inheritance = Optional.empty();
         /// The ids of the states that were merged into its initial state, see [Merges].
@@ -199,6 +201,7 @@ final class LocalChildren {
                     Optional.of(new Self.Held(entry.id(), entry.claim().token())),
                     inheritance);
             processes.put(pid, key);
+            local.process = Optional.of(pid);
             merges.inherited(pid, local.merged);
             local.merged = List.of();
             records.change(entry, ChildState.STARTING, Optional.of(pid));
@@ -270,6 +273,13 @@ final class LocalChildren {
 
     Optional<Payload> key(Pid process) {
         return Optional.ofNullable(processes.get(process));
+    }
+
+    /// The process of a child. Its record names none while it stops for a move.
+    private Optional<Pid> process(Entry mine) {
+        return mine.pid().or(() -> Optional.ofNullable(locals.get(mine.key()))
+                .flatMap(local -> local.process)
+                .filter(processes::containsKey));
     }
 
     /// Forgets a process that is no longer a child.
@@ -496,11 +506,12 @@ final class LocalChildren {
 
     /// Stops a local child that another node has terminated.
     void endedElsewhere(Entry mine) {
+        Optional<Pid> process = process(mine);
         Local local = forget(mine.key());
         if (local != null) {
             local.terminators.forEach(from -> from.reply(Terminated.DONE));
         }
-        mine.pid().ifPresent(pid -> {
+        process.ifPresent(pid -> {
             release(pid);
             names.predecessor(mine.id(), pid);
             ConflictLosers.end(pid, ExitReason.shutdown(), mine.spec().shutdown());
@@ -514,11 +525,11 @@ final class LocalChildren {
                 .take(mine.key())
                 .ifPresent(adoption -> Adoptions.refuse(
                         adoption, ExitReason.Other.of(node.name() + " has learned of another copy"), false));
+        process(mine).ifPresent(this::release);
         Local local = forget(mine.key());
         if (local != null) {
             local.terminators.forEach(from -> from.reply(Terminated.ELSEWHERE));
         }
-        mine.pid().ifPresent(this::release);
     }
 
     /// Forgets a child that another node has adopted.
@@ -545,7 +556,7 @@ final class LocalChildren {
             entry.pid().ifPresent(pid -> guard.hurry(pid, shutdown));
             return;
         }
-        entry.pid().ifPresent(pid -> {
+        process(entry).ifPresent(pid -> {
             release(pid);
             names.predecessor(entry.id(), pid);
             guard.stop(pid, shutdown);
