@@ -46,7 +46,7 @@ public final class Client {
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration CLOSE_POLL_INTERVAL = Duration.ofMillis(10);
-    private static final int ATTEMPTS_PER_WARNING = 300;
+    private static final int PAUSES_PER_WARNING = 300;
 
     /// A request that is ready to be sent.
     ///
@@ -57,6 +57,7 @@ public final class Client {
     private final Node node;
     private final OpenRequests numbers;
     private final SendQueue sends;
+    private final RetryThrottle throttle;
 
     /// The calls that [#close] waits for: all but those of handlers, actions and other processes.
     private final AtomicInteger outsideCalls = new AtomicInteger();
@@ -71,6 +72,7 @@ public final class Client {
         long micros =
                 ChronoUnit.MICROS.between(Instant.EPOCH, node.host().clock().now());
         this.numbers = new OpenRequests(node.host().entropy().random().nextLong(), micros);
+        this.throttle = new RetryThrottle(runtime.settings().shards);
         this.sends = new SendQueue(node, request -> invoke(request, List.of(), Node.FOREVER));
     }
 
@@ -241,8 +243,13 @@ public final class Client {
         long deadline = runtime.nanos() + timeout.toNanos();
         RequestId id = numbers.open(key, request.payloads().size());
         try {
-            for (int attempts = 0; ; attempts++) {
-                switch (attempt(request, id, callers, deadline)) {
+            int pauses = 0;
+            while (true) {
+                Answer answer = attempt(request, id, callers, deadline);
+                if (!(answer instanceof Unavailable)) {
+                    throttle.answered(key.shard());
+                }
+                switch (answer) {
                     case Value(byte[] value) -> {
                         return value;
                     }
@@ -257,7 +264,11 @@ public final class Client {
                     }
                     case Unavailable(String cause, boolean inDoubt) -> {
                         id = new RequestId(id.caller(), id.number(), id.lowestOpen(), id.inDoubt() || inDoubt);
-                        backOff(request, cause, id.inDoubt(), attempts, deadline);
+                        long failed = runtime.nanos();
+                        throttle.unavailable(key.shard(), failed);
+                        do {
+                            backOff(request, cause, id.inDoubt(), pauses++, deadline);
+                        } while (!throttle.tryAcquire(key.shard(), failed, runtime.nanos()));
                     }
                 }
             }
@@ -288,16 +299,16 @@ public final class Client {
     }
 
     /// Waits before the next attempt, or throws if there is none.
-    private void backOff(Request request, String cause, boolean inDoubt, int attempts, long deadline) {
+    private void backOff(Request request, String cause, boolean inDoubt, int pauses, long deadline) {
         if (node.isClosed()) {
             throw closed(request, inDoubt ? Reason.UNKNOWN_OUTCOME : Reason.UNAVAILABLE);
         }
-        long base = RETRIES.delay(attempts).toNanos();
+        long base = RETRIES.delay(pauses).toNanos();
         long pause = base / 2 + node.host().entropy().random().nextLong(base);
         if (deadline - runtime.nanos() < pause + ATTEMPT_TIMEOUT_MIN.toNanos()) {
             throw unavailable(request, cause, inDoubt);
         }
-        if (attempts > 0 && attempts % ATTEMPTS_PER_WARNING == 0) {
+        if (pauses > 0 && pauses % PAUSES_PER_WARNING == 0) {
             log.warn("a request to {} still waits: {}", request.key(), cause);
         }
         if (!runtime.sleep(Duration.ofNanos(pause))) {

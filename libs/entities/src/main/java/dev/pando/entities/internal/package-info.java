@@ -7,7 +7,7 @@
 ///
 /// The path of a request
 /// - `Client` serializes it, and retries until one of the `Shards` answers (`ShardProtocol`). One-way requests
-///   wait in a `SendQueue`. `OpenRequests` numbers them all.
+///   wait in a `SendQueue`. `OpenRequests` numbers them all, and `RetryThrottle` limits their retries.
 /// - The shard's `ShardState` queues it at the entity's `Activation`, which an `ActivationTable` keeps in memory.
 /// - A `Turn` runs the `Handler` in a `HandlerScope` for each request. It keeps the results in a `WorkingState`,
 ///   `PendingChanges` and `IdempotentAnswers`.
