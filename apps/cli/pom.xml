@@ -139,6 +139,7 @@
               <sources>
                 <source>${project.basedir}/../../build/postgres</source>
                 <source>${project.basedir}/../../build/browser</source>
+                <source>${project.basedir}/../../build/nginx</source>
               </sources>
             </configuration>
           </execution>

@@ -3,6 +3,7 @@ package dev.pando.cli.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.cli.node.Terminal;
+import dev.pando.nginx.Nginx;
 import dev.pando.testkit.FreePorts;
 import dev.pando.tools.Tools;
 import java.io.ByteArrayInputStream;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.browser.Browser;
 import dev.pando.cli.node.Terminal;
+import dev.pando.nginx.Nginx;
 import dev.pando.postgres.PostgresServer;
 import dev.pando.testkit.FreePorts;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.pando.cli.serve;
+package dev.pando.nginx;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// A real nginx in one process, with all its files in a folder.
-record Nginx(Process process) implements AutoCloseable {
+public record Nginx(Process process) implements AutoCloseable {
 
     private static final Path PROGRAM = Path.of("/usr/sbin/nginx");
 
@@ -19,7 +19,7 @@ record Nginx(Process process) implements AutoCloseable {
     ///
     /// @param servers the content of its `http` block
     /// @param port one of the servers' ports on 127.0.0.1
-    static Nginx start(Path folder, String servers, int port) throws IOException, InterruptedException {
+    public static Nginx start(Path folder, String servers, int port) throws IOException, InterruptedException {
         Tools.need(Files.isExecutable(PROGRAM), "this test needs nginx (Debian: apt-get install nginx-light)");
         Path configuration = Files.writeString(folder.resolve("nginx.conf"), """
             daemon off;
@@ -53,7 +53,7 @@ record Nginx(Process process) implements AutoCloseable {
     }
 
     /// The text of `examples/nginx/pando.conf`, with its log in the folder of [#start].
-    static String shipped() throws IOException {
+    public static String shipped() throws IOException {
         String shipped = Files.readString(Path.of("../../examples/nginx/pando.conf"));
         assertThat(shipped).containsOnlyOnce("listen ").contains("listen 443 ssl;", "server 127.0.0.1:8080;");
         return shipped.replace("/var/log/nginx/", "");
