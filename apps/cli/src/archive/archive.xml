@@ -29,6 +29,10 @@
     <fileSet>
       <directory>${project.basedir}/../../examples</directory>
       <outputDirectory>examples</outputDirectory>
+      <excludes>
+        <exclude>auction/target/**</exclude>
+        <exclude>auction/auction.db*</exclude>
+      </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>

@@ -1,0 +1,116 @@
+package com.example.auction;
+
+import com.example.auction.Lot.Offer;
+import com.example.auction.Lot.Status;
+import dev.pando.Ask;
+import dev.pando.Entity;
+import dev.pando.core.Step;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+
+/// Takes bids until its deadline, and then sells to the highest bidder who can pay.
+///
+/// It handles one request at a time. The new state commits together with the timers and messages in `effects()`.
+record Auction(String id) implements Entity<Auction.Request, Lot> {
+
+    /// The topic on which all auctions publish their changes.
+    static final String TOPIC = "auctions";
+
+    static final Duration RETENTION = Duration.ofHours(1);
+
+    sealed interface Request {}
+
+    record Open(String seller, String title, Duration duration) implements Request, Ask<Auction, Outcome> {}
+
+    record Bid(String bidder, long cents) implements Request, Ask<Auction, Outcome> {}
+
+    record Get() implements Request, Ask<Auction, Lot> {}
+
+    record Charged(boolean paid) implements Request, Ask<Auction, Void> {}
+
+    record Close() implements Request {}
+
+    record Remove() implements Request {}
+
+    /// A refusal is an answer, not an exception: a repeated request then gets the same one.
+    sealed interface Outcome {}
+
+    record Accepted(Lot lot) implements Outcome {}
+
+    record Refused(String reason) implements Outcome {}
+
+    @Override
+    public Lot init() {
+        return new Lot(id, "", "", Instant.EPOCH, Status.ABSENT, 0, List.of(), 0);
+    }
+
+    @Override
+    public Step<Lot> handle(Request request, Lot lot) {
+        return switch (request) {
+            case Open open -> open(open, lot);
+            case Bid bid -> bid(bid, lot);
+            case Get get -> Step.reply(get, lot, lot);
+            case Close _ -> Step.noReply(charge(lot));
+            case Charged charged -> Step.reply(charged, charged.paid() ? sell(lot) : charge(lot.withoutHighestOffer()));
+            case Remove _ -> {
+                effects().delete();
+                yield Step.noReply(publish(lot.with(Status.ABSENT)));
+            }
+        };
+    }
+
+    private Step<Lot> open(Open open, Lot lot) {
+        if (lot.status() != Status.ABSENT) {
+            return Step.reply(open, new Refused("Another auction has this id."), lot);
+        }
+        Instant deadline = effects().now().plus(open.duration());
+        effects().setTimer("close", deadline, new Close());
+        Lot opened = publish(new Lot(id, open.title(), open.seller(), deadline, Status.OPEN, 0, List.of(), 1));
+        return Step.reply(open, new Accepted(opened), opened);
+    }
+
+    private Step<Lot> bid(Bid bid, Lot lot) {
+        // The timer is late if all instances were down, so check the deadline too.
+        if (lot.status() != Status.OPEN || !effects().now().isBefore(lot.deadline())) {
+            return Step.reply(bid, new Refused("This auction is not open."), lot);
+        }
+        if (bid.bidder().equals(lot.seller())) {
+            return Step.reply(bid, new Refused("You cannot bid in your own auction."), lot);
+        }
+        if (bid.cents() <= lot.price()) {
+            return Step.reply(bid, new Refused("Bid more than the current price."), lot);
+        }
+        Lot raised = publish(lot.with(new Offer(bid.bidder(), bid.cents())));
+        return Step.reply(bid, new Accepted(raised), raised);
+    }
+
+    /// The account handles the message exactly once, and answers with [Charged].
+    private Lot charge(Lot lot) {
+        if (lot.offers().isEmpty()) {
+            return finish(lot.with(Status.UNSOLD));
+        }
+        Offer highest = lot.offers().getFirst();
+        effects().send(new Account(highest.bidder()), new Account.Charge(id, lot.seller(), highest.cents()));
+        return publish(lot.with(Status.CHARGING));
+    }
+
+    private Lot sell(Lot lot) {
+        LocalDate today = LocalDate.ofInstant(effects().now(), ZoneOffset.UTC);
+        effects().send(new Sales(today), new Sales.Add(lot.price()));
+        return finish(lot.with(Status.SOLD));
+    }
+
+    private Lot finish(Lot lot) {
+        effects().setTimer("remove", RETENTION, new Remove());
+        return publish(lot);
+    }
+
+    /// Subscribers get the lot after the commit, so they never see a bid that was not stored.
+    private Lot publish(Lot lot) {
+        effects().publish(TOPIC, lot);
+        return lot;
+    }
+}
