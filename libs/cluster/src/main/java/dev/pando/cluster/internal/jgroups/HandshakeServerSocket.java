@@ -205,7 +205,10 @@ final class HandshakeServerSocket extends ServerSocket {
                 // Its greeter says why.
                 close(guest);
             } else if (isHalfOpen(guest)) {
-                refuse(Refusal.HALF_OPEN, guest, "it had not greeted after " + timeout().toSeconds() + " s");
+                refuse(
+                        Refusal.HALF_OPEN,
+                        guest,
+                        "it had not greeted after " + timeout().toSeconds() + " s");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
