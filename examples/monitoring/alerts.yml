@@ -3,12 +3,12 @@ groups:
   - name: pando-health
     rules:
       - alert: PandoDatabaseUnavailable
-        expr: pando_health_problem{check="ledger"} == 1
+        expr: pando_health_problem{check=~"ledger|database"} == 1
         for: 3s
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.node }} cannot write to the database, and refuses donations"
+          summary: "{{ $labels.node }} cannot write to the database, and fails requests"
           description: "The database is down, read-only or hanging. `pando status` and the console show the reason. Nodes recover without a restart."
 
       - alert: PandoNoMajority
@@ -22,7 +22,7 @@ groups:
           description: "Start or reconnect the voters that `pando status` lists as missing."
 
       - alert: PandoNotReady
-        expr: pando_health_problem{severity="critical", check!~"ledger|.+[.]majority"} == 1
+        expr: pando_health_problem{severity="critical", check!~"ledger|database|.+[.]majority"} == 1
         for: 30s
         labels:
           severity: critical
@@ -40,7 +40,7 @@ groups:
           description: "`pando status` names it. Restart it before another one fails."
 
       - alert: PandoHealthWarning
-        expr: pando_health_problem{severity="warning", check!="members"} == 1
+        expr: pando_health_problem{severity="warning", check!~"members|entities[.](dead-letters|lateness)"} == 1
         for: 30s
         labels:
           severity: warning
@@ -102,7 +102,7 @@ groups:
           summary: "{{ $value | humanizePercentage }} of the calls to {{ $labels.server }} fail"
 
       - alert: PandoStoreUnavailable
-        expr: pando_store_silence_seconds{store!="ledger"} > 5
+        expr: pando_store_silence_seconds{store!~"ledger|entities"} > 5
         labels:
           severity: critical
         annotations:
@@ -138,6 +138,25 @@ groups:
         annotations:
           summary: "{{ $value }} timers of application '{{ $labels.application }}' could not be delivered"
           description: "List them with DurableTimers.deadLetters, and retry or discard each."
+
+  # Each node reads these from the database, so all report the same.
+  - name: pando-entities
+    rules:
+      - alert: PandoEntitiesLate
+        expr: max by (type) (pando_entities_lateness_seconds{type!="action"} > 60)
+        labels:
+          severity: warning
+        annotations:
+          summary: "A {{ $labels.type }} of an entity has been due for {{ $value | humanizeDuration }}"
+          description: "Its handler fails, a dead letter holds it back, or its node is overloaded. See the log and the console."
+
+      - alert: PandoEntitiesDeadLetters
+        expr: max(pando_entities_dead_letters > 0)
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} messages, timers or actions of entities have run out of attempts"
+          description: "The console shows their errors. Fix the cause, then retry or discard them there."
 
   - name: pando
     rules:

@@ -34,6 +34,12 @@
       <groupId>dev.pando</groupId>
       <artifactId>pando-global</artifactId>
     </dependency>
+    <!-- For EntityObserver only; an application with entities already has it. -->
+    <dependency>
+      <groupId>dev.pando</groupId>
+      <artifactId>pando-entities</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>

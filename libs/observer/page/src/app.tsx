@@ -9,6 +9,7 @@ import { ActionDialog } from "./parts/action";
 import { Summary } from "./parts/summary";
 import { ChildrenView } from "./views/children";
 import { ClusterView } from "./views/cluster";
+import { EntitiesView } from "./views/entities";
 import { NamesView } from "./views/names";
 import { ProcessesView } from "./views/processes";
 import { TimelineView } from "./views/timeline";
@@ -16,6 +17,7 @@ import { VotersView } from "./views/voters";
 
 const VIEWS: { name: string; title: string; view: ComponentType<Route> }[] = [
     { name: "", title: "Cluster", view: ClusterView },
+    { name: "entities", title: "Entities", view: EntitiesView },
     { name: "children", title: "Children", view: ChildrenView },
     { name: "processes", title: "Processes", view: ProcessesView },
     { name: "names", title: "Names", view: NamesView },
@@ -53,7 +55,7 @@ export function App() {
                     {session?.cluster || "Pando"}
                 </a>
                 <nav aria-label="Views">
-                    {VIEWS.map((each) => (
+                    {VIEWS.filter((each) => each.name !== "entities" || session?.entities).map((each) => (
                         <a key={each.name} href={back(each.name)} aria-current={each.name === name ? "page" : undefined}>
                             {each.title}
                         </a>

@@ -6,6 +6,8 @@ export interface Session {
     user: string;
     role: "read" | "operate";
     version: string;
+    /** Whether the node runs entities. */
+    entities?: boolean;
 }
 
 export interface Link {
@@ -174,4 +176,27 @@ export interface VotingRegistry {
     quorum?: boolean;
     voters: { node: string; state: "up" | "lost"; behind?: number }[];
     sessions?: { node: string; leaseMillis?: number }[];
+}
+
+export type ItemType = "message" | "timer" | "action";
+
+export interface Entities {
+    shards: number;
+    /** A node that does not answer has no count of active entities. */
+    nodes: { node: string; shards: number; active?: number }[];
+    kinds: { kind: string; active: number; nodes: number }[];
+    latenessMillis: Record<ItemType, number>;
+    deadLetters: number;
+}
+
+export interface DeadLetter {
+    number: number;
+    type: ItemType;
+    entity: string;
+    /** The sender of a message, the name of a timer, or the id of an action. */
+    name: string;
+    content: string;
+    attempts: number;
+    time: string;
+    error: string;
 }

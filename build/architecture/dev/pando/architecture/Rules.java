@@ -199,13 +199,15 @@ public final class Rules {
                         .anyMatch(target -> !mayUse(type.getPackageName(), target))));
     }
 
-    /// The public types of entities are in `dev.pando`, and their store is in the module `sql`.
+    /// The public types of entities are in `dev.pando`, their store is in the module `sql`, and their meters are in
+    /// `observer`.
     private static boolean mayUse(String user, JavaClass internal) {
         String owner =
                 internal.getPackageName().equals("dev.pando.sql.internal.entities") && !user.startsWith("dev.pando.sql")
                         ? "dev.pando.entities"
                         : module(internal);
-        return (user.equals("dev.pando") ? "dev.pando.entities" : user).startsWith(owner);
+        boolean ofEntities = user.equals("dev.pando") || user.equals("dev.pando.observer.entities");
+        return user.startsWith(owner) || (ofEntities && owner.equals("dev.pando.entities"));
     }
 
     private static String module(JavaClass internal) {

@@ -69,11 +69,18 @@ public final class CallMeters implements MeterBinder {
     }
 
     private Timers timers(MeterRegistry registry, String server) {
-        Function<String, Timer> timer = outcome -> Timer.builder("pando.calls")
+        return new Timers(
+                timer(registry, server, "ok"), timer(registry, server, "timeout"), timer(registry, server, "error"));
+    }
+
+    /// One series of the timer, for calls that the node does not report itself.
+    ///
+    /// @hidden
+    public Timer timer(MeterRegistry registry, String server, String outcome) {
+        return Timer.builder("pando.calls")
                 .description("calls that this node has made, from the request to the outcome")
                 .tags("node", node.name().toString(), "server", server, "outcome", outcome)
                 .serviceLevelObjectives(BUCKETS)
                 .register(registry);
-        return new Timers(timer.apply("ok"), timer.apply("timeout"), timer.apply("error"));
     }
 }

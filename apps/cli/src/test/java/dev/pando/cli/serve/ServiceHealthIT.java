@@ -180,8 +180,8 @@ final class ServiceHealthIT {
         assertThat(promtool.waitFor()).as(complaints).isZero();
         assertThat(meters).contains("pando_cluster_expected{node=\"node1@localhost\"} 3.0");
         for (String file : List.of("alerts.yml", "dashboard.json")) {
-            // The service has neither a registry nor timers.
-            Pattern.compile("pando_(?!global|timers)[a-z_]+")
+            // The service has no registry, timers or entities.
+            Pattern.compile("pando_(?!global|timers|entities)[a-z_]+")
                     .matcher(Files.readString(Deployment.MONITORING.resolve(file)))
                     .results()
                     .forEach(name -> assertThat(meters).as(file).contains("\n" + name.group() + "{"));

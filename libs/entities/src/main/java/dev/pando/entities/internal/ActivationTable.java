@@ -41,6 +41,7 @@ final class ActivationTable {
         if (activation == null) {
             activation = new Activation(kind, key);
             kind.active.increment();
+            kind.activations.increment();
         } else {
             runtime.cachedBytes().addAndGet(-weight(activation));
             if (runtime.nanos() - activation.lastUsedNanos >= activation.idleNanos) {

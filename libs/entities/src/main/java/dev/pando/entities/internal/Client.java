@@ -78,7 +78,8 @@ public final class Client {
 
     public <R> R call(Entity<?, ?> entity, Ask<?, R> ask, Optional<String> idempotencyKey, Duration timeout) {
         Request request = prepare(entity, Mode.CALL, requireNonNull(ask, "request"), idempotencyKey);
-        return answer(request, await(request, Settings.positive("timeout", timeout)));
+        Duration positive = Settings.positive("timeout", timeout);
+        return runtime.counters().call(entity, () -> answer(request, await(request, positive)));
     }
 
     public boolean delete(Entity<?, ?> entity, Duration timeout) {
@@ -100,7 +101,8 @@ public final class Client {
             List<String> callers = Turn.beforeCall();
             Pid caller = node.spawn(() -> complete(answer, () -> {
                 try {
-                    return answer(request, afterSends(request, callers, timeout));
+                    return runtime.counters()
+                            .call(entity, () -> answer(request, afterSends(request, callers, timeout)));
                 } finally {
                     outsideCalls.decrementAndGet();
                 }

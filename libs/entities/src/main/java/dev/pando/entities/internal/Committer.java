@@ -164,6 +164,7 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
                 batch.add(queue.remove());
                 bytes += size(batch.getLast().operation());
             }
+            runtime.counters().setQueued(queue.size());
             run(batch);
             flushLater();
         }
@@ -179,6 +180,7 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
         /// Splits a batch that the database refuses, until the operation at fault fails alone.
         private void run(List<Submit> batch) {
             List<Result> results;
+            long start = runtime.nanos();
             try {
                 results = runtime.store()
                         .execute(
@@ -201,6 +203,7 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
                 }
                 return;
             }
+            runtime.counters().committed(runtime.nanos() - start);
             for (int i = 0; i < batch.size(); i++) {
                 Submit submit = batch.get(i);
                 if (submit.operation() instanceof Operation.Acquire(int shard)
@@ -214,6 +217,7 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
         private void failQueued(String cause) {
             queue.forEach(submit -> answer(submit, new Failed(cause, false)));
             queue.clear();
+            runtime.counters().setQueued(0);
         }
 
         private static String unavailable(String cause) {

@@ -1,7 +1,9 @@
 package dev.pando.entities.internal;
 
+import dev.pando.DeadLetter;
 import dev.pando.Entity;
 import dev.pando.cluster.Cluster;
+import dev.pando.cluster.discovery.Topologies;
 import dev.pando.cluster.topics.Topics;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Node;
@@ -43,11 +45,15 @@ public final class EntityRuntime {
     private final Shards shards;
     private final Lease lease;
     private final Client client;
+    private final Optional<Topologies> topologies;
+    private final Counters counters = new Counters(this);
+    private final Inspector inspector = new Inspector(this);
     private final AtomicLong cachedBytes = new AtomicLong();
     private final AtomicInteger runningTurns = new AtomicInteger();
     private final Set<Class<?>> fastRequests = ConcurrentHashMap.newKeySet();
 
-    EntityRuntime(Settings settings, Kinds kinds, Cluster cluster, EntityStore store) {
+    EntityRuntime(Settings settings, Kinds kinds, Cluster cluster, EntityStore store, Optional<Topologies> topologies) {
+        this.topologies = topologies;
         this.settings = settings;
         this.kinds = kinds;
         this.cluster = cluster;
@@ -58,7 +64,7 @@ public final class EntityRuntime {
         long holder = node.host().entropy().random().nextLong(1, Long.MAX_VALUE);
         this.lease = new Lease(new EntityStore.Holder(holder, node.name().toString()), nanos());
         this.client = new Client(this, node);
-        node.addProtocols(Protocols.of(Shard.class, Maintenance.HasDatabase.class));
+        node.addProtocols(Protocols.of(Shard.class, Maintenance.HasDatabase.class, Census.Count.class));
         node.addProtocols(kinds.protocols());
     }
 
@@ -70,7 +76,8 @@ public final class EntityRuntime {
                 shards.supervisor(),
                 ChildSpec.of("actions", new ActionRunner(this)).name(ActionRunner.NAME),
                 ChildSpec.of("inboxes", new InboxPoller(this)).shutdown(POLLER_SHUTDOWN),
-                ChildSpec.of("maintenance", new Maintenance(this)).name(Maintenance.NAME));
+                ChildSpec.of("maintenance", new Maintenance(this)).name(Maintenance.NAME),
+                ChildSpec.of("census", new Census(this)).name(Census.NAME));
     }
 
     public Settings settings() {
@@ -91,6 +98,19 @@ public final class EntityRuntime {
 
     public Catalog catalog() {
         return new Catalog(this);
+    }
+
+    /// How the node finds its peers; empty in the test kit.
+    public Optional<Topologies> topologies() {
+        return topologies;
+    }
+
+    public Counters counters() {
+        return counters;
+    }
+
+    public Inspector inspector() {
+        return inspector;
     }
 
     public EntityStore store() {
@@ -167,6 +187,7 @@ public final class EntityRuntime {
 
     /// Logs a failed attempt to handle an item, and decides whether another one follows.
     Settlement failed(Key entity, Item item, Throwable thrown) {
+        counters.failed(DeadLetter.Type.valueOf(item.type().name()));
         int attempts = item.attempts() + 1;
         Optional<Instant> retryAt = settings.retryAt(now(), attempts);
         String what = "the " + item.type().name().toLowerCase(Locale.ROOT)

@@ -24,6 +24,9 @@ final class Kind {
     /// How many entities of this kind are in this node's memory.
     final LongAdder active = new LongAdder();
 
+    /// How many this node has started.
+    final LongAdder activations = new LongAdder();
+
     private final Class<?> requests;
     private final StateFormat<Object> format;
 

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -50,7 +51,8 @@ public final class Launcher {
         Kinds kinds = new Kinds(settings);
         requireShards(settings, attachment.store());
         var lifecycle = new Lifecycle(
-                new EntityRuntime(settings, kinds, attachment.cluster(), attachment.store()), attachment.leases());
+                new EntityRuntime(settings, kinds, attachment.cluster(), attachment.store(), Optional.empty()),
+                attachment.leases());
         return startTree(lifecycle, List.of(), facade);
     }
 
@@ -63,7 +65,8 @@ public final class Launcher {
             requireShards(settings, store);
             DatabaseCluster discovery = DatabaseCluster.of(node, database, settings.name, settings.cluster);
             var lifecycle = new Lifecycle(
-                    new EntityRuntime(settings, kinds, discovery.cluster(), store), () -> SqlLeaseStore.of(database));
+                    new EntityRuntime(settings, kinds, discovery.cluster(), store, Optional.of(discovery.topologies())),
+                    () -> SqlLeaseStore.of(database));
             List<Supervisable> base =
                     List.of(discovery.cluster(), discovery, ChildSpec.of("peers", new PeersAwaited(discovery)));
             Pando pando = startTree(lifecycle, base, facade);

@@ -2,7 +2,9 @@ package dev.pando.entities.internal;
 
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.EntityStore.Holder;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// This node's standing with the database. The [LeaseKeeper] writes it, and any thread reads it.
 final class Lease {
@@ -10,6 +12,7 @@ final class Lease {
     private final Holder holder;
     private volatile long renewedNanos;
     private volatile Optional<String> outage = Optional.empty();
+    private final AtomicLong outages = new AtomicLong();
 
     Lease(Holder holder, long nowNanos) {
         this.holder = holder;
@@ -25,6 +28,15 @@ final class Lease {
         return outage;
     }
 
+    long outages() {
+        return outages.get();
+    }
+
+    /// The time since the last renewal.
+    Duration age(long nowNanos) {
+        return Duration.ofNanos(nowNanos - renewedNanos);
+    }
+
     boolean isCurrent(long nowNanos) {
         return nowNanos - renewedNanos < EntityStore.LEASE.toNanos();
     }
@@ -35,6 +47,9 @@ final class Lease {
     }
 
     void failed(String cause) {
+        if (outage.isEmpty()) {
+            outages.incrementAndGet();
+        }
         outage = Optional.of(cause);
     }
 }

@@ -17,7 +17,7 @@
 /// - `LeaseKeeper` renews the node's lease, and `InboxPoller` wakes entities that have messages, timers or actions.
 /// - `ActionRunner` runs actions. `Maintenance` passivates idle entities, and drains a node that has no database.
 ///
-/// `Catalog` lists ids and dead letters. `DryRun` runs a handler in a unit test.
+/// `Catalog` lists ids and dead letters. `Counters`, `Inspector` and `Census` serve `EntityObserver`.
 @NullMarked
 package dev.pando.entities.internal;
 

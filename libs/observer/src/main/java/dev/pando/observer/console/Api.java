@@ -14,6 +14,7 @@ import dev.pando.horde.Quorum;
 import dev.pando.observer.http.PathHandler.Answer;
 import dev.pando.observer.http.PathHandler.Request;
 import dev.pando.observer.http.Tokens;
+import dev.pando.observer.internal.EntitySource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -50,10 +51,25 @@ final class Api {
     }
 
     private record Session(
-            NodeName node, String cluster, String user, String role, Optional<String> version, boolean loopback) {}
+            NodeName node,
+            String cluster,
+            String user,
+            String role,
+            Optional<String> version,
+            boolean loopback,
+            boolean entities) {}
 
     /// @param path below `/api/`
     Answer answer(Request request, String path, Tokens.Client<Role> client) throws Problem {
+        try {
+            return route(request, path, client);
+        } catch (EntitySource.Unavailable e) {
+            throw new Problem(Problem.UNAVAILABLE, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Answer route(Request request, String path, Tokens.Client<Role> client)
+            throws Problem, EntitySource.Unavailable {
         String[] parts = path.split("/", -1);
         if (parts[0].equals("actions") && parts.length == 2) {
             return action(request, parts[1], client);
@@ -71,6 +87,8 @@ final class Api {
                     case "names 1" -> names(request);
                     case "groups 1" -> groups();
                     case "voters 1" -> voters();
+                    case "entities 1" -> this.parts.requireEntities().summary();
+                    case "dead-letters 1" -> deadLetters(request);
                     case "nodes 3", "nodes 4" -> ofNode(request, parts);
                     default -> throw nothing();
                 });
@@ -79,8 +97,9 @@ final class Api {
     private static Problem nothing() {
         return new Problem(
                 Problem.NOT_FOUND,
-                "there is nothing here; there are session, live, history, names, groups, voters, nodes/NODE/tree,"
-                        + " nodes/NODE/processes, nodes/NODE/processes/PID and actions/NAME");
+                "there is nothing here; there are session, live, history, names, groups, voters, entities,"
+                        + " dead-letters, nodes/NODE/tree, nodes/NODE/processes, nodes/NODE/processes/PID and"
+                        + " actions/NAME");
     }
 
     private static Answer json(Object value) {
@@ -94,7 +113,8 @@ final class Api {
                 client.name(),
                 client.role().name().toLowerCase(Locale.ROOT),
                 Optional.ofNullable(Console.class.getPackage().getImplementationVersion()),
-                loopback);
+                loopback,
+                parts.entities().isPresent());
     }
 
     private Answer live(Request request) throws Problem {
@@ -328,9 +348,23 @@ final class Api {
         return new RegistryReport(registry, List.of(), Optional.empty(), 0, 0, Duration.ZERO);
     }
 
+    // ---- entities
+
+    /// @param more whether another page follows
+    private record DeadLetters(List<EntitySource.Letter> deadLetters, boolean more) {}
+
+    private DeadLetters deadLetters(Request request) throws Problem, EntitySource.Unavailable {
+        long after =
+                DeadLetterActions.number("after", request.parameter("after").orElse("0"));
+        int limit = number(request, "limit", LIMIT, LIMIT_MAX);
+        List<EntitySource.Letter> found = parts.requireEntities().deadLetters(after, limit + 1);
+        return new DeadLetters(found.stream().limit(limit).toList(), found.size() > limit);
+    }
+
     // ---- actions
 
-    private Answer action(Request request, String name, Tokens.Client<Role> client) throws Problem {
+    private Answer action(Request request, String name, Tokens.Client<Role> client)
+            throws Problem, EntitySource.Unavailable {
         if (!request.method().equals("POST")) {
             throw new Problem(Problem.NOT_ALLOWED, "use POST");
         }

@@ -15,6 +15,7 @@ import dev.pando.observer.http.HealthChecks;
 import dev.pando.observer.http.PathHandler;
 import dev.pando.observer.http.ReadinessCheck;
 import dev.pando.observer.http.Tokens;
+import dev.pando.observer.internal.EntitySource;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.io.InputStream;
@@ -102,6 +103,13 @@ public final class Console implements PathHandler, Supervisable {
     /// the registry, lost nodes stay listed while there are fewer than it expects.
     public Console meters(MeterRegistry registry) {
         return new Console(parts.with(registry), tokens);
+    }
+
+    /// Shows entities and their dead letters, too.
+    ///
+    /// @hidden
+    public Console entities(EntitySource source) {
+        return new Console(parts.with(source), tokens);
     }
 
     /// Serves only clients that present one of these tokens.

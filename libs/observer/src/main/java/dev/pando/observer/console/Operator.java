@@ -10,6 +10,7 @@ import dev.pando.core.wire.Feature;
 import dev.pando.global.GlobalRegistry;
 import dev.pando.horde.Child;
 import dev.pando.horde.DistributedSupervisor;
+import dev.pando.observer.internal.EntitySource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -42,10 +43,10 @@ final class Operator {
 
     /// @param subject what it is about
     /// @param plan what it would do
-    private record Action(String subject, Outcome plan, Work work) {}
+    record Action(String subject, Outcome plan, Work work) {}
 
-    private interface Work {
-        Outcome run() throws Problem;
+    interface Work {
+        Outcome run() throws Problem, EntitySource.Unavailable;
     }
 
     Operator(Parts parts) {
@@ -53,7 +54,7 @@ final class Operator {
         this.node = parts.node();
     }
 
-    Outcome carryOut(String name, InputStream body, String who, boolean dry) throws Problem {
+    Outcome carryOut(String name, InputStream body, String who, boolean dry) throws Problem, EntitySource.Unavailable {
         Action action = action(name, read(body));
         if (dry) {
             return action.plan();
@@ -92,7 +93,7 @@ final class Operator {
         throw new Problem(Problem.BAD_REQUEST, "the body is no JSON object, such as {\"node\":\"node1@localhost\"}");
     }
 
-    private Action action(String name, Map<?, ?> body) throws Problem {
+    private Action action(String name, Map<?, ?> body) throws Problem, EntitySource.Unavailable {
         return switch (name) {
             case "drain" -> drain(node(text(body, "node")));
             case "undrain" -> undrain(node(text(body, "node")));
@@ -101,11 +102,15 @@ final class Operator {
             case "redistribute" -> redistribute(supervisor(body));
             case "stop" -> stop(Api.pid(text(body, "pid")));
             case "remove-voter" -> removeVoter(registry(body), name(text(body, "node")));
+            case "retry-dead-letter" -> deadLetters().retry(body);
+            case "discard-dead-letter" -> deadLetters().discard(body);
+            case "retry-dead-letters" -> deadLetters().retryAll();
             default ->
                 throw new Problem(
                         Problem.NOT_FOUND,
                         "no action is called '" + name
-                                + "'; there are drain, undrain, move, restart, redistribute, stop and remove-voter");
+                                + "'; there are drain, undrain, move, restart, redistribute, stop, remove-voter,"
+                                + " retry-dead-letter, retry-dead-letters and discard-dead-letter");
         };
     }
 
@@ -156,6 +161,10 @@ final class Operator {
             known.add(registry.name());
         }
         throw new Problem(Problem.NOT_FOUND, "the console knows no registry '" + name + "'; it knows " + known);
+    }
+
+    private DeadLetterActions deadLetters() throws Problem {
+        return new DeadLetterActions(parts.requireEntities(), node.host().clock());
     }
 
     private static Child child(DistributedSupervisor supervisor, String id) throws Problem {
@@ -281,7 +290,7 @@ final class Operator {
                         1));
     }
 
-    private static String counted(int count, String one, String many) {
+    static String counted(int count, String one, String many) {
         return count + " " + (count == 1 ? one : many);
     }
 }

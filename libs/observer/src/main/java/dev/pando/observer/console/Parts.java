@@ -10,6 +10,7 @@ import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.ReplicatedEntries;
 import dev.pando.observer.http.HealthChecks;
 import dev.pando.observer.http.ReadinessCheck;
+import dev.pando.observer.internal.EntitySource;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,8 @@ record Parts(
         List<Topologies> topologies,
         Optional<ReadinessCheck> ready,
         Optional<HealthChecks> health,
-        Optional<MeterRegistry> meters) {
+        Optional<MeterRegistry> meters,
+        Optional<EntitySource> entities) {
 
     Parts {
         supervisors = List.copyOf(supervisors);
@@ -52,6 +54,7 @@ record Parts(
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -65,42 +68,125 @@ record Parts(
                 topologies,
                 ready,
                 health,
-                meters);
+                meters,
+                entities);
     }
 
     Parts with(GlobalRegistry registry) {
         return new Parts(
-                cluster, supervisors, add(registries, registry), replicated, groups, topologies, ready, health, meters);
+                cluster,
+                supervisors,
+                add(registries, registry),
+                replicated,
+                groups,
+                topologies,
+                ready,
+                health,
+                meters,
+                entities);
     }
 
     Parts with(ReplicatedEntries registry) {
         return new Parts(
-                cluster, supervisors, registries, add(replicated, registry), groups, topologies, ready, health, meters);
+                cluster,
+                supervisors,
+                registries,
+                add(replicated, registry),
+                groups,
+                topologies,
+                ready,
+                health,
+                meters,
+                entities);
     }
 
     Parts with(Groups scope) {
         return new Parts(
-                cluster, supervisors, registries, replicated, add(groups, scope), topologies, ready, health, meters);
+                cluster,
+                supervisors,
+                registries,
+                replicated,
+                add(groups, scope),
+                topologies,
+                ready,
+                health,
+                meters,
+                entities);
     }
 
     Parts with(Topologies more) {
         return new Parts(
-                cluster, supervisors, registries, replicated, groups, add(topologies, more), ready, health, meters);
+                cluster,
+                supervisors,
+                registries,
+                replicated,
+                groups,
+                add(topologies, more),
+                ready,
+                health,
+                meters,
+                entities);
     }
 
     Parts with(ReadinessCheck check) {
         return new Parts(
-                cluster, supervisors, registries, replicated, groups, topologies, Optional.of(check), health, meters);
+                cluster,
+                supervisors,
+                registries,
+                replicated,
+                groups,
+                topologies,
+                Optional.of(check),
+                health,
+                meters,
+                entities);
     }
 
     Parts with(HealthChecks checks) {
         return new Parts(
-                cluster, supervisors, registries, replicated, groups, topologies, ready, Optional.of(checks), meters);
+                cluster,
+                supervisors,
+                registries,
+                replicated,
+                groups,
+                topologies,
+                ready,
+                Optional.of(checks),
+                meters,
+                entities);
     }
 
     Parts with(MeterRegistry registry) {
         return new Parts(
-                cluster, supervisors, registries, replicated, groups, topologies, ready, health, Optional.of(registry));
+                cluster,
+                supervisors,
+                registries,
+                replicated,
+                groups,
+                topologies,
+                ready,
+                health,
+                Optional.of(registry),
+                entities);
+    }
+
+    Parts with(EntitySource source) {
+        return new Parts(
+                cluster,
+                supervisors,
+                registries,
+                replicated,
+                groups,
+                topologies,
+                ready,
+                health,
+                meters,
+                Optional.of(source));
+    }
+
+    EntitySource requireEntities() throws Problem {
+        return entities.orElseThrow(
+                () -> new Problem(Problem.NOT_FOUND, "this console shows no entities; make it with EntityObserver"));
     }
 
     /// The application's checks, or else those of the supervisors that are shown.

@@ -1,0 +1,182 @@
+// Entities by kind, shards by node, what is late, and dead letters.
+
+import { useState } from "preact/hooks";
+import { useGet } from "../hooks";
+import { ActionButton } from "../parts/action";
+import { count, duration, many, short, time } from "../text";
+import type { DeadLetter, Entities, ItemType } from "../types";
+
+const PAGE = 20;
+
+/** As the health check `entities.lateness`. */
+const LATE_MILLIS = 60_000;
+
+const LATENESS: [ItemType, string][] = [
+    ["message", "Oldest message"],
+    ["timer", "Oldest due timer"],
+    ["action", "Oldest action"],
+];
+
+export function EntitiesView() {
+    const { value, problem } = useGet<Entities>("api/entities", 1_000);
+    if (problem) return <p class="problem">{problem}</p>;
+    if (!value) return <p class="quiet">Asking the node…</p>;
+    return (
+        <>
+            <Figures entities={value} />
+            <div class="pair">
+                <Kinds entities={value} />
+                <Nodes entities={value} />
+            </div>
+            <DeadLetters total={value.deadLetters} />
+        </>
+    );
+}
+
+function Figures({ entities }: { entities: Entities }) {
+    return (
+        <dl class="card figures">
+            <div>
+                <dt>Entities in memory</dt>
+                <dd>{count(sum(entities.kinds.map((kind) => kind.active)))}</dd>
+            </div>
+            <div>
+                <dt>Shards in use</dt>
+                <dd>
+                    {count(sum(entities.nodes.map((node) => node.shards)))} of {count(entities.shards)}
+                </dd>
+            </div>
+            {LATENESS.map(([type, title]) => {
+                const millis = entities.latenessMillis[type];
+                return (
+                    <div key={type}>
+                        <dt>{title}</dt>
+                        <dd class={millis > LATE_MILLIS ? "bad" : undefined}>{millis < 1_000 ? "on time" : `${duration(millis)} late`}</dd>
+                    </div>
+                );
+            })}
+            <div>
+                <dt>Dead letters</dt>
+                <dd class={entities.deadLetters > 0 ? "bad" : undefined}>{count(entities.deadLetters)}</dd>
+            </div>
+        </dl>
+    );
+}
+
+function sum(values: number[]): number {
+    return values.reduce((a, b) => a + b, 0);
+}
+
+function Kinds({ entities }: { entities: Entities }) {
+    return (
+        <section class="card kinds">
+            <table>
+                <caption>Kinds</caption>
+                <Head columns={["Kind", "In memory", "Known to"]} />
+                <tbody>
+                    {entities.kinds.map((kind) => (
+                        <tr key={kind.kind}>
+                            <th scope="row">{kind.kind}</th>
+                            <td class="number">{count(kind.active)}</td>
+                            <td class={kind.nodes === 0 ? "number bad" : "number"}>{kind.nodes === 0 ? "no node" : many(kind.nodes, "node")}</td>
+                        </tr>
+                    ))}
+                </tbody>
+            </table>
+        </section>
+    );
+}
+
+function Nodes({ entities }: { entities: Entities }) {
+    return (
+        <section class="card shards">
+            <table>
+                <caption>Nodes</caption>
+                <Head columns={["Node", "Shards", "In memory"]} />
+                <tbody>
+                    {entities.nodes.map((node) => (
+                        <tr key={node.node}>
+                            <th scope="row" title={node.node}>
+                                {short(node.node)}
+                            </th>
+                            <td class="number">{count(node.shards)}</td>
+                            {node.active === undefined ? <td class="number bad">no answer</td> : <td class="number">{count(node.active)}</td>}
+                        </tr>
+                    ))}
+                </tbody>
+            </table>
+        </section>
+    );
+}
+
+/** All columns but the first have numbers. */
+function Head({ columns }: { columns: string[] }) {
+    return (
+        <thead>
+            <tr>
+                {columns.map((title, index) => (
+                    <th key={title} scope="col" class={index > 0 ? "number" : undefined}>
+                        {title}
+                    </th>
+                ))}
+            </tr>
+        </thead>
+    );
+}
+
+function DeadLetters({ total }: { total: number }) {
+    // The last number of each earlier page.
+    const [earlier, setEarlier] = useState<number[]>([]);
+    const path = `api/dead-letters?after=${earlier.at(-1) ?? 0}&limit=${PAGE}`;
+    const { value, problem } = useGet<{ deadLetters: DeadLetter[]; more: boolean }>(path, 1_000);
+    const letters = value?.deadLetters ?? [];
+    return (
+        <section class="card dead-letters">
+            <header>
+                <h2>Dead letters</h2>
+                {total > 1 && <ActionButton action={{ name: "retry-dead-letters", verb: "Retry all", title: "Retry all dead letters", body: {} }} />}
+            </header>
+            {problem && <p class="problem">{problem}</p>}
+            {value && letters.length === 0 && (
+                <p class="quiet">{earlier.length > 0 ? "There are no more." : "No message, timer or action has run out of attempts."}</p>
+            )}
+            <ul class="plain">
+                {letters.map((letter) => (
+                    <Letter key={letter.number} letter={letter} />
+                ))}
+            </ul>
+            {(earlier.length > 0 || value?.more) && (
+                <footer>
+                    <button type="button" disabled={earlier.length === 0} onClick={() => setEarlier(earlier.slice(0, -1))}>
+                        Previous
+                    </button>
+                    <button type="button" disabled={!value?.more} onClick={() => setEarlier([...earlier, letters.at(-1)!.number])}>
+                        Next
+                    </button>
+                </footer>
+            )}
+        </section>
+    );
+}
+
+function Letter({ letter }: { letter: DeadLetter }) {
+    const body = { number: String(letter.number) };
+    const what = { message: `message from ${letter.name}`, timer: `timer ${letter.name}`, action: "action" }[letter.type];
+    return (
+        <li>
+            <div class="what">
+                <p>
+                    <strong>{letter.entity}</strong>: {what}
+                </p>
+                <p class="bad">{letter.error}</p>
+                <p class="quiet">
+                    No. {letter.number} · {letter.content} · {many(letter.attempts, "attempt")}, the last at {time(letter.time)}
+                </p>
+            </div>
+            <div class="choices">
+                <ActionButton action={{ name: "retry-dead-letter", verb: "Retry", title: `Retry dead letter ${letter.number}`, body }} />
+                <ActionButton action={{ name: "discard-dead-letter", verb: "Discard", title: `Discard dead letter ${letter.number}`, body }} />
+            </div>
+        </li>
+    );
+}

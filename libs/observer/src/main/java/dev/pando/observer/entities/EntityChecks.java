@@ -1,0 +1,68 @@
+package dev.pando.observer.entities;
+
+import dev.pando.DeadLetter;
+import dev.pando.Pando;
+import dev.pando.entities.internal.Inspector;
+import dev.pando.entities.internal.Inspector.Survey;
+import dev.pando.observer.http.HealthChecks;
+import dev.pando.observer.http.HealthProblem.Severity;
+import dev.pando.observer.http.ReadinessCheck;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// The health checks that [EntityObserver#checks] describes.
+final class EntityChecks {
+
+    private static final Duration LATENESS_MAX = Duration.ofMinutes(1);
+
+    private EntityChecks() {}
+
+    static HealthChecks of(Pando pando) {
+        Inspector inspector = pando.runtime().inspector();
+        HealthChecks checks = HealthChecks.of(pando.node())
+                .check("database", inspector::databaseProblem)
+                .supervisor(inspector.supervisor())
+                .check("entities.kinds", Severity.WARNING, surveyed(inspector, EntityChecks::unknownKinds))
+                .check("entities.dead-letters", Severity.WARNING, surveyed(inspector, EntityChecks::deadLetters))
+                .check("entities.lateness", Severity.WARNING, surveyed(inspector, EntityChecks::lateness))
+                .inhibit("database", "entities");
+        return pando.runtime()
+                .topologies()
+                .map(topologies -> checks.check("cluster", ReadinessCheck.joined(topologies))
+                        .inhibit("database", "cluster"))
+                .orElse(checks);
+    }
+
+    private static ReadinessCheck surveyed(Inspector inspector, Function<Survey, Optional<String>> problem) {
+        return () -> inspector.survey().flatMap(problem);
+    }
+
+    private static Optional<String> unknownKinds(Survey survey) {
+        if (survey.unknownKinds().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("the database has entities that no node knows: " + String.join(", ", survey.unknownKinds())
+                + ". Add the class to Pando.start, or give a renamed class its former name with @WireName");
+    }
+
+    private static Optional<String> deadLetters(Survey survey) {
+        long count = survey.deadLetters();
+        if (count == 0) {
+            return Optional.empty();
+        }
+        return Optional.of((count == 1 ? "1 dead letter waits" : count + " dead letters wait")
+                + ". Fix the cause, then retry or discard " + (count == 1 ? "it" : "them"));
+    }
+
+    /// An action may run or be retried for long, and delays no entity.
+    static Optional<String> lateness(Survey survey) {
+        return Stream.of(DeadLetter.Type.TIMER, DeadLetter.Type.MESSAGE)
+                .flatMap(type -> Stream.of(survey.lateness().getOrDefault(type, Duration.ZERO))
+                        .filter(late -> late.compareTo(LATENESS_MAX) > 0)
+                        .map(late -> "a " + ConsoleSource.label(type) + " has been due for " + late.toMinutes()
+                                + " min. Its handler fails, a dead letter holds it back, or its node is overloaded"))
+                .findFirst();
+    }
+}

@@ -1,0 +1,140 @@
+package dev.pando.observer.entities;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.pando.Pando;
+import dev.pando.core.ChildSpec;
+import dev.pando.core.Strategy;
+import dev.pando.core.Supervisable;
+import dev.pando.core.Supervisor;
+import dev.pando.observer.CallMeters;
+import dev.pando.observer.ClusterMonitor;
+import dev.pando.observer.MonitorConfig;
+import dev.pando.observer.console.Console;
+import dev.pando.observer.console.Role;
+import dev.pando.observer.http.HealthChecks;
+import dev.pando.observer.http.HttpEndpoint;
+import dev.pando.observer.http.Metrics;
+import dev.pando.observer.http.Tokens;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.net.InetSocketAddress;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Serves the console, the meters and the probes of a node that runs entities.
+///
+/// ```java
+/// Pando pando = Pando.builder(Counter.class).child(EntityObserver.on(8080)).start(Path.of("data"));
+/// ```
+///
+/// The node then answers on `/console/`, `/metrics`, `/live` and `/ready`, from the start of its entities until it
+/// shuts down. Without [#tokens] the console is read-only, and an address that other machines can reach has only the
+/// probes. There is no TLS.
+///
+/// For a server or a registry of your own, use [#checks], [#meters] and [#console]. This class needs
+/// `pando-entities`, which `pando-observer` does not bring along.
+public final class EntityObserver implements Function<Pando, Supervisable> {
+
+    private static final Logger log = LoggerFactory.getLogger(EntityObserver.class);
+
+    private final InetSocketAddress address;
+    private final Tokens<Role> tokens;
+    private final UnaryOperator<HealthChecks> ownChecks;
+
+    private EntityObserver(InetSocketAddress address, Tokens<Role> tokens, UnaryOperator<HealthChecks> ownChecks) {
+        this.address = address;
+        this.tokens = tokens;
+        this.ownChecks = ownChecks;
+    }
+
+    /// Listens on a port of 127.0.0.1.
+    public static EntityObserver on(int port) {
+        return on(new InetSocketAddress("127.0.0.1", port));
+    }
+
+    /// Listens on any address of this machine, such as `0.0.0.0` for the probes of Kubernetes.
+    public static EntityObserver on(InetSocketAddress address) {
+        return new EntityObserver(requireNonNull(address, "address"), Tokens.none(), UnaryOperator.identity());
+    }
+
+    /// Serves the console and the meters only to clients with one of these tokens. Actions, such as the retry of a
+    /// dead letter, need the role [Role#OPERATE].
+    public EntityObserver tokens(Tokens<Role> needed) {
+        return new EntityObserver(address, requireNonNull(needed, "needed"), ownChecks);
+    }
+
+    /// Adds checks of your own to those of [#checks].
+    public EntityObserver health(UnaryOperator<HealthChecks> more) {
+        requireNonNull(more, "more");
+        return new EntityObserver(address, tokens, checks -> more.apply(ownChecks.apply(checks)));
+    }
+
+    /// The child that serves them.
+    @Override
+    public Supervisable apply(Pando pando) {
+        HealthChecks health = ownChecks.apply(checks(pando));
+        Metrics metrics = Metrics.create().tokens(tokens);
+        health.bindTo(metrics.registry());
+        meters(pando).bindTo(metrics.registry());
+        new CallMeters(pando.node()).bindTo(metrics.registry());
+        ClusterMonitor monitor = ClusterMonitor.of(pando.cluster(), metrics.registry(), MonitorConfig.of(1));
+        Console console =
+                console(pando).health(health).meters(metrics.registry()).tokens(tokens);
+
+        HttpEndpoint http = HttpEndpoint.of(pando.node(), address).health(health);
+        if (tokens.areNeeded() || address.getAddress().isLoopbackAddress()) {
+            http = http.serve("/console/", console).serve("/metrics", metrics);
+        } else {
+            log.warn(
+                    "{} serves only /live and /ready, because other machines can reach it."
+                            + " Call EntityObserver.tokens for the console and the meters",
+                    address.getHostString());
+        }
+        return ChildSpec.of("observer", Supervisor.of(Strategy.ONE_FOR_ONE, monitor, console, http));
+    }
+
+    /// The health checks of a node.
+    ///
+    /// | check | severity | fails while |
+    /// |---|---|---|
+    /// | `database` | critical | the database has been unavailable for 2 seconds. It hides the other checks |
+    /// | `cluster` | critical | the node has not joined the nodes that the database lists |
+    /// | `entities.placement` | critical | the entities do not run, or all nodes are drained |
+    /// | `entities.drained` | info | this node is drained |
+    /// | `entities.kinds` | warning | the database has entities of a kind that no node knows |
+    /// | `entities.dead-letters` | warning | there are dead letters |
+    /// | `entities.lateness` | warning | a message or a timer has been due for over a minute |
+    public static HealthChecks checks(Pando pando) {
+        return EntityChecks.of(pando);
+    }
+
+    /// The meters of a node. Each has the tag `node`.
+    ///
+    /// | meter | tags | measures |
+    /// |---|---|---|
+    /// | `pando.entities.active`, `pando.entities.activations` | `kind` | entities in memory; their starts |
+    /// | `pando.entities.cache` | | bytes of idle entities |
+    /// | `pando.entities.shards` | | shards that the node holds |
+    /// | `pando.entities.failures` | `type` | failed attempts to handle a message, timer or action |
+    /// | `pando.entities.lateness` | `type` | seconds for which the cluster's oldest one has been due |
+    /// | `pando.entities.dead.letters` | | dead letters of the cluster |
+    /// | `pando.calls` | `server`, `outcome` | calls, by the class of the entity, as in [CallMeters] |
+    /// | `pando.store.*` | `store` | transactions and outages, as in `SqlMeters` |
+    ///
+    /// Shards, lateness and dead letters come from the database, at most every 2 seconds, and are `NaN` while it is
+    /// unavailable. Calls go to one registry, the one that was bound last.
+    public static MeterBinder meters(Pando pando) {
+        return new EntityMeters(pando);
+    }
+
+    /// A console that also shows entities, shards and dead letters. Run it as a child of the node.
+    public static Console console(Pando pando) {
+        Console console = Console.of(pando.cluster())
+                .supervisor(pando.runtime().inspector().supervisor())
+                .health(checks(pando))
+                .entities(new ConsoleSource(pando));
+        return pando.runtime().topologies().map(console::topologies).orElse(console);
+    }
+}

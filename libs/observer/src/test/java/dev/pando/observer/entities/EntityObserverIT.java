@@ -1,0 +1,327 @@
+package dev.pando.observer.entities;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.pando.Ask;
+import dev.pando.DeadLetter;
+import dev.pando.Entity;
+import dev.pando.EntityException;
+import dev.pando.Pando;
+import dev.pando.browser.Browser;
+import dev.pando.core.Self;
+import dev.pando.core.Step;
+import dev.pando.observer.console.Role;
+import dev.pando.observer.http.HealthProblem;
+import dev.pando.observer.http.Tokens;
+import dev.pando.sql.SqliteDatabase;
+import dev.pando.testkit.FreePorts;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.openqa.selenium.Keys;
+
+/// An operator's view of nodes with entities on one SQLite file.
+@Timeout(180)
+@Execution(ExecutionMode.CONCURRENT)
+final class EntityObserverIT {
+
+    private static final String ADA = "a".repeat(32);
+    private static final String BEN = "b".repeat(32);
+    private static final Duration DEADLINE = Duration.ofSeconds(60);
+
+    /// Refuses payments while the node's [AtomicBoolean] is false.
+    record Account(String id) implements Entity<Account.Request, Long> {
+        sealed interface Request {}
+
+        record Pay(String to, long amount) implements Request, Ask<Account, Long> {}
+
+        record Receive(long amount) implements Request, Ask<Account, Long> {}
+
+        record Balance() implements Request, Ask<Account, Long> {}
+
+        @Override
+        public Long init() {
+            return 0L;
+        }
+
+        @Override
+        public Step<Long> handle(Request request, Long balance) {
+            return switch (request) {
+                case Pay pay -> {
+                    effects().send(new Account(pay.to()), new Receive(pay.amount()));
+                    yield Step.reply(pay, balance - pay.amount(), balance - pay.amount());
+                }
+                case Receive _
+                when !Self.resource(AtomicBoolean.class).get() ->
+                    throw new IllegalStateException("<b>the account is closed</b>");
+                case Receive receive -> Step.reply(receive, balance + receive.amount(), balance + receive.amount());
+                case Balance ask -> Step.reply(ask, balance, balance);
+            };
+        }
+    }
+
+    record Legacy(String id) implements Entity<Legacy.Touch, Boolean> {
+        record Touch() implements Ask<Legacy, Boolean> {}
+
+        @Override
+        public Boolean init() {
+            return false;
+        }
+
+        @Override
+        public Step<Boolean> handle(Touch touch, Boolean touched) {
+            return Step.reply(touch, true, true);
+        }
+    }
+
+    private final int port = FreePorts.take(1).getFirst();
+    private final AtomicBoolean open = new AtomicBoolean();
+    private final HttpClient client = HttpClient.newHttpClient();
+    private final List<Pando> nodes = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    @AfterEach
+    void close() {
+        client.close();
+        nodes.reversed().forEach(Pando::close);
+    }
+
+    @Test
+    void anOperatorRetriesAndDiscardsDeadLettersAndAReaderCannot() throws Exception {
+        Pando pando = startObserved();
+        List<DeadLetter> dead = failPayments(pando, "b", "c", "d");
+        await(() -> failingChecks(pando), List.of("entities.dead-letters")::equals);
+        await(() -> get("/ready").statusCode(), status -> status == 200);
+        JsonNode page = json("dead-letters?limit=2");
+        assertThat(page.get("more").asBoolean()).isTrue();
+        assertThat(page.at("/deadLetters/0/entity").asText()).isEqualTo("Account/b");
+        assertThat(page.at("/deadLetters/0/error").asText()).contains("the account is closed");
+        open.set(true);
+
+        String first = "{\"number\":" + dead.getFirst().number() + "}";
+        assertThat(act("retry-dead-letter", first, BEN).statusCode()).isEqualTo(403);
+        assertThat(act("retry-dead-letter", "{}", ADA).statusCode()).isEqualTo(400);
+        assertThat(act("discard-dead-letter?dry-run=true", first, ADA).body()).contains("deleted for good");
+        assertThat(pando.deadLetters(0, 9)).hasSize(3);
+
+        assertThat(act("retry-dead-letter", first, ADA).statusCode()).isEqualTo(200);
+        assertThat(act("discard-dead-letter", first, ADA).statusCode()).isEqualTo(404);
+        assertThat(act("discard-dead-letter", "{\"number\":\"" + dead.get(1).number() + "\"}", ADA)
+                        .statusCode())
+                .isEqualTo(200);
+        assertThat(act("retry-dead-letters", "{}", ADA).body()).contains("1 dead letter is tried again");
+
+        await(
+                () -> List.of(balance(pando, "b"), balance(pando, "c"), balance(pando, "d")),
+                List.of(5L, 0L, 5L)::equals);
+        await(() -> problems(pando), List::isEmpty);
+    }
+
+    @Test
+    void theMetersCountEntitiesAndCallsAndHaveWhatTheExamplesUse() throws Exception {
+        Pando pando = startObserved();
+        var _ = failPayments(pando, "b");
+        assertThatExceptionOfType(EntityException.class)
+                .isThrownBy(() -> pando.call(new Account("a"), new Account.Receive(1)));
+
+        String meters =
+                await(() -> get("/metrics").body(), text -> text.contains("dead_letters{node=\"n1@localhost\"} 1.0"));
+
+        String calls =
+                "pando_calls_seconds_count{node=\"n1@localhost\",outcome=\"%s\",server=\"" + Account.class.getName();
+        assertThat(meters)
+                .contains("pando_entities_active{kind=\"Account\",node=\"n1@localhost\"} ")
+                .contains("pando_entities_failures_total{node=\"n1@localhost\",type=\"message\"} 1.0")
+                .contains("pando_entities_lateness_seconds{node=\"n1@localhost\",type=\"message\"} 0.0")
+                .contains(calls.formatted("ok") + "\"} 1", calls.formatted("error") + "\"} 1")
+                .containsPattern("pando_entities_(shards|activations_total)\\{.*} [1-9]")
+                .containsPattern("pando_store_commits_seconds_count\\{.*entities.*} [1-9]");
+        for (String file : List.of("alerts.yml", "dashboard.json")) {
+            String example = Files.readString(Path.of("../..", "examples", "monitoring", file));
+            assertThat(Pattern.compile("pando_(entities|store)_[a-z_]+")
+                            .matcher(example)
+                            .results())
+                    .isNotEmpty()
+                    .allSatisfy(name -> assertThat(meters).contains("\n" + name.group() + "{"));
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void aStoredKindIsAWarningOnlyWhileNoNodeKnowsIt() throws Exception {
+        Pando old = start("n2", Pando.builder(Account.class, Legacy.class));
+        assertThat(old.call(new Legacy("x"), new Legacy.Touch())).isTrue();
+        Pando pando = startObserved();
+        JsonNode both = await(
+                () -> json("entities"), summary -> summary.at("/kinds/0/nodes").asInt() == 2);
+        assertThat(both.get("nodes").findValuesAsText("node")).containsExactly("n1@localhost", "n2@localhost");
+        assertThat(both.at("/kinds/1/nodes").asInt()).isOne();
+
+        old.close();
+
+        assertThat(await(() -> problems(pando), found -> found.toString().contains("Legacy")))
+                .singleElement()
+                .matches(problem -> problem.severity() == HealthProblem.Severity.WARNING)
+                .asString()
+                .contains("entities.kinds");
+    }
+
+    @Test
+    @Tag("thorough")
+    void aTimerOrMessageThatIsDueForOverAMinuteIsAWarning() throws Exception {
+        Pando pando = startObserved();
+        var _ = failPayments(pando, "b");
+        var _ = pando.call(new Account("a"), new Account.Pay("b", 1));
+        try (Connection connection = database().getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("update pando_entity_item set due_at = due_at - 120000000");
+        }
+
+        await(() -> problems(pando), found -> found.toString().contains("a message has been due for 2 min"));
+        assertThat(json("entities").at("/latenessMillis/message").asLong()).isGreaterThan(120_000);
+    }
+
+    @Test
+    @Tag("thorough")
+    void aNodeIsAliveButNotReadyWhileItsDatabaseIsUnavailable() throws Exception {
+        var _ = startObserved();
+        await(() -> get("/ready").statusCode(), status -> status == 200);
+        try (Connection connection = database().getConnection()) {
+            connection.setAutoCommit(false);
+            SqliteDatabase.beginWrite(connection, DEADLINE);
+
+            HttpResponse<String> ready = await(() -> get("/ready"), answer -> answer.statusCode() == 503);
+
+            assertThat(ready.body()).contains("database of the entities has been unavailable");
+            assertThat(get("/live").statusCode()).isEqualTo(200);
+            assertThat(get("/console/api/entities").statusCode()).isEqualTo(503);
+            assertThat(get("/metrics").body()).contains("pando_entities_dead_letters{node=\"n1@localhost\"} NaN");
+        }
+        await(() -> get("/ready").statusCode(), status -> status == 200);
+    }
+
+    @Test
+    @Tag("thorough")
+    void anOperatorSeesADeadLetterOnThePageAndRetriesIt() throws Exception {
+        Pando pando = startObserved();
+        var _ = failPayments(pando, "b");
+        try (Browser browser = Browser.start()) {
+            browser.open(URI.create("http://127.0.0.1:" + port + "/console/"), "");
+            browser.find(".login", "This console is not open to all");
+            var _ = browser.complaints();
+            browser.find(".login input", "").sendKeys(ADA, Keys.ENTER);
+            browser.find("nav a", "Entities").click();
+            browser.find(".kinds tbody tr", "Account");
+            browser.find(".shards tbody tr", "n1");
+            browser.find(".dead-letters li", "<b>the account is closed</b>");
+            open.set(true);
+
+            browser.find(".dead-letters li .action", "Retry").click();
+            browser.find("dialog .plan", "(message of Account/b) is tried again");
+            browser.find("dialog .danger", "Retry").click();
+
+            browser.find(".dead-letters", "No message, timer or action has run out of attempts");
+            await(() -> balance(pando, "b"), balance -> balance == 5);
+            assertThat(browser.complaints()).isEmpty();
+        }
+    }
+
+    private Pando startObserved() throws IOException {
+        Path tokens = Files.writeString(folder.resolve("tokens"), "operate ada " + ADA + "\nread ben " + BEN);
+        return start(
+                "n1",
+                Pando.builder(Account.class).child(EntityObserver.on(port).tokens(Tokens.ofFile(tokens, Role.class))));
+    }
+
+    private Pando start(String name, Pando.Builder builder) {
+        nodes.add(builder.nodeName(name)
+                .shards(8)
+                .attempts(1)
+                .resource(open)
+                .shutdownHook(false)
+                .start(folder));
+        return nodes.getLast();
+    }
+
+    private SqliteDatabase database() {
+        return SqliteDatabase.at(folder.resolve("pando.db"));
+    }
+
+    private static List<DeadLetter> failPayments(Pando pando, String... receivers) throws Exception {
+        for (String receiver : receivers) {
+            var _ = pando.call(new Account("a"), new Account.Pay(receiver, 5));
+        }
+        return await(() -> pando.deadLetters(0, 9), dead -> dead.size() == receivers.length);
+    }
+
+    private static long balance(Pando pando, String id) {
+        return pando.call(new Account(id), new Account.Balance());
+    }
+
+    private static List<HealthProblem> problems(Pando pando) throws InterruptedException {
+        return EntityObserver.checks(pando).problems();
+    }
+
+    private static List<String> failingChecks(Pando pando) throws InterruptedException {
+        return problems(pando).stream().map(HealthProblem::check).toList();
+    }
+
+    private static <T> T await(Callable<T> look, Predicate<T> expected) throws Exception {
+        long deadline = System.nanoTime() + DEADLINE.toNanos();
+        while (true) {
+            T seen = look.call();
+            if (expected.test(seen)) {
+                return seen;
+            }
+            assertThat(System.nanoTime() - deadline).as("%s", seen).isNegative();
+            Thread.sleep(50);
+        }
+    }
+
+    private JsonNode json(String path) throws Exception {
+        return new ObjectMapper().readTree(get("/console/api/" + path).body());
+    }
+
+    private HttpResponse<String> get(String path) throws Exception {
+        return client.send(request(path, BEN).build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    private HttpResponse<String> act(String action, String body, String token) throws Exception {
+        return client.send(
+                request("/console/api/actions/" + action, token)
+                        .POST(HttpRequest.BodyPublishers.ofString(body))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+
+    private HttpRequest.Builder request(String path, String token) {
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .header("Authorization", "Bearer " + token)
+                .timeout(DEADLINE);
+    }
+}
