@@ -5,7 +5,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
+/// H2 runs the same code as SQLite, with other indexes.
+@Tag("thorough")
 final class H2EntityStoreTest extends SqlEntityStoreContract {
 
     private static @Nullable Database database;

@@ -98,6 +98,7 @@ final class PostgresEntityFaultsTest {
     }
 
     @Test
+    @Tag("thorough")
     void theShardOfANodeThatFreezesBeforeItsCommitIsTakenOverAndTheCommitIsLost() throws Exception {
         EntityStore healthy = open();
         var stalling = new PGSimpleDataSource();
@@ -157,6 +158,7 @@ final class PostgresEntityFaultsTest {
     }
 
     @Test
+    @Tag("thorough")
     void theSimpleQueryModeAndAnotherEncodingWork() throws Exception {
         String latin = source.getDatabaseName() + "_latin";
         run("create database " + latin + " encoding 'LATIN1' locale 'C' template template0");
@@ -172,6 +174,7 @@ final class PostgresEntityFaultsTest {
     }
 
     @Test
+    @Tag("thorough")
     void nodesStartAtOnceThroughPgBouncerAndExactlyOneGetsAShard(@TempDir Path folder) throws Exception {
         Tools.need(PgBouncer.program().isPresent(), PgBouncer.MISSING);
         try (PgBouncer bouncer = PgBouncer.start(folder, url)) {
