@@ -6,6 +6,7 @@ import dev.pando.Action;
 import dev.pando.Ask;
 import dev.pando.Entity;
 import dev.pando.Pando;
+import dev.pando.core.wire.ValueCodec;
 import dev.pando.entities.internal.DryRun;
 import dev.pando.entities.internal.Effect;
 import java.time.Duration;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// As in production, requests, answers, states and effects must be serializable, and a handler that throws changes
 /// nothing. Its exception reaches the test unwrapped, unless it is a checked one. Timers fire in [#advance], and
-/// `afterCommit` code runs at once. Messages and actions are only recorded.
+/// `afterCommit` code runs at once. Messages, publications and actions are only recorded.
 ///
 /// There is no node, so use [SimulatedEntities] or [InMemoryPando] for a handler that needs `Pando.current()` or
 /// `Self.resource`. Not thread-safe.
@@ -48,30 +49,33 @@ public final class EntityTester<E extends Entity<M, S>, M, S> {
     /// A message in the outbox.
     public record Message(Entity<?, ?> receiver, Object message) {}
 
+    public record Publication(String topic, Object message) {}
+
     public record Timer(Instant due, Object message) {}
 
     private final DryRun entity;
     private final List<Message> messages = new ArrayList<>();
+    private final List<Publication> publications = new ArrayList<>();
     private final List<Action> actions = new ArrayList<>();
     private final Map<String, Timer> timers = new LinkedHashMap<>();
     private Instant now = START;
 
-    private EntityTester(E entity) {
-        this.entity = new DryRun(entity);
+    private EntityTester(E entity, List<ValueCodec<?>> codecs) {
+        this.entity = new DryRun(entity, codecs);
     }
 
     /// An entity that does not exist yet. The time is midnight UTC on 1 January 2026.
     ///
+    /// @param codecs those of [Pando.Builder#valueCodec]
     /// @throws IllegalArgumentException if it would be invalid for [Pando#builder]
-    public static <E extends Entity<M, S>, M, S> EntityTester<E, M, S> of(E entity) {
-        return new EntityTester<>(requireNonNull(entity, "entity"));
+    public static <E extends Entity<M, S>, M, S> EntityTester<E, M, S> of(E entity, ValueCodec<?>... codecs) {
+        return new EntityTester<>(requireNonNull(entity, "entity"), List.of(codecs));
     }
 
-    /// As [#of(Entity)], with a stored state.
-    public static <E extends Entity<M, S>, M, S> EntityTester<E, M, S> of(E entity, S state) {
-        EntityTester<E, M, S> tester = of(entity);
-        tester.entity.store(requireNonNull(state, "state"));
-        return tester;
+    /// Replaces the stored state.
+    public EntityTester<E, M, S> withState(S state) {
+        entity.store(requireNonNull(state, "state"));
+        return this;
     }
 
     /// Handles a request, and returns its answer; null for an `Ask<E, Void>`.
@@ -119,9 +123,10 @@ public final class EntityTester<E extends Entity<M, S>, M, S> {
                 case Effect.SetTimer timer -> setTimer(timer.name(), new Timer(timer.due(), timer.message()));
                 case Effect.SetStateTimeout timer -> setTimer(STATE_TIMEOUT, new Timer(timer.due(), timer.message()));
                 case Effect.CancelTimer timer -> timers.remove(timer.name());
+                case Effect.Publish publish -> publications.add(new Publication(publish.topic(), publish.message()));
                 case Effect.Perform perform -> actions.add(perform.action());
                 case Effect.AfterCommit code -> afterCommit.add(code.code());
-                default -> {}
+                case Effect.Delete _ -> {}
             }
         }
         if (result.effects().contains(new Effect.Delete())) {
@@ -151,6 +156,11 @@ public final class EntityTester<E extends Entity<M, S>, M, S> {
     /// All messages that the entity has sent, in their order.
     public List<Message> messages() {
         return List.copyOf(messages);
+    }
+
+    /// All that the entity has published on topics, in its order.
+    public List<Publication> publications() {
+        return List.copyOf(publications);
     }
 
     /// All actions that the entity has asked for, in their order.

@@ -78,6 +78,7 @@ record Cart(String id) implements Entity<Cart.Request, Cart.State> {
                 effects().cancelTimer("reminder");
                 items.forEach(item -> effects().send(new Stock(item), new Stock.Take()));
                 effects().perform(new Mail("ordered"));
+                effects().publish("orders", id);
                 yield Step.reply(checkOut, new Ordered());
             }
             case Remind _ -> {

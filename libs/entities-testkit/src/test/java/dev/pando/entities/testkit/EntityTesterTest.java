@@ -52,6 +52,7 @@ final class EntityTesterTest {
         assertThat(cart.messages())
                 .containsExactly(new EntityTester.Message(new Cart.Stock("tea"), new Cart.Stock.Take()));
         assertThat(cart.actions()).containsExactly(new Cart.Mail("ordered"));
+        assertThat(cart.publications()).containsExactly(new EntityTester.Publication("orders", "ada"));
         assertThat(cart.timers()).isEmpty();
     }
 
@@ -70,7 +71,7 @@ final class EntityTesterTest {
 
     @Test
     void startsFromAGivenState() {
-        var filled = EntityTester.of(new Cart("bob"), new Cart.Open(List.of("tea")));
+        var filled = EntityTester.of(new Cart("bob")).withState(new Cart.Open(List.of("tea")));
 
         assertThat(filled.call(new Cart.Add("milk"))).isEqualTo(2);
         filled.send(new Cart.Expire());

@@ -4,6 +4,7 @@ import dev.pando.Entity;
 import dev.pando.core.Node;
 import dev.pando.core.Protocols;
 import dev.pando.core.Step;
+import dev.pando.core.wire.ValueCodec;
 import dev.pando.entities.internal.ShardProtocol.Value;
 import java.time.Instant;
 import java.util.List;
@@ -21,11 +22,13 @@ public final class DryRun {
     private final Node node;
 
     private final Entity<Object, Object> entity;
+    private final List<ValueCodec<?>> codecs;
     private final Kind kind;
     private final WorkingState state;
 
     @SuppressWarnings("unchecked") // requests are checked against the kind
-    public DryRun(Entity<?, ?> entity) {
+    public DryRun(Entity<?, ?> entity, List<ValueCodec<?>> codecs) {
+        this.codecs = codecs;
         this.node = Node.start("test");
         node.close();
         this.entity = (Entity<Object, Object>) entity;
@@ -34,7 +37,9 @@ public final class DryRun {
     }
 
     private Kind register(Entity<?, ?> address) {
-        Kinds kinds = new Kinds(new Settings(List.of(address.getClass())));
+        Settings settings = new Settings(List.of(address.getClass()));
+        codecs.forEach(settings::valueCodec);
+        Kinds kinds = new Kinds(settings);
         node.addProtocols(kinds.protocols());
         var _ = kinds.keyOf(address);
         return kinds.of(address.getClass());
@@ -95,6 +100,10 @@ public final class DryRun {
             case Effect.Perform perform -> {
                 node.addProtocols(Protocols.of(perform.action().getClass()));
                 yield perform.action();
+            }
+            case Effect.Publish publish -> {
+                node.addProtocols(Protocols.of(Handler.classOf(publish.message())));
+                yield publish.message();
             }
             default -> null;
         };

@@ -193,8 +193,7 @@ final class Handler {
                 yield changes -> changes.actions.add(action);
             }
             case Effect.Publish(String topic, Object message) -> {
-                Class<?> type = message instanceof Enum<?> constant ? constant.getDeclaringClass() : message.getClass();
-                Runnable publication = prepare(topic, type, message);
+                Runnable publication = prepare(topic, classOf(message), message);
                 yield changes -> {
                     // Even without a change, a node that has lost the shard must not publish its stale state.
                     changes.needsCurrentState = true;
@@ -204,6 +203,10 @@ final class Handler {
             case Effect.AfterCommit(Runnable code) -> changes -> changes.afterCommit.add(() -> runLogged(code));
             case Effect.Delete _ -> _ -> {};
         };
+    }
+
+    static Class<?> classOf(Object message) {
+        return message instanceof Enum<?> constant ? constant.getDeclaringClass() : message.getClass();
     }
 
     private <T> Runnable prepare(String topic, Class<T> type, Object message) {
