@@ -202,6 +202,12 @@ public final class Rules {
     /// The public types of entities are in `dev.pando`, their store is in the module `sql`, and their meters are in
     /// `observer`.
     private static boolean mayUse(String user, JavaClass internal) {
+        // The suite of entities reads their simulated database, and injects bugs into it.
+        if (user.equals("dev.pando.proof.simulate")
+                && internal.getPackageName()
+                        .matches("dev\\.pando\\.(sql\\.internal\\.entities|entities\\.testkit\\.internal)")) {
+            return true;
+        }
         String owner =
                 internal.getPackageName().equals("dev.pando.sql.internal.entities") && !user.startsWith("dev.pando.sql")
                         ? "dev.pando.entities"

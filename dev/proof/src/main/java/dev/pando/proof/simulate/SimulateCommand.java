@@ -8,6 +8,8 @@ import dev.pando.cli.Subcommand;
 import dev.pando.cli.UsageException;
 import dev.pando.testkit.Simulation;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -78,6 +80,13 @@ public final class SimulateCommand implements Subcommand, Callable<Integer> {
             description = "Injects a known bug, which its suite must find: ${COMPLETION-CANDIDATES}.")
     SimulationSuite.@Nullable Bug bug;
 
+    @Option(
+            names = "--history",
+            paramLabel = "FILE",
+            description = "Writes the calls of the one run of --suite entities --seed S as JSON lines.")
+    @Nullable
+    Path history;
+
     @Option(names = "--verbose", description = "Leaves the log on, as the nodes of the one run of --seed write it.")
     boolean verbose;
 
@@ -106,8 +115,13 @@ public final class SimulateCommand implements Subcommand, Callable<Integer> {
     }
 
     private int simulate() throws Exception {
-        Function<Simulation, Trial> trials = simulation ->
-                new Trial(simulation, nodes, faults, Duration.ofSeconds(seconds), Optional.ofNullable(bug));
+        Function<Simulation, Trial> trials = simulation -> new Trial(
+                simulation,
+                nodes,
+                faults,
+                Duration.ofSeconds(seconds),
+                Optional.ofNullable(bug),
+                Optional.ofNullable(history));
         long begun = System.nanoTime();
         OptionalLong end =
                 minutes == null ? OptionalLong.empty() : OptionalLong.of(begun + TimeUnit.MINUTES.toNanos(minutes));
@@ -146,8 +160,21 @@ public final class SimulateCommand implements Subcommand, Callable<Integer> {
         if (verbose && seed == null) {
             throw new UsageException("--verbose shows the log of one run; give its --seed");
         }
+        if (history != null) {
+            checkHistory(history);
+        }
         if (seed != null && (seeds != null || minutes != null)) {
             throw new UsageException("--seed runs one seed; leave --seeds and --minutes out");
+        }
+    }
+
+    private void checkHistory(Path file) {
+        if (seed == null || !suites().equals(List.of(SimulationSuite.ENTITIES))) {
+            throw new UsageException("--history writes the calls of one run; give --suite entities and its --seed");
+        }
+        Path folder = file.toAbsolutePath().getParent();
+        if (folder == null || !Files.isDirectory(folder) || Files.isDirectory(file)) {
+            throw new UsageException("--history: cannot write " + file + "; name a file in a folder that exists");
         }
     }
 

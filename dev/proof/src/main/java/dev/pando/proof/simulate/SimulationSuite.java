@@ -33,6 +33,9 @@ enum SimulationSuite {
     /// Singletons of all three forms, while nodes, network, clocks and the lease store fail: the strict ones never have
     /// two holders, and each one runs again afterwards.
     SINGLETON,
+    /// Entities that transfer money through the outbox and by timers, while handlers, nodes, network and database
+    /// fail: the sum is constant, the history is linearizable, and all is delivered in the end.
+    ENTITIES,
     /// A small, correct registry into which bugs can be injected.
     FIXTURE,
     /// A small, correct session protocol into which a bug can be injected.
@@ -56,6 +59,14 @@ enum SimulationSuite {
         ROUTER_GIVES_UP(CROSSING),
         /// A child that is not started again after it has crashed too often.
         DEAD_FOR_GOOD(CROSSING),
+        /// A store of entities that accepts commits under a former fencing token.
+        UNFENCED_WRITES(ENTITIES),
+        /// A store of entities that confirms reads under a former fencing token.
+        UNFENCED_READS(ENTITIES),
+        /// An outbox that is written after the sender's commit.
+        SEND_AFTER_COMMIT(ENTITIES),
+        /// An inbox whose items are deleted after the receiver's commit.
+        CONSUME_AFTER_COMMIT(ENTITIES),
         /// Voters whose disks do not keep what they say they have.
         FORGETFUL_DISKS(GLOBAL),
         /// A node where what a holder does goes on when its lease is over.
@@ -101,6 +112,7 @@ enum SimulationSuite {
             case DURABLE -> new SimulatedDurable().run(trial);
             case CROSSING -> new SimulatedCrossing().run(trial);
             case SINGLETON -> new SimulatedSingletons(trial).run();
+            case ENTITIES -> new SimulatedBank(trial).run();
             case FIXTURE -> new SimulatedNames().runFixture(trial);
             case RELAY -> new SimulatedSessions(FixtureRelay::start, false).run(trial);
         }

@@ -11,6 +11,7 @@ import dev.pando.testkit.SimulatedNodes;
 import dev.pando.testkit.Simulation;
 import dev.pando.testkit.TestCluster;
 import dev.pando.testkit.Verdict;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +26,8 @@ import java.util.random.RandomGenerator;
 /// One run of a suite with one seed, and the steps that all suites share.
 ///
 /// @param window how long faults go on, in virtual time
-record Trial(Simulation simulation, int nodes, int faults, Duration window, Optional<Bug> bug) {
+/// @param history where a suite that keeps a history writes it
+record Trial(Simulation simulation, int nodes, int faults, Duration window, Optional<Bug> bug, Optional<Path> history) {
 
     boolean has(Bug injected) {
         return bug.equals(Optional.of(injected));

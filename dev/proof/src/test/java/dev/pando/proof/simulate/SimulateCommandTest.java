@@ -13,10 +13,13 @@ import dev.pando.tools.TestEffort;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -133,6 +136,35 @@ final class SimulateCommandTest {
 
         assertThat(run.exit()).isOne();
         assertThat(run.out()).contains(finding);
+    }
+
+    @Tag("thorough")
+    @ParameterizedTest
+    @CsvSource({
+        "UNFENCED_WRITES, not linearizable|add up to",
+        "UNFENCED_READS, not linearizable",
+        "SEND_AFTER_COMMIT, add up to",
+        "CONSUME_AFTER_COMMIT, add up to"
+    })
+    void theEntitiesSuiteFindsAnInjectedBug(SimulationSuite.Bug bug, String finding) {
+        Run run = simulate("--seeds", "100", "--inject", bug.name());
+
+        assertThat(run.exit()).isOne();
+        assertThat(run.out()).containsPattern(finding);
+    }
+
+    @Test
+    void theHistoryOfAFailedRunIsWrittenAsJsonLines(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("calls.jsonl");
+
+        Run run = simulate(
+                "--seed", "1", "--seconds", "2", "--inject", "send_after_commit", "--history", file.toString());
+
+        assertThat(run.out()).contains("the accounts and the undelivered transfers add up to");
+        assertThat(Files.readAllLines(file))
+                .anyMatch(line -> line.contains("\"type\":\"ok\",\"f\":\"read\""))
+                .anyMatch(line -> line.contains("\"type\":\"invoke\",\"f\":\"append\""));
+        assertThat(simulate("--history", file.toString()).err()).contains("give --suite entities and its --seed");
     }
 
     @Test

@@ -1,0 +1,97 @@
+package dev.pando.proof.simulate;
+
+import dev.pando.entities.testkit.internal.Interceptor;
+import dev.pando.proof.simulate.SimulationSuite.Bug;
+import dev.pando.sql.internal.entities.Changes;
+import dev.pando.sql.internal.entities.Operation;
+import dev.pando.sql.internal.entities.Operation.Check;
+import dev.pando.sql.internal.entities.Operation.Commit;
+import dev.pando.sql.internal.entities.Result;
+import dev.pando.sql.internal.entities.Settlement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// The bugs that can be injected into the store of [SimulatedBank].
+final class BankBugs implements Interceptor {
+
+    private final Trial trial;
+
+    /// The latest fencing token of each shard.
+    private final Map<Integer, Long> tokens = new HashMap<>();
+
+    BankBugs(Trial trial) {
+        this.trial = trial;
+    }
+
+    @Override
+    public List<Result> execute(List<Operation> operations, Function<List<Operation>, List<Result>> transaction) {
+        if (trial.bug().isEmpty()) {
+            return transaction.apply(operations);
+        }
+        List<Operation> first = new ArrayList<>();
+        List<Operation> second = new ArrayList<>();
+        operations.forEach(operation -> first.add(withBug(operation, second)));
+        List<Result> results = transaction.apply(first);
+        for (int i = 0; i < results.size(); i++) {
+            if (first.get(i) instanceof Operation.Acquire(int shard)
+                    && results.get(i) instanceof Result.Acquired acquired) {
+                tokens.merge(shard, acquired.token(), Math::max);
+            }
+        }
+        if (!second.isEmpty()) {
+            var _ = transaction.apply(second);
+        }
+        return results;
+    }
+
+    /// @param second gets the part of the operation that the bug moves to a second transaction
+    private Operation withBug(Operation operation, List<Operation> second) {
+        return switch (operation) {
+            case Check check when trial.has(Bug.UNFENCED_READS) -> new Check(check.shard(), latestToken(check));
+            case Commit commit
+            when trial.has(Bug.UNFENCED_WRITES) -> new Commit(commit.key(), latestToken(commit), commit.changes());
+            case Commit commit
+            when trial.has(Bug.SEND_AFTER_COMMIT) -> {
+                second.add(only(commit, List.of(), commit.changes().messages()));
+                yield with(commit, commit.changes().settled(), List.of());
+            }
+            case Commit commit
+            when trial.has(Bug.CONSUME_AFTER_COMMIT) -> {
+                second.add(only(commit, commit.changes().settled(), List.of()));
+                yield with(commit, List.of(), commit.changes().messages());
+            }
+            default -> operation;
+        };
+    }
+
+    private long latestToken(Operation.Guarded operation) {
+        return tokens.getOrDefault(operation.shard(), operation.token());
+    }
+
+    private static Commit only(Commit commit, List<Settlement> settled, List<Changes.Message> messages) {
+        return new Commit(
+                commit.key(),
+                commit.token(),
+                new Changes(Optional.empty(), settled, false, List.of(), List.of(), messages, List.of(), List.of()));
+    }
+
+    private static Commit with(Commit commit, List<Settlement> settled, List<Changes.Message> messages) {
+        Changes all = commit.changes();
+        return new Commit(
+                commit.key(),
+                commit.token(),
+                new Changes(
+                        all.row(),
+                        settled,
+                        all.cancelsAllTimers(),
+                        all.cancelledTimers(),
+                        all.timers(),
+                        messages,
+                        all.actions(),
+                        all.answers()));
+    }
+}

@@ -1,0 +1,207 @@
+package dev.pando.proof.simulate;
+
+import dev.pando.EntityException;
+import dev.pando.Pando;
+import dev.pando.core.ChildSpec;
+import dev.pando.core.ProcessBody;
+import dev.pando.core.Restart;
+import dev.pando.entities.testkit.SimulatedEntities;
+import dev.pando.proof.history.JsonHistory.Outcome;
+import dev.pando.sql.internal.entities.Operation;
+import dev.pando.sql.internal.entities.Result;
+import dev.pando.testkit.SimulatedNodes;
+import dev.pando.testkit.SimulatedStateStore;
+import dev.pando.testkit.Verdict;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Entities with their defaults but few shards: accounts that transfer money through the outbox, at once or by timers.
+/// Handlers throw, nodes crash, pause, join and shut down, clocks jump, the network partitions, and the database
+/// hangs, disconnects a node, loses the answers to commits, or commits late.
+///
+/// Safety: after each commit the accounts and the undelivered transfers have the same sum, and in the end the books
+/// pass a [BankAudit]. Liveness: after the faults all calls end, all inboxes drain, and each node reaches each account.
+final class SimulatedBank {
+
+    private static final int SHARDS = 4;
+    private static final long TOTAL = BankAccount.OPENING_BALANCE * BankClients.ACCOUNTS.size();
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
+    private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration TAKEOVER_TIME = Duration.ofSeconds(4);
+    private static final int DATABASE_FAULT_MAX_MILLIS = 7_000;
+
+    /// Timers are late by as much, so it is well below [#DRAIN_TIMEOUT].
+    private static final int CLOCK_JUMP_MAX_MILLIS = 20_000;
+
+    private final Trial trial;
+    private final BankBugs bugs;
+    private final BankHistory history;
+    private final BankClients clients;
+    private final Map<Integer, Set<String>> receipts = new HashMap<>();
+    private final List<String> wrongSums = new ArrayList<>();
+
+    /// Null while the first nodes boot.
+    private @Nullable BankLedger ledger;
+
+    SimulatedBank(Trial trial) {
+        this.trial = trial;
+        this.bugs = new BankBugs(trial);
+        this.history = new BankHistory(trial.simulation()::nanos);
+        this.clients = new BankClients(history);
+    }
+
+    void run() {
+        try (SimulatedEntities bank = SimulatedEntities.start(
+                trial.simulation(), trial.nodes(), this::execute, this::configure, BankAccount.class)) {
+            try {
+                run(bank);
+            } finally {
+                clients.stop();
+                trial.history().ifPresent(this::writeHistory);
+            }
+        }
+    }
+
+    private void run(SimulatedEntities bank) {
+        SimulatedNodes<Pando> nodes = bank.nodes();
+        BankLedger stored = new BankLedger(bank.tables(), nodes.member("n1").node());
+        ledger = stored;
+        injectFaults(nodes);
+        clients.stop();
+        nodes.require(new Verdict(wrongSums));
+        nodes.converge(DRAIN_TIMEOUT, new PeriodicCheck(trial.simulation(), CHECK_INTERVAL, () -> pending(bank)));
+        // A call also waits for the one-way requests of its node.
+        nodes.require(readEverywhere(bank));
+        nodes.converge(DRAIN_TIMEOUT, new PeriodicCheck(trial.simulation(), CHECK_INTERVAL, () -> pending(bank)));
+        Verdict audit = new BankAudit(stored.books())
+                .check(
+                        clients,
+                        history,
+                        receipts,
+                        node -> nodes.alive().stream()
+                                .anyMatch(member -> member.node().equals(node)));
+        nodes.require(new Verdict(wrongSums).and(audit));
+    }
+
+    private Pando.Builder configure(Pando.Builder builder) {
+        var printer = new BankAccount.Printer((number, id) ->
+                receipts.computeIfAbsent(number, _ -> new TreeSet<>()).add(id));
+        return builder.shards(SHARDS)
+                .resource(printer)
+                .child(pando -> ChildSpec.of("client", (ProcessBody) () -> clients.run(pando))
+                        .restart(Restart.TEMPORARY));
+    }
+
+    private List<Result> execute(List<Operation> operations, Function<List<Operation>, List<Result>> transaction) {
+        return bugs.execute(operations, batch -> {
+            List<Result> results = transaction.apply(batch);
+            if (ledger != null && wrongSums.isEmpty() && batch.stream().anyMatch(Operation.Commit.class::isInstance)) {
+                long sum = ledger.sum();
+                if (sum != TOTAL) {
+                    wrongSums.add("the accounts and the undelivered transfers add up to " + sum + " instead of " + TOTAL
+                            + " at " + Duration.ofNanos(trial.simulation().nanos()));
+                }
+            }
+            return results;
+        });
+    }
+
+    /// Two rounds of faults, with a step of a rolling restart between them. Partitions last through both.
+    private void injectFaults(SimulatedNodes<Pando> nodes) {
+        RandomGenerator random = nodes.random("entities");
+        long endNanos = trial.simulation().nanos() + 2 * trial.window().toNanos();
+        for (int i = 0; i < trial.faults(); i++) {
+            Consumer<Duration> fault = drawFault(nodes, random);
+            Duration lasts = Duration.ofMillis(random.nextInt(1 + random.nextInt(DATABASE_FAULT_MAX_MILLIS)) + 1L);
+            Duration delay = Duration.ofNanos(
+                    random.nextLong(endNanos - trial.simulation().nanos()));
+            trial.simulation().after(delay, () -> fault.accept(lasts));
+        }
+        nodes.faults(trial.faults(), trial.window());
+        if (random.nextBoolean()) {
+            nodes.addNode();
+            String leaving = nodes.names().get(random.nextInt(nodes.names().size()));
+            nodes.shutDown(leaving);
+            nodes.restart(leaving);
+        }
+        nodes.faults(trial.faults() / 2, trial.window());
+        nodes.heal();
+    }
+
+    /// The faults that [SimulatedNodes#faults] does not draw.
+    private Consumer<Duration> drawFault(SimulatedNodes<Pando> nodes, RandomGenerator random) {
+        SimulatedStateStore database = nodes.store();
+        String node = nodes.names().get(random.nextInt(nodes.names().size()));
+        Duration jump = Duration.ofMillis(random.nextInt(-CLOCK_JUMP_MAX_MILLIS, CLOCK_JUMP_MAX_MILLIS));
+        List<Consumer<Duration>> faults = List.of(
+                database::hang,
+                database::readOnly,
+                database::loseAnswers,
+                database::commitLate,
+                database::fail,
+                database::crash,
+                time -> database.disconnect(node, time.multipliedBy(2)),
+                _ -> trial.simulation().ahead(node, jump),
+                time -> isolate(nodes, node, time));
+        return faults.get(random.nextInt(faults.size()));
+    }
+
+    /// Makes a node lose its shards without noticing it: the others take them while it is paused behind a partition.
+    /// When it goes on, it first reads all accounts.
+    private void isolate(SimulatedNodes<Pando> nodes, String node, Duration time) {
+        var member = nodes.member(node);
+        if (member.isUp() && nodes.alive().contains(member)) {
+            nodes.partition(List.of(node));
+            nodes.pause(node, time.plus(member.cluster().failureTimeout()).plus(TAKEOVER_TIME));
+            member.node().spawn(() -> clients.readAll(member.app()));
+        }
+    }
+
+    private Verdict pending(SimulatedEntities bank) {
+        List<String> pending =
+                new ArrayList<>(Trial.answered(bank.nodes(), clients.waiting()).violations());
+        bank.tables()
+                .items()
+                .forEach(item -> pending.add("the " + item.type() + " " + item.name() + " is not handled"));
+        return new Verdict(pending);
+    }
+
+    private Verdict readEverywhere(SimulatedEntities bank) {
+        List<String> unanswered = new ArrayList<>();
+        for (var member : bank.nodes().alive()) {
+            for (String account : BankClients.ACCOUNTS) {
+                BankHistory.Call call = history.invoke(BankHistory.Function.READ, account, 0);
+                try {
+                    call.end(
+                            Outcome.OK,
+                            bank.callOn(
+                                    member.name(),
+                                    pando -> pando.call(new BankAccount(account), new BankAccount.Read())));
+                } catch (EntityException e) {
+                    unanswered.add(member + " gets no answer after the faults: " + e.getMessage());
+                }
+            }
+        }
+        return new Verdict(unanswered);
+    }
+
+    private void writeHistory(Path file) {
+        try {
+            history.toJson().write(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write the history to " + file, e);
+        }
+    }
+}
