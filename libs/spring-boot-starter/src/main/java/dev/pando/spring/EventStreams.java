@@ -117,8 +117,8 @@ public final class EventStreams {
 
         /// Subscribes, and returns the stream. Return it from the controller's method.
         ///
-        /// An exception of a snapshot propagates. But if an entity is unavailable or does not answer in time, the
-        /// stream ends normally, because `EventSource` never reconnects after an error status.
+        /// An exception of a snapshot propagates. But if an entity is unavailable or does not answer in time,
+        /// the stream ends normally, because a browser never reconnects after an error status.
         public SseEmitter open() {
             return EventStream.open(open, interval, sources);
         }

@@ -2,12 +2,17 @@ package dev.pando.spring;
 
 import static dev.pando.spring.Instance.as;
 import static dev.pando.spring.Instance.send;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pando.shop.Reports;
 import dev.pando.shop.ShopController;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
@@ -32,7 +37,8 @@ final class ClusterTest {
                 Instance two = Instance.start(Instance.sqlite(folder), PROPERTIES);
                 EventClient staying = EventClient.open(two.request("/shop/watch/ada/stays"));
                 EventClient leaving = EventClient.open(one.request("/shop/watch/ada/leaves"));
-                EventClient console = EventClient.open(as("ada", one.request("/shop/actuator/pando/api/live")))) {
+                EventClient console = EventClient.open(as("ada", one.request("/shop/actuator/pando/api/live")));
+                Socket asleep = new Socket()) {
             assertThat(send(one.request("/shop/add/ada/1")).body()).isEqualTo("1");
             assertThat(send(two.request("/shop/add/ada/1")).body()).isEqualTo("2");
             leaving.awaitText("event:sum\ndata: {\"value\":2}");
@@ -44,6 +50,8 @@ final class ClusterTest {
             assertThat(send(action).statusCode())
                     .as("the console only reads by default")
                     .isEqualTo(403);
+
+            stall(one, asleep);
 
             ShopController controller = one.bean(ShopController.class);
             var slow = Instance.HTTP.sendAsync(one.request("/shop/slow/ada").build(), BodyHandlers.ofString());
@@ -67,5 +75,19 @@ final class ClusterTest {
             staying.awaitEnd();
             await().until(() -> !two.context().isActive());
         }
+    }
+
+    /// Opens a stream whose client never reads, and fills its socket.
+    private static void stall(Instance shop, Socket client) throws IOException {
+        URI uri = shop.request("/shop/text/flood").build().uri();
+        client.setReceiveBufferSize(1_024);
+        client.connect(new InetSocketAddress(uri.getHost(), uri.getPort()));
+        client.getOutputStream().write(("GET " + uri.getPath() + " HTTP/1.1\r\nHost: shop\r\n\r\n").getBytes(US_ASCII));
+        await().until(() -> client.getInputStream().available() > 0);
+        int headers = client.getInputStream().available();
+        for (int megabytes = 0; megabytes < 12; megabytes++) {
+            shop.pando().topic("flood", String.class).publish("x".repeat(1 << 20));
+        }
+        await().until(() -> client.getInputStream().available() > headers);
     }
 }

@@ -8,6 +8,7 @@ import dev.pando.observer.http.PathHandler.Answer;
 import dev.pando.observer.http.PathHandler.Body;
 import dev.pando.observer.http.PathHandler.Request;
 import dev.pando.observer.http.Tokens;
+import dev.pando.spring.internal.web.BlockingWriter;
 import dev.pando.spring.internal.web.OpenStreams;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -109,7 +110,14 @@ final class ConsoleHandler extends AbstractHandlerMapping {
 
     /// Holds the request's thread until the client leaves or the application shuts down.
     private void stream(Body body, HttpServletResponse response) {
-        Interruption interruption = new Interruption();
+        BlockingWriter writer = new BlockingWriter();
+        OpenStreams.Stream interruption = () -> {
+            // The first interrupt ends the wait for the next event.
+            if (writer.interrupt()) {
+                writer.abortSoon();
+            }
+        };
+        writer.enter();
         streams.add(interruption);
         try {
             response.setHeader("X-Accel-Buffering", "no");
@@ -118,25 +126,7 @@ final class ConsoleHandler extends AbstractHandlerMapping {
             log.debug("a client of the console has left", e);
         } finally {
             streams.remove(interruption);
-            interruption.withdraw();
-        }
-    }
-
-    /// Interrupts the thread that has created it, but never once that serves another request.
-    private static final class Interruption implements OpenStreams.Stream {
-
-        private @Nullable Thread thread = Thread.currentThread();
-
-        @Override
-        public synchronized void end() {
-            if (thread != null) {
-                thread.interrupt();
-            }
-        }
-
-        synchronized void withdraw() {
-            thread = null;
-            var _ = Thread.interrupted();
+            writer.leave();
         }
     }
 }

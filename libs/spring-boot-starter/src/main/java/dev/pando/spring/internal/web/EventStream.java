@@ -48,6 +48,7 @@ public final class EventStream extends SseEmitter implements OpenStreams.Stream 
     private final Lock order = new ReentrantLock();
 
     private final List<Snapshot> snapshots = new ArrayList<>();
+    private final BlockingWriter writer = new BlockingWriter();
     private volatile boolean attached;
 
     /// The container completes a response itself after a failed write.
@@ -136,6 +137,7 @@ public final class EventStream extends SseEmitter implements OpenStreams.Stream 
 
     private void write(SseEventBuilder event) throws IOException {
         writeLock.lock();
+        writer.enter();
         try {
             if (!hasEnded()) {
                 send(event);
@@ -144,6 +146,7 @@ public final class EventStream extends SseEmitter implements OpenStreams.Stream 
             disconnect();
             throw e;
         } finally {
+            writer.leave();
             writeLock.unlock();
         }
     }
@@ -175,7 +178,10 @@ public final class EventStream extends SseEmitter implements OpenStreams.Stream 
 
     @Override
     public void end() {
-        ended.countDown();
+        if (!hasEnded()) {
+            ended.countDown();
+            writer.abortSoon();
+        }
         open.remove(this);
         for (Runnable release = releases.poll(); release != null; release = releases.poll()) {
             release.run();
