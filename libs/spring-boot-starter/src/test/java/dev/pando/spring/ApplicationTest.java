@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// One instance with Flyway, Spring Security, a context path and a management port.
@@ -78,7 +79,7 @@ final class ApplicationTest {
     @Test
     void aCallCommitsApartFromTransactionsThatHoldTheWholePool() {
         TransactionTemplate transactions =
-                new TransactionTemplate(shop.bean(TransactionTemplate.class).getTransactionManager());
+                new TransactionTemplate(shop.bean(PlatformTransactionManager.class));
         transactions.setPropagationBehavior(TransactionTemplate.PROPAGATION_REQUIRES_NEW);
 
         transactions.executeWithoutResult(_ -> transactions.executeWithoutResult(inner -> {

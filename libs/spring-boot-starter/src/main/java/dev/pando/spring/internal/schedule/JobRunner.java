@@ -114,7 +114,7 @@ final class JobRunner implements Runnable {
 
     /// Runs the job on another thread, while this one renews the lease. Returns the job's error.
     private Optional<String> execute(Claim claim) throws InterruptedException {
-        FutureTask<?> task = new FutureTask<>(() -> job.work().accept(claim.due()), null);
+        FutureTask<?> task = new FutureTask<>(() -> job.work().accept(claim.due()), true);
         Thread.ofVirtual().name("pando-job-" + job.name()).start(task);
         try {
             while (!awaitEnd(task)) {
