@@ -78,8 +78,7 @@ final class ApplicationTest {
 
     @Test
     void aCallCommitsApartFromTransactionsThatHoldTheWholePool() {
-        TransactionTemplate transactions =
-                new TransactionTemplate(shop.bean(PlatformTransactionManager.class));
+        TransactionTemplate transactions = new TransactionTemplate(shop.bean(PlatformTransactionManager.class));
         transactions.setPropagationBehavior(TransactionTemplate.PROPAGATION_REQUIRES_NEW);
 
         transactions.executeWithoutResult(_ -> transactions.executeWithoutResult(inner -> {
@@ -164,7 +163,7 @@ final class ApplicationTest {
         assertThat(send(shop.management("/admin/actuator/health/pando")).body())
                 .contains("\"status\":\"UP\"", "\"members\":1", "\"problems\":[]");
         assertThat(send(shop.management("/admin/actuator/metrics")).body())
-                .contains("pando.ready", "pando.cluster.members");
+                .contains("pando.ready", "pando.cluster.members", "pando.entities.active", "pando.calls");
     }
 
     @Test

@@ -5,9 +5,11 @@ import dev.pando.core.Pid;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
+import dev.pando.observer.CallMeters;
 import dev.pando.observer.ClusterMonitor;
 import dev.pando.observer.MonitorConfig;
 import dev.pando.observer.console.Console;
+import dev.pando.observer.entities.EntityObserver;
 import dev.pando.observer.http.HealthChecks;
 import dev.pando.observer.http.HealthProblem.Severity;
 import dev.pando.spring.internal.PandoLifecycle;
@@ -36,9 +38,12 @@ final class NodeObserver implements SmartLifecycle {
         this.pando = pando;
         this.meters = meters;
         this.consoleExposed = consoleExposed;
-        HealthChecks entities = HealthChecks.of(pando.node());
-        this.checks = scheduler == null ? entities : entities.check("schedules", Severity.WARNING, scheduler::problem);
-        Console checked = Console.of(pando.cluster()).health(checks);
+        HealthChecks entities = EntityObserver.checks(pando);
+        this.checks = scheduler == null
+                ? entities
+                : entities.check("schedules", Severity.WARNING, scheduler::problem)
+                        .inhibit("database", "schedules");
+        Console checked = EntityObserver.console(pando).health(checks);
         this.console = meters == null ? checked : checked.meters(meters);
     }
 
@@ -55,6 +60,8 @@ final class NodeObserver implements SmartLifecycle {
         List<Supervisable> children = new ArrayList<>();
         if (meters != null) {
             checks.bindTo(meters);
+            EntityObserver.meters(pando).bindTo(meters);
+            new CallMeters(pando.node()).bindTo(meters);
             children.add(ClusterMonitor.of(pando.cluster(), meters, MonitorConfig.of(1)));
         }
         if (consoleExposed) {
