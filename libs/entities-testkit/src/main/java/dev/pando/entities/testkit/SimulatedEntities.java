@@ -7,6 +7,7 @@ import dev.pando.cluster.Cluster;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Protocols;
+import dev.pando.core.Self;
 import dev.pando.entities.internal.Launcher;
 import dev.pando.entities.testkit.internal.Interceptor;
 import dev.pando.entities.testkit.internal.MemoryEntityStore;
@@ -45,6 +46,7 @@ public final class SimulatedEntities implements AutoCloseable {
 
     private static final int SHARDS = 16;
     private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration MEMBERS_POLL_INTERVAL = Duration.ofMillis(10);
 
     /// Time for the nodes to find the timers that are due, and to handle them.
     private static final Duration CATCH_UP_TIME = Duration.ofSeconds(2);
@@ -117,7 +119,23 @@ public final class SimulatedEntities implements AutoCloseable {
             Interceptor interceptor,
             UnaryOperator<Pando.Builder> settings,
             Class<?>... types) {
-        return new SimulatedEntities(simulation, nodes, interceptor, settings, types);
+        var cluster = new SimulatedEntities(simulation, nodes, interceptor, settings, types);
+        cluster.awaitSupervisors();
+        return cluster;
+    }
+
+    /// A shard that starts before the supervisors know each other moves seconds later, which would reset its
+    /// in-memory entities and repeat its running actions in a test without a fault.
+    private void awaitSupervisors() {
+        List<String> names = nodes.names();
+        for (String name : names) {
+            runOn(name, pando -> {
+                var supervisor = pando.runtime().inspector().supervisor();
+                while (supervisor.members(BOOT_TIMEOUT).active().size() < names.size()) {
+                    Self.sleep(MEMBERS_POLL_INTERVAL);
+                }
+            });
+        }
     }
 
     /// Runs [Pando#call(Entity, Ask)] on a living node that the seed chooses.
