@@ -5,6 +5,7 @@ import { Announcements } from "@shared/announce";
 import { Login } from "@shared/login";
 import { Refusal, signOut } from "@shared/request";
 import { link, useRoute } from "@shared/route";
+import { LiveStatus } from "./changes";
 import { useImport } from "./import/flow";
 import { Loaded, useLoad } from "./load";
 import { periodParams } from "./parts/filters";
@@ -49,6 +50,7 @@ export function App() {
                             </a>
                         ))}
                 </nav>
+                {session.value && <LiveStatus />}
                 {session.value?.name && (
                     <p class="who quiet">
                         <bdi>{session.value.name}</bdi>

@@ -3,6 +3,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { get } from "@shared/request";
+import { onChange } from "./changes";
 import { sentence, withQuery } from "./text";
 
 const PAGE_SIZE = "50";
@@ -15,17 +16,36 @@ export interface Load<T> {
 
 /**
  * @param version loads again when it changes. The former value stays meanwhile, so the keyboard focus stays too.
+ * @param live loads again when the ledger has changed, but spends at most half of the time on loading
  */
-function useAsync<T>(key: string, version: unknown, load: () => Promise<T>): Load<T> {
+function useAsync<T>(key: string, version: unknown, live: boolean, load: () => Promise<T>): Load<T> {
     const [result, setResult] = useState<{ key?: string; value?: T; error?: Error }>({});
     const [attempt, setAttempt] = useState(0);
     useEffect(() => {
         let current = true;
-        load().then(
-            (value) => current && setResult({ key, value }),
-            (error: Error) => current && setResult({ key, error }),
-        );
-        return () => void (current = false);
+        let isLoading = false;
+        let isStale = false;
+        const refresh = async () => {
+            isStale = true;
+            if (isLoading) return;
+            isLoading = true;
+            while (isStale && current) {
+                isStale = false;
+                const start = performance.now();
+                await load().then(
+                    (value) => current && setResult({ key, value }),
+                    (error: Error) => current && setResult({ key, error }),
+                );
+                await new Promise((done) => setTimeout(done, performance.now() - start));
+            }
+            isLoading = false;
+        };
+        void refresh();
+        const unsubscribe = live ? onChange(() => void refresh()) : undefined;
+        return () => {
+            current = false;
+            unsubscribe?.();
+        };
     }, [key, version, attempt]);
     const reload = () => {
         if (result.error) setResult({});
@@ -35,7 +55,12 @@ function useAsync<T>(key: string, version: unknown, load: () => Promise<T>): Loa
 }
 
 export function useLoad<T>(path: string): Load<T> {
-    return useAsync(path, 0, () => get<T>(path));
+    return useAsync(path, 0, false, () => get<T>(path));
+}
+
+/** As `useLoad`, for data of the ledger. */
+export function useLive<T>(path: string): Load<T> {
+    return useAsync(path, 0, true, () => get<T>(path));
 }
 
 export interface Rows<T> {
@@ -52,7 +77,7 @@ export interface Rows<T> {
 export function useRows<T>(path: string, field: string, version?: unknown): Load<Rows<T>> {
     const [wanted, setWanted] = useState({ path, pages: 1 });
     const pages = wanted.path === path ? wanted.pages : 1;
-    return useAsync(path, `${pages} ${version}`, async () => {
+    return useAsync(path, `${pages} ${version}`, true, async () => {
         const rows: T[] = [];
         let after: string | undefined;
         for (let page = 0; page === 0 || (page < pages && after); page++) {

@@ -1,7 +1,7 @@
 // Gross, refunded and net amounts. Each currency stands alone: no sum ever mixes two.
 
 import { link, setParams } from "@shared/route";
-import { Loaded, useLoad } from "../load";
+import { Loaded, useLive } from "../load";
 import { minus, money, sign, sum } from "../money";
 import { Chart } from "../parts/chart";
 import { ExportButton } from "../parts/export";
@@ -26,7 +26,7 @@ function linesBy(totals: Total[], name: (total: Total) => string): Line[] {
 export function TotalsView({ params, isAdmin }: { params: URLSearchParams; isAdmin: boolean }) {
     const period = usePeriod(params);
     const by = params.get("by") === "year" ? "year" : "month";
-    const load = useLoad<Totals>(withQuery("totals", { ...period, by, zone: useZone() }));
+    const load = useLive<Totals>(withQuery("totals", { ...period, by, zone: useZone() }));
     const isAllTime = !period.from && !period.until;
     return (
         <>

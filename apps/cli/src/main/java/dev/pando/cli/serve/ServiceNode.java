@@ -8,6 +8,7 @@ import dev.pando.cluster.Cluster;
 import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.discovery.Topologies;
 import dev.pando.cluster.discovery.Topology;
+import dev.pando.cluster.topics.Topics;
 import dev.pando.core.Application;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Node;
@@ -46,6 +47,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /// Assembles a node that takes donations, and runs it until it gets a signal.
 ///
@@ -67,7 +69,7 @@ record ServiceNode(
         Cluster cluster = Cluster.of(node, () -> {
             throw new IllegalStateException(node + " is in no cluster");
         });
-        return run(children, workers, notices, HealthChecks.of(node), cluster, Console.of(cluster), 1);
+        return run(_ -> children, workers, notices, HealthChecks.of(node), cluster, Console.of(cluster), 1);
     }
 
     /// Runs a node of a cluster, and returns the exit code.
@@ -93,10 +95,15 @@ record ServiceNode(
         Cluster cluster = topologies.cluster();
         Workers workers = Workers.horde(cluster, placement);
         Notices notices = Notices.of(cluster, region);
+        Topics topics = Topics.of(cluster);
         // The last one stops first, so the node hands its workers over while it still has the cluster.
-        List<Supervisable> children = new ArrayList<>(first);
-        children.addAll(List.of(workers.childSpec(), new DonationRouter(workers).childSpec(), notices));
-        children.addAll(last);
+        Function<DonationService, List<Supervisable>> children = service -> {
+            List<Supervisable> all = new ArrayList<>(first);
+            all.addAll(List.of(workers.childSpec(), new DonationRouter(workers).childSpec(), notices));
+            all.addAll(List.of(topics, service.sharingChanges(topics)));
+            all.addAll(last);
+            return all;
+        };
         List<NodeName> voters = placement.required().map(Quorum::voters).orElse(List.of());
         HealthChecks checks = HealthChecks.of(node)
                 .check("cluster", ReadinessCheck.joined(topologies))
@@ -107,7 +114,7 @@ record ServiceNode(
 
     /// The HTTP server is beside the tree, so that it answers while that starts and stops.
     private int run(
-            List<Supervisable> children,
+            Function<DonationService, List<Supervisable>> children,
             Workers workers,
             Notices notices,
             HealthChecks checks,
@@ -140,7 +147,7 @@ record ServiceNode(
         URI page = HttpOptions.page(new InetSocketAddress(config.address().getAddress(), service.port()));
         out.println("see the cluster at " + page);
         out.flush();
-        List<Supervisable> all = new ArrayList<>(children);
+        List<Supervisable> all = new ArrayList<>(children.apply(service));
         all.add(sign(page.resolve("/")));
         return Application.of(node, Supervisor.of(Strategy.REST_FOR_ONE, all.toArray(Supervisable[]::new)))
                 .beforeStop(service::drain)

@@ -31,6 +31,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
@@ -171,6 +172,12 @@ final class Deployment implements AutoCloseable {
     /// The status of the answer to a new donation.
     int donate(int node) throws IOException, InterruptedException {
         return post(node, "/donations", DONATION).statusCode();
+    }
+
+    /// The lines of a response that stays open. Close the stream.
+    Stream<String> follow(int node, String path) throws IOException, InterruptedException {
+        return client.send(request(address(node), path).build(), BodyHandlers.ofLines())
+                .body();
     }
 
     HttpResponse<String> act(String action, int node) throws IOException, InterruptedException {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -153,6 +154,11 @@ final class TreasurerPageIT {
 
             assertTotals(Map.of("USD", "30.00"));
             assertThat(browser.all("table[aria-label='USD by month'] tbody tr")).hasSize(1);
+
+            // A donation from a website appears without a click.
+            browser.find(".live", "Live");
+            assertThat(deployment.donate(1)).isEqualTo(201);
+            browser.find("[data-currency=EUR]", "");
         }
     }
 
@@ -234,17 +240,7 @@ final class TreasurerPageIT {
                 folder.resolve("tokens"),
                 "\nread auditor %s\ndonate website %s".formatted(READ_TOKEN, DONATE_TOKEN),
                 StandardOpenOption.APPEND);
-        List<Terminal> nodes = List.of(deployment.start(1), deployment.start(2));
-        for (Terminal node : nodes) {
-            node.shows("takes donations on");
-        }
-        int port = FreePorts.take(1).getFirst();
-        String servers = Nginx.shipped()
-                .replace("listen 443 ssl", "listen 127.0.0.1:" + port)
-                .replaceAll("ssl_.*", "")
-                .replace("127.0.0.1:8080", deployment.address(1) + "; server " + deployment.address(2));
-        try (Nginx _ = Nginx.start(folder, servers, port)) {
-            browser.open(URI.create("http://127.0.0.1:" + port + "/pando/"), "");
+        try (Nginx _ = openTwoNodesBehindNginx("")) {
             signIn(DONATE_TOKEN);
             browser.find("[role=alert]", "You may not see the donations");
             click("main button", "Sign in with another token");
@@ -269,6 +265,61 @@ final class TreasurerPageIT {
             click("nav a", "Totals");
             browser.find("[role=alert]", "Could not load the totals");
             assertThat(browser.all("table, .empty")).isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void behindNginxThePageShowsTheChangesOfEachNodeAndOutlastsAGracefulShutdown() throws Exception {
+        Files.writeString(folder.resolve("tokens"), "\nread auditor " + READ_TOKEN, StandardOpenOption.APPEND);
+        // The third voter keeps the majority when the first node has stopped.
+        Terminal third = deployment.start(3);
+        try (Nginx _ = openTwoNodesBehindNginx(" backup")) {
+            third.shows("takes donations on");
+            signIn(READ_TOKEN);
+            browser.find(".live", "Live");
+            browser.find(".empty", "There are no donations yet");
+            click("nav a", "Donations");
+            browser.until(
+                    "a healthy cluster",
+                    () -> Optional.of(deployment.status()).filter(text -> text.endsWith("exit 0")));
+
+            // The page would also catch up at its next refresh. Only the topic causes this event.
+            try (Stream<String> events = deployment.follow(1, "/changes")) {
+                assertThat(deployment.donate(2)).isEqualTo(201);
+                assertThat(events.limit(9).anyMatch("event: changed"::equals)).isTrue();
+            }
+            browser.find("main [role=status]", "1 donation,");
+
+            deployment.node(1).process.destroy();
+            assertThat(deployment.node(1).exit()).isZero();
+            assertThat(deployment.donate(2)).isEqualTo(201);
+            browser.find("main [role=status]", "2 donations,");
+            browser.find(".live", "Live");
+
+            deployment.node(2).process.destroy();
+            browser.find(".live", "Reconnecting");
+        }
+    }
+
+    /// @param second options of nginx for the second node
+    private Nginx openTwoNodesBehindNginx(String second) throws Exception {
+        List<Terminal> nodes = List.of(deployment.start(1), deployment.start(2));
+        for (Terminal node : nodes) {
+            node.shows("takes donations on");
+        }
+        int port = FreePorts.take(1).getFirst();
+        String servers = Nginx.shipped()
+                .replace("listen 443 ssl", "listen 127.0.0.1:" + port)
+                .replaceAll("ssl_.*", "")
+                .replace("127.0.0.1:8080", deployment.address(1) + "; server " + deployment.address(2) + second);
+        Nginx nginx = Nginx.start(folder, servers, port);
+        try {
+            browser.open(URI.create("http://127.0.0.1:" + port + "/pando/"), "");
+            return nginx;
+        } catch (RuntimeException | Error e) {
+            nginx.close();
+            throw e;
         }
     }
 

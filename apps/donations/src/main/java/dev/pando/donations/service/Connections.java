@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /// The open connections of a server. When all are taken, a new one evicts the connection that has waited longest for
 /// its client, so idle and slow clients cannot lock out probes. There always is such a connection: far fewer than
-/// [#MAX] can be in a handler ([ServiceLimits#concurrent]) or in a stream ([Mounted]).
+/// [#MAX] can be in a handler ([ServiceLimits#concurrent]) or in a stream ([Mounted], [ChangesApi]).
 final class Connections implements ServerConnectionSelector {
 
     static final int MAX = 4_096;

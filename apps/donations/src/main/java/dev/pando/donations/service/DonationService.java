@@ -1,5 +1,6 @@
 package dev.pando.donations.service;
 
+import dev.pando.cluster.topics.Topics;
 import dev.pando.core.Cast;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.GenServer;
@@ -53,6 +54,8 @@ public final class DonationService implements Supervisable {
     private final ServiceConfig config;
     private final List<Operation> operations;
     private final Imports imports;
+    private final ChangeFeed feed;
+    private final ChangesApi changes;
     private final Gate gate;
     private final RequestMeters meters;
     private final AtomicInteger port = new AtomicInteger();
@@ -68,14 +71,17 @@ public final class DonationService implements Supervisable {
         this.cors = new Cors(List.of());
         this.gate = new Gate(node.host().clock(), config.tokens(), config.limits());
         this.imports = new Imports(node);
+        this.feed = new ChangeFeed();
+        this.changes = new ChangesApi(feed);
         this.meters = new RequestMeters(node);
         Ledger ledger = node.resources().get(Ledger.class);
         this.operations = Stream.of(
-                        new DonationsApi(node, ledger, config.limits()).operations(),
+                        changes.reporting(new DonationsApi(node, ledger, config.limits()).operations()),
                         new LedgerApi(ledger).operations(),
-                        new HistoryApi(ledger).operations(),
-                        new CorrectionsApi(ledger, config.limits()).operations(),
-                        new ImportsApi(node, ledger, imports, config.limits()).operations(),
+                        changes.reporting(new HistoryApi(ledger).operations()),
+                        changes.reporting(new CorrectionsApi(ledger, config.limits()).operations()),
+                        changes.operations(),
+                        new ImportsApi(node, ledger, imports, feed, config.limits()).operations(),
                         new NoticesApi(node, notices, config.limits()).operations(),
                         new MetaApi(probes).operations())
                 .flatMap(List::stream)
@@ -87,6 +93,8 @@ public final class DonationService implements Supervisable {
         this.config = service.config;
         this.operations = service.operations;
         this.imports = service.imports;
+        this.feed = service.feed;
+        this.changes = service.changes;
         this.gate = service.gate;
         this.meters = service.meters;
         this.others = service.others;
@@ -132,6 +140,12 @@ public final class DonationService implements Supervisable {
                         ChildSpec.of(NAME.value(), new Server(this)).name(NAME)));
     }
 
+    /// The child that shares changes with the services of other nodes, so that their open pages show them at once.
+    /// Start it after the topics. Without it a page shows the changes of other nodes within 10 seconds.
+    public ChildSpec sharingChanges(Topics topics) {
+        return feed.relay(topics);
+    }
+
     /// Records the rate, status and duration of the API's requests from now on, in the timer `pando.http.requests`.
     public void bindTo(MeterRegistry registry) {
         meters.bindTo(registry, operations);
@@ -142,10 +156,11 @@ public final class DonationService implements Supervisable {
         return port.get();
     }
 
-    /// Refuses new requests from now on, and waits until those in flight are answered. For
-    /// [dev.pando.core.Application#beforeStop].
+    /// Refuses new requests from now on, waits until those in flight are answered, and ends the streams of
+    /// changes. For [dev.pando.core.Application#beforeStop].
     public void drain() throws InterruptedException {
         gate.close();
+        changes.endStreams();
     }
 
     List<Operation> operations() {
@@ -168,7 +183,10 @@ public final class DonationService implements Supervisable {
                 .routing(this::route)
                 .build();
         // Also when the process is killed: the next one needs the port.
-        node.grant(Self.pid(), server, node.nextToken(), server::stop);
+        node.grant(Self.pid(), server, node.nextToken(), () -> {
+            changes.endStreams();
+            server.stop();
+        });
         try {
             server.start();
             // Helidon only logs a failure to bind.

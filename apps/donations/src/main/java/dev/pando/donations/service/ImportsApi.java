@@ -15,12 +15,14 @@ final class ImportsApi {
     private final Node node;
     private final Ledger ledger;
     private final Imports imports;
+    private final ChangeFeed feed;
     private final ServiceLimits limits;
 
-    ImportsApi(Node node, Ledger ledger, Imports imports, ServiceLimits limits) {
+    ImportsApi(Node node, Ledger ledger, Imports imports, ChangeFeed feed, ServiceLimits limits) {
         this.node = node;
         this.ledger = ledger;
         this.imports = imports;
+        this.feed = feed;
         this.limits = limits;
     }
 
@@ -39,7 +41,12 @@ final class ImportsApi {
         Upload upload = Upload.receive(request, query.name(), limits.importBytes());
         try {
             ImportStatus begun = imports.begin().orElseThrow(ImportsApi::busy);
-            var job = new ImportJob(ledger, query, Gate.author(), begun.id(), imports::update);
+            var job = new ImportJob(ledger, query, Gate.author(), begun.id(), status -> {
+                imports.update(status);
+                if (!query.dryRun()) {
+                    feed.changed();
+                }
+            });
             node.spawn(() -> job.run(upload));
             return Reply.json(ACCEPTED, ImportJson.of(begun)).header("Location", "/imports/" + begun.id());
         } catch (RuntimeException e) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.helidon.http.Status;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +18,20 @@ import java.util.TreeMap;
 ///
 /// @param headers besides the content type
 /// @param file sent instead of `body`, and then closed
-record Reply(int status, String type, String body, SortedMap<String, String> headers, Optional<FileChannel> file) {
+/// @param stream written instead of `body`, for as long as it likes
+record Reply(
+        int status,
+        String type,
+        String body,
+        SortedMap<String, String> headers,
+        Optional<FileChannel> file,
+        Optional<Stream> stream) {
+
+    /// A body of unknown length.
+    @FunctionalInterface
+    interface Stream {
+        void writeTo(OutputStream out) throws IOException;
+    }
 
     static final String JSON = "application/json";
 
@@ -25,12 +39,19 @@ record Reply(int status, String type, String body, SortedMap<String, String> hea
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     Reply(int status, String type, String body, SortedMap<String, String> headers) {
-        this(status, type, body, headers, Optional.empty());
+        this(status, type, body, headers, Optional.empty(), Optional.empty());
     }
 
     static Reply download(String name, String type, FileChannel file) {
-        return new Reply(OK, type, "", new TreeMap<>(), Optional.of(file))
+        return new Reply(OK, type, "", new TreeMap<>(), Optional.of(file), Optional.empty())
                 .header("Content-Disposition", "attachment; filename=\"" + name + "\"");
+    }
+
+    /// Server-sent events. Without the second header nginx would buffer them.
+    static Reply events(Stream stream) {
+        return new Reply(OK, "text/event-stream", "", new TreeMap<>(), Optional.empty(), Optional.of(stream))
+                .header("Cache-Control", "no-store")
+                .header("X-Accel-Buffering", "no");
     }
 
     static Reply ok(ObjectNode body) {
@@ -84,7 +105,7 @@ record Reply(int status, String type, String body, SortedMap<String, String> hea
     Reply header(String name, String value) {
         SortedMap<String, String> more = new TreeMap<>(headers);
         more.put(name, value);
-        return new Reply(status, type, body, more, file);
+        return new Reply(status, type, body, more, file, stream);
     }
 
     static String text(ObjectNode body) {

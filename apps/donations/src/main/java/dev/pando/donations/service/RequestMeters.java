@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The timer `pando.http.requests`, with the tags `node`, `method`, `route` and `status`. It leaves out probes, the
-/// console and unknown paths, so that it shows what clients of the API get.
+/// stream of changes, the console and unknown paths, so that it shows what clients of the API get.
 final class RequestMeters {
 
     private static final int INTERNAL_ERROR = 500;
@@ -38,7 +38,7 @@ final class RequestMeters {
     }
 
     private static boolean isMeasured(Operation operation) {
-        return operation.role().isPresent();
+        return operation.role().isPresent() && !operation.path().equals(ChangesApi.PATH);
     }
 
     Handler measuring(Operation operation, Handler handler) {

@@ -28,6 +28,10 @@ final class Responses {
             sendFile(request, response, reply.file().get());
             return;
         }
+        if (reply.stream().isPresent()) {
+            sendStream(request, response, reply.stream().get());
+            return;
+        }
         byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
         if (request.prologue().method().equals(Method.HEAD)) {
             response.contentLength(body.length);
@@ -49,6 +53,19 @@ final class Responses {
             }
         } catch (IOException | UncheckedIOException e) {
             throw new CloseConnectionException("the download has broken off", e);
+        }
+    }
+
+    private static void sendStream(ServerRequest request, ServerResponse response, Reply.Stream stream) {
+        if (request.prologue().method().equals(Method.HEAD)) {
+            response.send();
+            return;
+        }
+        ClientConnection.CURRENT.get().stream(response);
+        try (OutputStream out = response.outputStream()) {
+            stream.writeTo(out);
+        } catch (IOException | UncheckedIOException e) {
+            throw new CloseConnectionException("the client has left the stream", e);
         }
     }
 

@@ -6,7 +6,8 @@
 ///   `DonationsApi` records, `LedgerApi` shows, `CorrectionsApi` takes back and erases, `ImportsApi` takes files,
 ///   `NoticesApi` broadcasts, and `MetaApi` has the probes and the OpenAPI document.
 /// - An `ImportJob` imports one `Upload`. `Imports` keeps its `ImportStatus`, which any node can look up.
-/// - `Page` serves the treasurer's page, which uses only this API.
+/// - `Page` serves the treasurer's page, which uses only this API. `ChangesApi` notifies it of the changes that
+///   the `ChangeFeed` counts on all nodes.
 /// - A handler returns a `Reply` or throws a `Problem`. `DonationBody` reads a donation from `StrictJson`.
 @NullMarked
 package dev.pando.donations.service;
