@@ -16,6 +16,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.Protocols;
 import dev.pando.core.Resources;
 import dev.pando.core.Self;
+import dev.pando.tools.TestEffort;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +69,7 @@ final class SimulatedPresenceTest {
     }
 
     static LongStream seeds() {
-        return Simulation.seeds(8);
+        return Simulation.seeds(TestEffort.of(8, 300));
     }
 
     private static Presence<Status> room(Topics topics) {

@@ -15,6 +15,7 @@ import dev.pando.core.Protocols;
 import dev.pando.core.Resources;
 import dev.pando.core.Self;
 import dev.pando.core.spi.Host;
+import dev.pando.tools.TestEffort;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,7 @@ final class SimulatedTopicsTest {
     record Bid(String from, int number) {}
 
     static LongStream seeds() {
-        return Simulation.seeds(8);
+        return Simulation.seeds(TestEffort.of(8, 300));
     }
 
     private static Topic<Bid> bids(SimulatedNodes<Topics> nodes, String on) {
