@@ -6,7 +6,7 @@
 /// - `local`, `cluster`, `registry`, `failover` and `global` are the suites. Each has an interface `…Subject`,
 ///   Pando's implementation of it, and a `…Meter` that measures it.
 /// - `pekko` implements the same interfaces, and `beam` has the Erlang side.
-/// - `donations`, `durable`, `entities`, `service`, `console` and `codec` are benchmarks with reports of their own.
+/// - `donations`, `durable`, `entities`, `service`, `topics`, `console` and `codec` have reports of their own.
 /// - `check` detects a commit that makes Pando slower.
 /// - `measure`, `child` and `node` are shared: timing, processes and nodes.
 @NullMarked

@@ -17,6 +17,8 @@ import dev.pando.bench.measure.Suite;
 import dev.pando.bench.measure.Work;
 import dev.pando.bench.service.ServiceBench;
 import dev.pando.bench.service.ServiceReport;
+import dev.pando.bench.topics.TopicsBench;
+import dev.pando.bench.topics.TopicsReport;
 import dev.pando.cli.Json;
 import dev.pando.cli.NodeJvm;
 import dev.pando.cli.Subcommand;
@@ -202,6 +204,34 @@ public final class BenchCommand implements Subcommand, Callable<Integer> {
         ServiceBench.Load load = new ServiceBench.Load(atLeast("--connections", connections, 3), time, time);
         ServiceReport report = ledger.use(place -> ServiceBench.run(place, load, this::progress));
         return print(format, report, report.text(), report.faults().isEmpty());
+    }
+
+    @Command(
+            description = "Measures one message to many subscribers on three nodes, beside Pekko's topics, and how"
+                    + " long the presences of a killed node stay.")
+    int topics(
+            @Mixin Format format,
+            @Option(
+                            names = "--subscribers",
+                            paramLabel = "N",
+                            defaultValue = "1000000",
+                            description = "How many subscribers on all nodes together. Default: 1000000.")
+                    int subscribers,
+            @Option(
+                            names = "--presences",
+                            paramLabel = "N",
+                            defaultValue = "100000",
+                            description = "How many presences on the node that is killed. Default: 100000.")
+                    int presences,
+            @Option(names = "--servers", description = "Also measures Pando with servers in place of callbacks.")
+                    boolean servers)
+            throws Exception {
+        atLeast("--subscribers", subscribers, TopicsBench.NODES);
+        atLeast("--presences", presences, 1);
+        return orFailure(() -> {
+            TopicsReport report = TopicsBench.run(subscribers, presences, servers, this::progress);
+            return print(format, report, report.text(), true);
+        });
     }
 
     @Command(description = "Measures a node with and without an open console and a reader of its metrics.")

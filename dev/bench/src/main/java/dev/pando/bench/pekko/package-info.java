@@ -5,6 +5,7 @@
 /// - Names: [PekkoRegistrySubject] on [PekkoClusterNode]s, with a [PekkoRegistry]: [PekkoReceptionist] or
 ///   [PekkoDdata].
 /// - Failover: [PekkoFailoverSubject] on [PekkoShardingNode]s.
+/// - Topics: [PekkoTopicNode].
 /// - All of them: [PekkoActors] and [PekkoThreads].
 @NullMarked
 package dev.pando.bench.pekko;

@@ -54,6 +54,7 @@ final class BenchCommandTest {
                 "bench entities --rounds 0",
                 "bench entities --postgres jdbc:h2:mem:",
                 "bench console --turns 0",
+                "bench topics --subscribers 2",
                 "bench service --seconds 0",
                 "bench service --connections 2"
             })
