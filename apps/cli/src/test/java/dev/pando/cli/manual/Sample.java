@@ -22,8 +22,10 @@ record Sample(String page, int line, String code, String setup, Optional<String>
 
     private static final String IMPORTS = """
         import static dev.pando.core.Step.reply;
+        import dev.pando.Pando;
         import dev.pando.cluster.*;
         import dev.pando.cluster.discovery.*;
+        import dev.pando.cluster.topics.*;
         import dev.pando.core.*;
         import dev.pando.core.Ref;
         import dev.pando.core.Registration.*;
