@@ -125,7 +125,7 @@ final class ConsoleIT {
         assertThat(shop.json(1, "api/session"))
                 .isEqualTo(
                         Jackson2.MAPPER.readTree(
-                                "{\"node\":\"n2@localhost\",\"cluster\":\"\",\"user\":\"ben\",\"role\":\"read\",\"loopback\":false}"));
+                                "{\"node\":\"n2@localhost\",\"cluster\":\"\",\"user\":\"ben\",\"role\":\"read\",\"loopback\":false,\"entities\":false}"));
     }
 
     @Test
