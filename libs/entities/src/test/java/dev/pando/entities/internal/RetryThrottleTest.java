@@ -13,7 +13,9 @@ final class RetryThrottleTest {
     /// How many of a thousand requests may retry, whose last attempts have just failed.
     private long retries(int shard, long millis) {
         long now = MILLISECONDS.toNanos(millis);
-        return IntStream.range(0, 1_000).filter(_ -> throttle.tryAcquire(shard, now, now)).count();
+        return IntStream.range(0, 1_000)
+                .filter(_ -> throttle.tryAcquire(shard, now, now))
+                .count();
     }
 
     @Test

@@ -277,9 +277,10 @@ final class LocalChildren {
 
     /// The process of a child. Its record names none while it stops for a move.
     private Optional<Pid> process(Entry mine) {
-        return mine.pid().or(() -> Optional.ofNullable(locals.get(mine.key()))
-                .flatMap(local -> local.process)
-                .filter(processes::containsKey));
+        return mine.pid()
+                .or(() -> Optional.ofNullable(locals.get(mine.key()))
+                        .flatMap(local -> local.process)
+                        .filter(processes::containsKey));
     }
 
     /// Forgets a process that is no longer a child.
