@@ -111,6 +111,19 @@ final class PandoTest {
     }
 
     @Test
+    void aNodeThatHasStartedPlacesShardsTogetherWithItsPeers() {
+        try (Pando first = Pando.start(folder, Account.class);
+                Pando second = Pando.start(folder, Account.class)) {
+            assertThat(second.runtime()
+                            .inspector()
+                            .supervisor()
+                            .members(Duration.ofSeconds(30))
+                            .active())
+                    .contains(first.node().name());
+        }
+    }
+
+    @Test
     void anyTextIsAnIdAndIsListedUntilItIsDeleted() {
         List<Account> accounts = List.of("", "a/b", "a%002fb", "nul\0", "\ud800", "Ünï 🌳", "'; --").stream()
                 .map(Account::new)

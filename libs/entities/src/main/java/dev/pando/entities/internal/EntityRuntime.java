@@ -74,6 +74,7 @@ public final class EntityRuntime {
                 ChildSpec.of("committer", new Committer(this)).name(Committer.NAME),
                 ChildSpec.of("lease", new LeaseKeeper(this)).shutdown(POLLER_SHUTDOWN),
                 shards.supervisor(),
+                ChildSpec.of("members", new StartGate(shards::awaitMembers)),
                 ChildSpec.of("actions", new ActionRunner(this)).name(ActionRunner.NAME),
                 ChildSpec.of("inboxes", new InboxPoller(this)).shutdown(POLLER_SHUTDOWN),
                 ChildSpec.of("maintenance", new Maintenance(this)).name(Maintenance.NAME),

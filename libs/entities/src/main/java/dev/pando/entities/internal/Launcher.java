@@ -2,13 +2,10 @@ package dev.pando.entities.internal;
 
 import dev.pando.Pando;
 import dev.pando.cluster.Cluster;
-import dev.pando.core.Cast;
 import dev.pando.core.ChildSpec;
-import dev.pando.core.GenServer;
 import dev.pando.core.LeaseStore;
 import dev.pando.core.Node;
 import dev.pando.core.Resources;
-import dev.pando.core.Step;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
@@ -67,8 +64,9 @@ public final class Launcher {
             var lifecycle = new Lifecycle(
                     new EntityRuntime(settings, kinds, discovery.cluster(), store, Optional.of(discovery.topologies())),
                     () -> SqlLeaseStore.of(database));
-            List<Supervisable> base =
-                    List.of(discovery.cluster(), discovery, ChildSpec.of("peers", new PeersAwaited(discovery)));
+            // A node that believed itself alone would place all shards on itself, and the database would refuse it.
+            ChildSpec peers = ChildSpec.of("peers", new StartGate(() -> discovery.awaitPeers(PEERS_TIMEOUT)));
+            List<Supervisable> base = List.of(discovery.cluster(), discovery, peers);
             Pando pando = startTree(lifecycle, base, facade);
             if (settings.shutdownHook) {
                 lifecycle.closeWithJvm();
@@ -109,30 +107,16 @@ public final class Launcher {
                         lifecycle.singletons().all().stream())
                 .toArray(Supervisable[]::new);
         tree.add(ChildSpec.of("application", Supervisor.of(Strategy.ONE_FOR_ONE, own)));
-        if (settings.entitiesDeferred) {
-            lifecycle.defer(tree);
-            tree.clear();
-        }
+        lifecycle.defer(tree);
+
         // Topics work while the entities are deferred. A supervisor of their own restarts them without the entities.
-        tree.addFirst(ChildSpec.of("topics", Supervisor.of(Strategy.ONE_FOR_ONE, runtime.topics())));
-        tree.addAll(0, base);
-        lifecycle.start(Supervisor.of(Strategy.REST_FOR_ONE, tree.toArray(Supervisable[]::new)));
+        List<Supervisable> first = new ArrayList<>(base);
+        first.add(ChildSpec.of("topics", Supervisor.of(Strategy.ONE_FOR_ONE, runtime.topics())));
+        lifecycle.start(Supervisor.of(Strategy.REST_FOR_ONE, first.toArray(Supervisable[]::new)));
+        if (!settings.entitiesDeferred) {
+            lifecycle.startDeferred();
+        }
         return pando;
-    }
-
-    /// Holds back the start of the shards. A node that believed itself alone would place them all on itself, and the
-    /// database would refuse it.
-    private record PeersAwaited(DatabaseCluster discovery) implements GenServer<Cast, Boolean> {
-
-        @Override
-        public Boolean init() {
-            return discovery.awaitPeers(PEERS_TIMEOUT);
-        }
-
-        @Override
-        public Step<Boolean> handle(Cast message, Boolean connected) {
-            return Step.noReply(connected);
-        }
     }
 
     private Launcher() {}

@@ -1,13 +1,16 @@
 package dev.pando.entities.internal;
 
 import dev.pando.cluster.Cluster;
+import dev.pando.cluster.PeerInfo;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitException;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
+import dev.pando.core.Self;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Placement;
 import dev.pando.horde.Redistribution;
+import dev.pando.horde.SupervisorMembers;
 import dev.pando.horde.SupervisorOptions;
 import dev.pando.sql.internal.entities.Key;
 import java.time.Duration;
@@ -24,11 +27,16 @@ final class Shards {
 
     private static final Redistribution REBALANCING = Redistribution.active(500, Duration.ofSeconds(2));
 
+    private static final Duration MEMBERS_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration MEMBERS_POLL_INTERVAL = Duration.ofMillis(10);
+
+    private final Cluster cluster;
     private final Node node;
     private final DistributedSupervisor supervisor;
     private final List<ChildSpec> specs;
 
     Shards(Cluster cluster, int count) {
+        this.cluster = cluster;
         this.node = cluster.node();
         this.supervisor = DistributedSupervisor.of(
                 cluster,
@@ -41,6 +49,23 @@ final class Shards {
 
     DistributedSupervisor supervisor() {
         return supervisor;
+    }
+
+    /// Waits until the supervisor has met those of the connected nodes. A shard that started before would move
+    /// seconds later, which resets its in-memory entities. The wait is short, because a peer may not run entities yet.
+    boolean awaitMembers() {
+        long deadline = node.host().clock().nanos() + MEMBERS_TIMEOUT.toNanos();
+        while (node.host().clock().nanos() - deadline < 0) {
+            SupervisorMembers members = supervisor.members(Node.FOREVER);
+            if (cluster.peers().stream()
+                    .map(PeerInfo::node)
+                    .allMatch(peer ->
+                            members.active().contains(peer) || members.drained().contains(peer))) {
+                return true;
+            }
+            Self.sleep(MEMBERS_POLL_INTERVAL);
+        }
+        return false;
     }
 
     /// @throws ExitException if the shard does not start in time
