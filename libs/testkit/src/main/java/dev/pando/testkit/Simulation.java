@@ -2,6 +2,7 @@ package dev.pando.testkit;
 
 import dev.pando.cluster.Cluster;
 import dev.pando.core.ChildSpec;
+import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.ProcessBody;
@@ -456,8 +457,9 @@ public final class Simulation implements AutoCloseable {
         }
     }
 
-    /// Closes all nodes in virtual time, those of crashed machines last, and checks that no thread is left. A run
-    /// that has failed leaves its threads behind. Closing it again does nothing.
+    /// Closes all nodes in virtual time, and checks that no thread is left. The processes of a crashed machine are
+    /// killed, so they do not shut down gracefully. A run that has failed leaves its threads behind. Closing it
+    /// again does nothing.
     ///
     /// @throws SimulationFailure when threads are left; they are named
     @Override
@@ -470,6 +472,12 @@ public final class Simulation implements AutoCloseable {
             return;
         }
         closing = true;
+        // A crashed machine must resume for its threads to end, but its processes must not continue their work.
+        nodes.forEach((node, machine) -> {
+            if (machine.isCrashed()) {
+                node.processes().forEach(process -> node.exit(process.pid(), ExitReason.killed()));
+            }
+        });
         machines.values().forEach(Machine::resume);
         abandoned.forEach(Machine::resume);
         for (Map.Entry<Node, Machine> each : List.copyOf(nodes.entrySet())) {
