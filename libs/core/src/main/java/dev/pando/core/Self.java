@@ -382,6 +382,11 @@ public final class Self {
     ///
     /// @throws IllegalStateException when there is none, or more than one of the type
     public static <T> T resource(Class<T> type) {
+        if (orNull() == null) {
+            throw new IllegalStateException("Self.resource(" + type.getSimpleName() + ".class) works only in a"
+                    + " process, handler or action that a node runs. Elsewhere use node.resources(); in a test, run"
+                    + " this code on a real or simulated node");
+        }
         return process().node.resources().get(type);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pando.Ask;
 import dev.pando.Entity;
+import dev.pando.core.Self;
 import dev.pando.core.Step;
 import dev.pando.core.wire.WireException;
 import java.time.Duration;
@@ -33,9 +34,21 @@ final class EntityTesterTest {
                     effects().perform(_ -> {});
                     yield Step.reply(request, "", state);
                 }
+                case "change in place" -> Step.reply(request, String.valueOf(state.add("tea")), state);
+                case "resource" -> Step.reply(request, Self.resource(String.class), state);
                 default -> Step.noReply(state);
             };
         }
+    }
+
+    @Test
+    void aCommonMistakeInAHandlerFailsWithItsRemedy() {
+        var faulty = EntityTester.of(new Faulty(1));
+
+        assertThatThrownBy(() -> faulty.call(new Faulty.Do("change in place"))).hasMessageContaining("Change a copy");
+        assertThatThrownBy(() -> faulty.call(new Faulty.Do("lambda as action")))
+                .hasMessageStartingWith("a lambda or anonymous class in");
+        assertThatThrownBy(() -> faulty.call(new Faulty.Do("resource"))).hasMessageContaining("simulated node");
     }
 
     @Test

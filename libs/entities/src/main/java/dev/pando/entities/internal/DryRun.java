@@ -98,7 +98,10 @@ public final class DryRun {
             case Effect.SetTimer timer -> timer.message();
             case Effect.SetStateTimeout timer -> timer.message();
             case Effect.Perform perform -> {
-                node.addProtocols(Protocols.of(perform.action().getClass()));
+                Class<?> type = perform.action().getClass();
+                if (!type.isHidden() && !type.isAnonymousClass()) {
+                    node.addProtocols(Protocols.of(type));
+                }
                 yield perform.action();
             }
             case Effect.Publish publish -> {

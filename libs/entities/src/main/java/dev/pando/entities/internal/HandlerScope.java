@@ -41,8 +41,26 @@ public final class HandlerScope {
     /// Runs the entity's handler.
     @SuppressWarnings("unchecked") // the caller has checked the types
     public Step<?> handle(Object request, Object state) throws Exception {
-        return ScopedValue.where(CURRENT, Optional.of(this))
-                .call(() -> ((Entity<Object, Object>) entity).handle(request, state));
+        try {
+            return ScopedValue.where(CURRENT, Optional.of(this))
+                    .call(() -> ((Entity<Object, Object>) entity).handle(request, state));
+        } catch (UnsupportedOperationException e) {
+            throw explained(e);
+        }
+    }
+
+    /// The JDK's immutable collections throw without a message, and the user may not know that a state has them.
+    private static UnsupportedOperationException explained(UnsupportedOperationException thrown) {
+        StackTraceElement[] stack = thrown.getStackTrace();
+        String thrower = stack.length == 0 ? "" : stack[0].getClassName();
+        if (!thrower.startsWith("java.util.Collections$Unmodifiable")
+                && !thrower.startsWith("java.util.ImmutableCollections")) {
+            return thrown;
+        }
+        var explained = new UnsupportedOperationException("the handler has tried to change an immutable collection,"
+                + " such as one of its state. Change a copy, and return it in the new state");
+        explained.setStackTrace(stack);
+        return explained;
     }
 
     /// @throws IllegalStateException if the handler has returned, or this is another thread
