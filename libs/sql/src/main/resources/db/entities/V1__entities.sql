@@ -104,9 +104,10 @@ create type pando_entity_result as (
     part text, n bigint, nr bigint, at bigint, type integer, attempts integer, name text, content bytea, header bytea
 );
 
--- Stable, so that the tokens and the data come from one snapshot.
+-- Stable, so that the tokens and the data come from one snapshot. A state or item that follows in_bytes_max bytes of
+-- its type is "omitted". octet_length does not read a large value.
 create function pando_entity_read(
-    in_cluster integer, in_now bigint, in_items_max integer,
+    in_cluster integer, in_now bigint, in_items_max integer, in_bytes_max integer,
     guard_shard integer[], guard_token bigint[],
     row_kind text[] = null, row_id text[] = null,
     inbox_owner bytea[] = null,
@@ -129,34 +130,47 @@ begin
 
     if row_kind is not null then
         return query
-        select 'row', r.n, null::bigint, null::bigint, 0, 0, null, e.state, e.header
-        from unnest(row_kind, row_id) with ordinality r (kind, id, n),
-            lateral (
-                select e.state, e.header from pando_entity e
-                where e.cluster = in_cluster and e.kind = r.kind and e.id = r.id limit 1) e;
+        with stored as (
+            select r.n, e.state, e.header, coalesce(sum(octet_length(e.state)) over earlier, 0) < in_bytes_max as fits
+            from unnest(row_kind, row_id) with ordinality r (kind, id, n),
+                lateral (
+                    select e.state, e.header from pando_entity e
+                    where e.cluster = in_cluster and e.kind = r.kind and e.id = r.id limit 1) e
+            window earlier as (order by r.n rows between unbounded preceding and 1 preceding))
+        select case when s.fits then 'row' else 'row omitted' end, s.n, null::bigint, null::bigint, 0, 0, null,
+            case when s.fits then s.state end, case when s.fits then s.header end
+        from stored s;
     end if;
 
     if inbox_owner is not null then
         return query
         with inbox as materialized (
             select o.owner, o.n from unnest(inbox_owner) with ordinality o (owner, n)
-            where (select true from pando_entity_item i where i.owner = o.owner and i.status <= 1 limit 1))
-        select 'item', inbox.n, i.nr, i.due_at, i.type, i.attempts, i.name, i.payload, null::bytea
-        from inbox, generate_series(0, 2) t (type),
-            lateral (
-                (select i.* from pando_entity_item i
-                where i.owner = inbox.owner and i.status = 0 and i.type = t.type
-                    and (select true from pando_entity_item b
-                        where b.name_digest = i.name_digest and (b.name_digest, b.nr) < (i.name_digest, i.nr)
-                            and b.type = 0 and b.status > 0 limit 1) is null
-                order by i.wake_at, i.nr limit in_items_max)
-                union all
-                (select i.* from pando_entity_item i
-                where i.owner = inbox.owner and i.status = 1 and i.type = t.type and i.wake_at <= in_now
-                    and (select true from pando_entity_item b
-                        where b.name_digest = i.name_digest and (b.name_digest, b.nr) < (i.name_digest, i.nr)
-                            and b.type = 0 and b.status > 0 limit 1) is null
-                order by i.wake_at, i.nr limit in_items_max)) i;
+            where (select true from pando_entity_item i where i.owner = o.owner and i.status <= 1 limit 1)),
+        available as (
+            select inbox.n, i.nr, i.due_at, i.type, i.attempts, i.name, i.payload,
+                coalesce(sum(octet_length(i.payload)) over earlier, 0) < in_bytes_max as fits
+            from inbox, generate_series(0, 2) t (type),
+                lateral (
+                    (select i.* from pando_entity_item i
+                    where i.owner = inbox.owner and i.status = 0 and i.type = t.type
+                        and (select true from pando_entity_item b
+                            where b.name_digest = i.name_digest and (b.name_digest, b.nr) < (i.name_digest, i.nr)
+                                and b.type = 0 and b.status > 0 limit 1) is null
+                    order by i.wake_at, i.nr limit in_items_max)
+                    union all
+                    (select i.* from pando_entity_item i
+                    where i.owner = inbox.owner and i.status = 1 and i.type = t.type and i.wake_at <= in_now
+                        and (select true from pando_entity_item b
+                            where b.name_digest = i.name_digest and (b.name_digest, b.nr) < (i.name_digest, i.nr)
+                                and b.type = 0 and b.status > 0 limit 1) is null
+                    order by i.wake_at, i.nr limit in_items_max)) i
+            window earlier as (
+                partition by i.type order by inbox.n, i.status, i.wake_at, i.nr
+                rows between unbounded preceding and 1 preceding))
+        select case when a.fits then 'item' else 'item omitted' end, a.n, a.nr, a.due_at, a.type, a.attempts, a.name,
+            case when a.fits then a.payload end, null::bytea
+        from available a;
     end if;
 
     if answer_owner is not null then

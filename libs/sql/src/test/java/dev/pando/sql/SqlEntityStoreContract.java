@@ -97,6 +97,31 @@ abstract class SqlEntityStoreContract extends EntityStoreContract {
         return text(Objects.requireNonNull(loaded.row().orElseThrow().state()));
     }
 
+    @Test
+    void aTransactionDefersTheLoadsThatFollowALargeState() {
+        change(A).state("a".repeat(Operation.Load.BYTES_MAX)).commit();
+        change(B).state("b").commit();
+
+        assertThat(store.execute(ANN, NOW, List.of(load(A), load(B))))
+                .hasExactlyElementsOfTypes(Result.Loaded.class, Result.Deferred.class);
+    }
+
+    @Test
+    void aBacklogOfLargeMessagesIsReadInPartsAndInOrder() {
+        String large = "a".repeat(Operation.Load.BYTES_MAX);
+        change(A)
+                .send(B, "first")
+                .send(B, large)
+                .send(B, "last")
+                .send(C, "other")
+                .commit();
+
+        assertThat(inbox(B)).hasSize(2);
+        assertThat(store.execute(ANN, NOW, List.of(load(B), load(C))))
+                .hasExactlyElementsOfTypes(Result.Loaded.class, Result.Deferred.class);
+        assertThat(drain(B, NOW)).map(String::length).containsExactly(5, large.length(), 4);
+    }
+
     /// The poller parks messages while an operator discards the dead letter in front of them.
     @Test
     void noMessageStaysParkedWhenItsBlockerGoesAtTheSameTime() throws Exception {

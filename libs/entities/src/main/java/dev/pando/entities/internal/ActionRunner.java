@@ -53,6 +53,8 @@ record ActionRunner(EntityRuntime runtime) implements GenServer<ActionRunner.Sta
     /// Further actions wait in the database until their claims end.
     private static final int WAITING_MAX = 10_000;
 
+    private static final int WAITING_BYTES_MAX = 16 << 20;
+
     record Start(Key entity, Item item) implements Cast {}
 
     /// As a message, it ends the retention of an attempt.
@@ -66,6 +68,7 @@ record ActionRunner(EntityRuntime runtime) implements GenServer<ActionRunner.Sta
         private final Set<Attempt> known = new HashSet<>();
         private final Map<Pid, Attempt> running = new HashMap<>();
         private final ArrayDeque<Start> waiting = new ArrayDeque<>();
+        private long waitingBytes;
     }
 
     static Settlement claim(Item item, Instant now) {
@@ -84,8 +87,10 @@ record ActionRunner(EntityRuntime runtime) implements GenServer<ActionRunner.Sta
 
     @Override
     public Step<State> handle(Start start, State state) {
-        if (state.waiting.size() < WAITING_MAX && state.known.add(new Attempt(start.item()))) {
+        boolean hasRoom = state.waiting.size() < WAITING_MAX && state.waitingBytes < WAITING_BYTES_MAX;
+        if (hasRoom && state.known.add(new Attempt(start.item()))) {
             state.waiting.add(start);
+            state.waitingBytes += start.item().payload().length;
         }
         return startWaiting(state);
     }
@@ -103,6 +108,7 @@ record ActionRunner(EntityRuntime runtime) implements GenServer<ActionRunner.Sta
     private Step<State> startWaiting(State state) {
         while (!state.waiting.isEmpty() && state.running.size() < RUNNING_MAX) {
             Start start = state.waiting.remove();
+            state.waitingBytes -= start.item().payload().length;
             state.running.put(Self.spawnLink(() -> runAndSettle(start)), new Attempt(start.item()));
         }
         return Step.noReply(state);

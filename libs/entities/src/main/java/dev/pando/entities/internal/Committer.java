@@ -10,6 +10,7 @@ import dev.pando.core.Self;
 import dev.pando.core.Signal;
 import dev.pando.core.StateStoreException;
 import dev.pando.core.Step;
+import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Row;
@@ -21,12 +22,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Runs the operations of a node's shards and turns, one transaction at a time (group commit). Whatever arrives
 /// during a transaction is the next one, so a lone operation never waits for others.
+///
+/// Loads have a queue of their own. The store defers those that would read too much, and commits then overtake them,
+/// so turns that hold memory end before further ones get theirs.
 ///
 /// It also releases each shard whose process has ended on this node.
 record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, Committer.State> {
@@ -96,10 +101,14 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
 
         private final EntityRuntime runtime;
         private final ArrayDeque<Submit> queue = new ArrayDeque<>();
+        private final ArrayDeque<Submit> loads = new ArrayDeque<>();
         private final Map<Integer, Pid> shards = new TreeMap<>();
         private final Map<Pid, Integer> monitored = new HashMap<>();
         private final Map<Integer, Long> acquiredNanos = new TreeMap<>();
         private boolean flushing;
+
+        /// Twice the loads that fitted last time, because the database also works for a load that it defers.
+        private int loadsMax = BATCH_OPERATIONS_MAX;
 
         private State(EntityRuntime runtime) {
             this.runtime = runtime;
@@ -113,16 +122,20 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
                     var _ = Self.monitor(submit.replyTo());
                 }
             }
-            queue.add(submit);
+            (submit.operation() instanceof Operation.Load ? loads : queue).add(submit);
             flushLater();
         }
 
         /// The flush goes to the end of the mailbox, and so takes all operations that wait there.
         private void flushLater() {
-            if (!flushing && !queue.isEmpty()) {
+            if (!flushing && queued() > 0) {
                 flushing = true;
                 Self.cast(Self.pid(), new Flush());
             }
+        }
+
+        private int queued() {
+            return queue.size() + loads.size();
         }
 
         private void ended(Pid pid) {
@@ -164,8 +177,16 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
                 batch.add(queue.remove());
                 bytes += size(batch.getLast().operation());
             }
-            runtime.counters().setQueued(queue.size());
-            run(batch);
+            int loading = Math.min(loads.size(), loadsMax);
+            for (int i = 0; i < loading; i++) {
+                batch.add(loads.remove());
+            }
+            runtime.counters().setQueued(queued());
+            List<Submit> deferred = new ArrayList<>();
+            run(batch, deferred);
+            deferred.reversed().forEach(loads::addFirst);
+            loadsMax = Math.clamp(
+                    2L * (deferred.isEmpty() ? loadsMax : loading - deferred.size()), 1, BATCH_OPERATIONS_MAX);
             flushLater();
         }
 
@@ -173,12 +194,20 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
             if (!(operation instanceof Operation.Commit commit)) {
                 return 0;
             }
-            byte[] state = commit.changes().row().map(Row::state).orElse(null);
-            return state == null ? 0 : state.length;
+            Changes changes = commit.changes();
+            return Stream.of(
+                            changes.row().map(Row::state).stream(),
+                            changes.timers().stream().map(Changes.Timer::payload),
+                            changes.messages().stream().map(Changes.Message::payload),
+                            changes.actions().stream().map(Changes.Action::payload),
+                            changes.answers().stream().map(Changes.Answer::content))
+                    .flatMap(contents -> contents)
+                    .mapToLong(content -> content.length)
+                    .sum();
         }
 
         /// Splits a batch that the database refuses, until the operation at fault fails alone.
-        private void run(List<Submit> batch) {
+        private void run(List<Submit> batch, List<Submit> deferred) {
             List<Result> results;
             long start = runtime.nanos();
             try {
@@ -193,8 +222,8 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
                     batch.forEach(submit -> answer(submit, new Failed(cause, true)));
                     failQueued(cause);
                 } else if (batch.size() > 1) {
-                    run(batch.subList(0, batch.size() / 2));
-                    run(batch.subList(batch.size() / 2, batch.size()));
+                    run(batch.subList(0, batch.size() / 2), deferred);
+                    run(batch.subList(batch.size() / 2, batch.size()), deferred);
                 } else {
                     Operation operation = batch.getFirst().operation();
                     Object subject = operation instanceof Operation.Commit commit ? commit.key() : operation;
@@ -210,13 +239,19 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
                         && results.get(i) instanceof Result.Acquired) {
                     acquiredNanos.put(shard, runtime.nanos());
                 }
-                answer(submit, new Succeeded(results.get(i)));
+                if (results.get(i) instanceof Result.Deferred) {
+                    deferred.add(submit);
+                } else {
+                    answer(submit, new Succeeded(results.get(i)));
+                }
             }
         }
 
         private void failQueued(String cause) {
-            queue.forEach(submit -> answer(submit, new Failed(cause, false)));
-            queue.clear();
+            for (ArrayDeque<Submit> waiting : List.of(queue, loads)) {
+                waiting.forEach(submit -> answer(submit, new Failed(cause, false)));
+                waiting.clear();
+            }
             runtime.counters().setQueued(0);
         }
 

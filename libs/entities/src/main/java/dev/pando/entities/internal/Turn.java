@@ -189,7 +189,9 @@ final class Turn implements ProcessBody {
         }
         activation.token = hold.token();
         // The store withholds the messages behind one that has failed before.
-        leftItems = inbox.size() >= Operation.Load.ITEMS_MAX || inbox.stream().anyMatch(item -> item.attempts() > 0);
+        leftItems = inbox.stream().anyMatch(item -> item.attempts() > 0)
+                || inbox.size() >= Operation.Load.ITEMS_MAX
+                || inbox.stream().mapToLong(item -> item.payload().length).sum() >= Operation.Load.BYTES_MAX;
         return inbox;
     }
 

@@ -25,7 +25,7 @@ public sealed interface Operation {
     /// Only checks the token, without a write. Gives [Result.Done].
     record Check(int shard, long token) implements Guarded {}
 
-    /// Reads what is stored for an entity, without a write. Gives [Result.Loaded].
+    /// Reads what is stored for an entity, without a write. Gives [Result.Loaded] or [Result.Deferred].
     ///
     /// @param row whether to read the row
     /// @param inbox whether to read the available items
@@ -34,6 +34,10 @@ public sealed interface Operation {
 
         /// How many items of each type are read at most.
         public static final int ITEMS_MAX = 100;
+
+        /// A store may stop reading states, or items of one type, once a transaction has read this much. It then
+        /// returns only the start of an inbox, and defers later loads.
+        public static final int BYTES_MAX = 4 << 20;
 
         @Override
         public int shard() {

@@ -12,6 +12,9 @@ public sealed interface Result {
     /// The shard has another token.
     record Fenced() implements Result {}
 
+    /// Earlier loads of the transaction have reached [Operation.Load#BYTES_MAX], so this one must be repeated.
+    record Deferred() implements Result {}
+
     /// @param token positive
     /// @param since the token with which this holder took the shard, after which it has held it without a break
     record Acquired(long token, long since) implements Result {}

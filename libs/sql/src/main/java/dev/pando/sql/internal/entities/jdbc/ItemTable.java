@@ -1,5 +1,6 @@
 package dev.pando.sql.internal.entities.jdbc;
 
+import static dev.pando.sql.internal.entities.Operation.Load.BYTES_MAX;
 import static dev.pando.sql.internal.entities.Operation.Load.ITEMS_MAX;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -67,6 +68,10 @@ record ItemTable(Statements sql, int cluster) {
                 .toList();
     }
 
+    private List<Item> items(String query, Object... values) throws SQLException {
+        return sql.listUpTo(BYTES_MAX, item -> item.payload().length, query, ItemTable::item, values);
+    }
+
     List<Item> read(Key key, long now) throws SQLException {
         byte[] owner = Columns.owner(cluster, key);
         String from = " from " + sql.product().items("i", "inbox") + " where i.owner = ?";
@@ -78,9 +83,8 @@ record ItemTable(Statements sql, int cluster) {
         List<Item> available = new ArrayList<>();
         for (Item.Type type : Item.Type.values()) {
             int code = Columns.code(type);
-            available.addAll(sql.list(select + " and i.status = 0" + first, ItemTable::item, owner, code));
-            available.addAll(sql.list(
-                    select + " and i.status = 1 and i.wake_at <= ?" + first, ItemTable::item, owner, code, now));
+            available.addAll(items(select + " and i.status = 0" + first, owner, code));
+            available.addAll(items(select + " and i.status = 1 and i.wake_at <= ?" + first, owner, code, now));
         }
         return inbox(available);
     }

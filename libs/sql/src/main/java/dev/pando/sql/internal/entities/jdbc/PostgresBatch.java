@@ -89,6 +89,8 @@ final class PostgresBatch {
     private static final class Output {
         final BitSet fencedReads = new BitSet();
         final BitSet fencedWrites = new BitSet();
+        final BitSet omittedRows = new BitSet();
+        final BitSet omittedItems = new BitSet();
         final Map<Integer, Row> rows = new HashMap<>();
         final Map<Integer, List<Item>> inboxes = new HashMap<>();
         final Map<Integer, byte[]> answers = new HashMap<>();
@@ -154,6 +156,10 @@ final class PostgresBatch {
             if (output.fencedReads.get(guard)) {
                 return new Result.Fenced();
             }
+            List<Item> available = output.inboxes.get(inbox);
+            if (output.omittedRows.get(row) || (available == null && output.omittedItems.get(inbox))) {
+                return new Result.Deferred();
+            }
             Map<String, byte[]> found = new TreeMap<>();
             asked.forEach((idempotencyKey, position) -> {
                 byte[] content = output.answers.get(position);
@@ -161,7 +167,6 @@ final class PostgresBatch {
                     found.put(idempotencyKey, content);
                 }
             });
-            List<Item> available = output.inboxes.get(inbox);
             return new Result.Loaded(
                     Optional.ofNullable(output.rows.get(row)),
                     available == null ? List.of() : ItemTable.inbox(available),
@@ -217,7 +222,7 @@ final class PostgresBatch {
         String common = cluster + ", " + now + ", " + Operation.Load.ITEMS_MAX;
         List<String> calls = new ArrayList<>();
         if (!reads.isEmpty()) {
-            calls.add(call("pando_entity_read", common, reads));
+            calls.add(call("pando_entity_read", common + ", " + Operation.Load.BYTES_MAX, reads));
         }
         if (!writes.isEmpty()) {
             calls.add(call(
@@ -263,6 +268,8 @@ final class PostgresBatch {
         switch (part) {
             case "read fenced" -> output.fencedReads.set(position);
             case "write fenced" -> output.fencedWrites.set(position);
+            case "row omitted" -> output.omittedRows.set(position);
+            case "item omitted" -> output.omittedItems.set(position);
             case "row" -> output.rows.put(position, new Row(row.getBytes("content"), row.getBytes("header")));
             case "item" ->
                 output.inboxes

@@ -27,6 +27,7 @@ final class SerialBatch {
     private final ShardTable shards;
     private final EntityTable entities;
     private final ItemTable items;
+    private long loadedBytes;
 
     SerialBatch(Statements sql, int cluster, long now) {
         this.cluster = cluster;
@@ -67,12 +68,17 @@ final class SerialBatch {
 
     /// Checks the token last, because H2 reads without a snapshot.
     private Result load(Operation.Load load) throws SQLException {
+        if (loadedBytes >= Operation.Load.BYTES_MAX) {
+            return new Result.Deferred();
+        }
         Optional<Row> row = load.row() ? entities.read(load.key()) : Optional.empty();
         List<Item> inbox = load.inbox() ? items.read(load.key(), now) : List.of();
         Map<String, byte[]> answers = new TreeMap<>();
         for (String key : load.idempotencyKeys()) {
             entities.readAnswer(load.key(), key, now).ifPresent(content -> answers.put(key, content));
         }
+        loadedBytes += row.map(Row::state).map(state -> state.length).orElse(0);
+        loadedBytes += inbox.stream().mapToLong(item -> item.payload().length).sum();
         return isCurrent(load) ? new Result.Loaded(row, inbox, answers) : FENCED;
     }
 

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the statements of one transaction, and prepares each only once.
@@ -38,10 +39,18 @@ final class Statements implements AutoCloseable {
     }
 
     <T> List<T> list(String sql, Reader<T> reader, @Nullable Object... values) throws SQLException {
+        return listUpTo(Long.MAX_VALUE, _ -> 0, sql, reader, values);
+    }
+
+    /// Stops reading once the sizes of the results add up to `max`.
+    <T> List<T> listUpTo(long max, ToIntFunction<T> size, String sql, Reader<T> reader, @Nullable Object... values)
+            throws SQLException {
         List<T> found = new ArrayList<>();
+        long total = 0;
         try (ResultSet row = bind(sql, values).executeQuery()) {
-            while (row.next()) {
+            while (total < max && row.next()) {
                 found.add(reader.read(row));
+                total += size.applyAsInt(found.getLast());
             }
         }
         return found;
