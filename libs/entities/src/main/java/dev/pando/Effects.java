@@ -50,7 +50,7 @@ public final class Effects<M> {
     /// Makes this entity handle a message once, after a delay, even if all nodes restart meanwhile. Replaces the
     /// timer of the same name.
     public void setTimer(String name, Duration delay, M message) {
-        setTimer(name, now().plus(requireNonNull(delay, "delay")), message);
+        setTimer(name, after(delay), message);
     }
 
     /// As [#setTimer(String, Duration, Object)], at a point in time.
@@ -67,8 +67,13 @@ public final class Effects<M> {
     /// Sets a timer that ends by itself when a later request changes the class of the state, or the constant of a
     /// state that is an enum. Replaces the previous state timeout.
     public void setStateTimeout(Duration delay, M message) {
-        scope.add(new Effect.SetStateTimeout(
-                now().plus(requireNonNull(delay, "delay")), requireNonNull(message, "message")));
+        scope.add(new Effect.SetStateTimeout(after(delay), requireNonNull(message, "message")));
+    }
+
+    /// Saturates, so that `ChronoUnit.FOREVER` is a valid delay.
+    private Instant after(Duration delay) {
+        boolean overflows = requireNonNull(delay, "delay").compareTo(now().until(Instant.MAX)) > 0;
+        return overflows ? Instant.MAX : now().plus(delay);
     }
 
     /// Publishes a message on a topic after the commit, and never for a change that was not stored. See
@@ -93,8 +98,8 @@ public final class Effects<M> {
         scope.add(new Effect.Perform(requireNonNull(action, "action")));
     }
 
-    /// Deletes this entity's state and timers, whatever state the handler returns. Its messages and actions are
-    /// still carried out. The next request begins with [Entity#init].
+    /// Deletes this entity's state and timers, whatever state the handler returns and whatever timers it sets. Its
+    /// messages and actions are still carried out. The next request begins with [Entity#init].
     public void delete() {
         scope.add(new Effect.Delete());
     }

@@ -173,6 +173,7 @@ final class ShardState {
 
     void sweep() {
         table.passivate();
+        turns.values().forEach(Turn::reportIfStuck);
     }
 
     /// Lets the running turns commit and answer. All other requests go back to their callers.

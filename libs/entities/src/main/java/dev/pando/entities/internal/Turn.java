@@ -26,10 +26,12 @@ import dev.pando.sql.internal.entities.Row;
 import dev.pando.sql.internal.entities.Settlement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +60,14 @@ final class Turn implements ProcessBody {
 
     /// The poller would find a timer up to one interval late, so near ones are also set in memory.
     private static final Duration NEAR_TIMER = Duration.ofSeconds(10);
+
+    /// After this time the rest of the inbox waits for the next turn, so that a backlog cannot starve calls.
+    private static final Duration INBOX_TIME_SLICE = Duration.ofMillis(500);
+
+    private static final Duration STUCK_THRESHOLD = Duration.ofSeconds(30);
+
+    /// A handler that is running.
+    private record Running(Thread thread, Class<?> request, long startNanos) {}
 
     /// Ends a turn whose operation has failed.
     static final class Aborted extends RuntimeException {
@@ -91,6 +101,9 @@ final class Turn implements ProcessBody {
 
     /// Whether the database has accepted the token in this turn, and so after all its requests arrived.
     private boolean verified;
+
+    /// The shard takes it to report it, once.
+    private final AtomicReference<@Nullable Running> running = new AtomicReference<>();
 
     // The shard reads these once the process has ended.
     private int answered;
@@ -146,8 +159,15 @@ final class Turn implements ProcessBody {
             return;
         }
         Set<String> blockedSenders = new HashSet<>();
+        long sliceEnd = runtime.nanos() + INBOX_TIME_SLICE.toNanos();
+        Set<Item.Type> served = EnumSet.noneOf(Item.Type.class);
         for (Item item : inbox) {
-            deliver(item, blockedSenders);
+            // Each type gets one item, so that slow timers cannot starve messages. An action only starts here.
+            if (served.add(item.type()) || item.type() == Item.Type.ACTION || runtime.nanos() - sliceEnd < 0) {
+                deliver(item, blockedSenders);
+            } else {
+                leftItems = true;
+            }
         }
         for (Queued request : requests) {
             Answer answer = runtime.nanos() - request.deadlineNanos() > 0
@@ -304,16 +324,35 @@ final class Turn implements ProcessBody {
             commit();
         }
         long start = runtime.nanos();
+        running.set(new Running(Thread.currentThread(), request.getClass(), start));
         try {
             Handler.Handled handled = handler().run(request, isCall);
             // The handler may have caught the failure of the commit before its call.
             checkNotAborted();
             return handled;
         } finally {
+            running.set(null);
             boolean isFast = runtime.nanos() - start < FAST_HANDLER.toNanos();
             if (isFast != wasFast) {
                 var _ = isFast ? fast.add(request.getClass()) : fast.remove(request.getClass());
             }
+        }
+    }
+
+    /// Logs where a handler is that has run for too long. The shard's process calls this.
+    void reportIfStuck() {
+        Running current = running.get();
+        if (current != null
+                && runtime.nanos() - current.startNanos() > STUCK_THRESHOLD.toNanos()
+                && running.compareAndSet(current, null)) {
+            var stack = new Exception("the stack of the handler");
+            stack.setStackTrace(current.thread().getStackTrace());
+            log.warn(
+                    "{} has been handling {} for over {} s, and its other requests wait. Move slow work to an action",
+                    key,
+                    current.request().getSimpleName(),
+                    STUCK_THRESHOLD.toSeconds(),
+                    stack);
         }
     }
 

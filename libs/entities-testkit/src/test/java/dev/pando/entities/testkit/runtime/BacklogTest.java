@@ -2,6 +2,11 @@ package dev.pando.entities.testkit.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.read.ListAppender;
 import dev.pando.entities.testkit.SimulatedEntities;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
@@ -9,10 +14,51 @@ import dev.pando.testkit.Simulation;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class BacklogTest extends RuntimeFixture {
 
     private int deferred;
+
+    @Test
+    void aCallDoesNotWaitForABacklogOfSlowMessages() {
+        start();
+        List<String> texts = numbers(40);
+        texts.forEach(text -> world.slow.put(text, SECOND));
+        append(
+                ADA,
+                "sends",
+                texts.stream().map(text -> new Journal.Send(BOB, text)).toArray(Journal.Extra[]::new));
+        await(() -> world.runs("0") == 1);
+
+        assertThat(read(BOB)).hasSizeLessThan(4);
+
+        drain();
+        assertThat(read(BOB)).isEqualTo(texts);
+    }
+
+    @Test
+    void aStuckHandlerIsLoggedOnceWithItsStack() {
+        var logger = (Logger) LoggerFactory.getLogger("dev.pando.entities.internal.Turn");
+        var logged = new ListAppender<ILoggingEvent>();
+        logged.start();
+        logger.setLevel(Level.WARN);
+        logger.addAppender(logged);
+        try {
+            start();
+            world.slow.put("stuck", HOUR);
+            cluster.runOn("n1", pando -> pando.send(ADA, Journal.append("stuck")));
+            cluster.runFor(MINUTE);
+        } finally {
+            logger.detachAppender(logged);
+            logger.setLevel(null);
+        }
+
+        assertThat(logged.list).singleElement().satisfies(event -> {
+            assertThat(event.getFormattedMessage()).contains("Journal/ada", "Append");
+            assertThat(ThrowableProxyUtil.asString(event.getThrowableProxy())).contains("Journal.handle");
+        });
+    }
 
     @Test
     void aLoadThatTheStoreDefersIsRepeated() {

@@ -6,6 +6,7 @@ import dev.pando.DeadLetter;
 import dev.pando.entities.testkit.runtime.Journal.CancelTimer;
 import dev.pando.entities.testkit.runtime.Journal.SetTimer;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.Test;
 
 final class TimersTest extends RuntimeFixture {
@@ -68,6 +69,16 @@ final class TimersTest extends RuntimeFixture {
         cluster.skip(HOUR);
 
         assertThat(read(ADA)).containsExactly("sets", "replaces", "new");
+    }
+
+    @Test
+    void aDelayOfForeverIsValidAndNeverEnds() {
+        start();
+
+        append(ADA, "sets", new SetTimer("t", ChronoUnit.FOREVER.getDuration(), "fired"));
+        cluster.skip(HOUR);
+
+        assertThat(read(ADA)).containsExactly("sets");
     }
 
     @Test
