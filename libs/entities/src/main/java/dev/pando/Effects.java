@@ -79,9 +79,9 @@ public final class Effects<M> {
     /// Publishes a message on a topic after the commit, and never for a change that was not stored. See
     /// [Pando#topic]. If the message is not serializable, the request fails and changes nothing.
     ///
-    /// Delivery is at-most-once: a crash, or a commit whose confirmation is lost, loses the message. Subscribers get
-    /// an entity's messages in the order of its commits, except that the first one after a move to another node can
-    /// overtake the last one before it.
+    /// Delivery is at-most-once: a crash, or a commit whose confirmation is lost, loses the message. Subscribers
+    /// get an entity's messages in the order of its commits, except that the first one after a move to another node
+    /// can overtake the last one before it.
     public void publish(String topic, Object message) {
         scope.add(new Effect.Publish(requireNonNull(topic, "topic"), requireNonNull(message, "message")));
     }
