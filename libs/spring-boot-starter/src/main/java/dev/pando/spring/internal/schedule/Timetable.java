@@ -2,9 +2,12 @@ package dev.pando.spring.internal.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.springframework.scheduling.support.CronExpression;
 
 /// The times at which a schedule is due. Every instance computes the same ones, whenever it has started.
@@ -36,10 +39,31 @@ sealed interface Timetable {
         return next(after).filter(next -> !next.isAfter(now));
     }
 
+    /// Treats daylight saving time as [dev.pando.sql.CronSchedule] does. Spring alone would drop a fixed time that the
+    /// clock skips, and run twice at one that it repeats.
     record Cron(CronExpression expression, ZoneId zone) implements Timetable {
+
+        /// The minute or the hour begins with `*`, or with `0/`, which means `*/`.
+        private static final Pattern WILDCARD_TIME = Pattern.compile("\\s*(\\S+\\s+){1,2}(\\*|0/)");
+
         @Override
         public Optional<Instant> next(Instant after) {
-            return Optional.ofNullable(expression.next(after.atZone(zone))).map(ZonedDateTime::toInstant);
+            if (WILDCARD_TIME.matcher(expression.toString()).lookingAt()) {
+                return Optional.ofNullable(expression.next(after.atZone(zone))).map(ZonedDateTime::toInstant);
+            }
+            LocalDateTime time = expression.next(LocalDateTime.ofInstant(after, zone));
+            while (time != null && !firstReached(time).isAfter(after)) {
+                time = expression.next(time);
+            }
+            return Optional.ofNullable(time).map(this::firstReached);
+        }
+
+        /// When the zone's clock first shows the time, or jumps over it.
+        private Instant firstReached(LocalDateTime time) {
+            ZoneOffsetTransition change = zone.getRules().getTransition(time);
+            return change != null && change.isGap()
+                    ? change.getInstant()
+                    : time.atZone(zone).toInstant();
         }
 
         @Override

@@ -2,13 +2,17 @@ package dev.pando.spring.internal.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pando.sql.CronSchedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.scheduling.support.CronExpression;
 
 final class TimetableTest {
@@ -19,6 +23,30 @@ final class TimetableTest {
     void anIntervalIsAlignedToTheEpoch() {
         assertThat(new Timetable.Every(Duration.ofHours(1)).next(Instant.parse("2026-03-01T10:17:00Z")))
                 .contains(Instant.parse("2026-03-01T11:00:00Z"));
+    }
+
+    @Test
+    void aFixedTimeThatDaylightSavingSkipsIsDueAtTheEndOfTheGap() {
+        assertThat(cron("0 30 2 * * *").next(Instant.parse("2026-03-28T12:00:00Z")))
+                .contains(Instant.parse("2026-03-29T01:00:00Z"));
+    }
+
+    @Test
+    void aFixedTimeThatDaylightSavingRepeatsIsDueOnce() {
+        assertThat(cron("0 30 2 * * *").next(Instant.parse("2026-10-25T00:30:00Z")))
+                .contains(Instant.parse("2026-10-26T01:30:00Z"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0 2 * * *", "15,45 1-3 * * *", "0 * * * *", "*/20 2 * * *", "30 */2 * * *"})
+    void daylightSavingHasTheSameEffectAsOnDurableTimers(String fields) {
+        Timetable timetable = cron("0 " + fields);
+        CronSchedule timer = new CronSchedule(fields, BERLIN);
+        Stream.of("2026-03-28T22:00:00Z", "2026-10-24T22:00:00Z")
+                .flatMap(evening -> Stream.iterate(Instant.parse(evening), time -> time.plusSeconds(300))
+                        .limit(72))
+                .forEach(time ->
+                        assertThat(timetable.next(time)).as("after %s", time).contains(timer.nextAfter(time)));
     }
 
     @Test
