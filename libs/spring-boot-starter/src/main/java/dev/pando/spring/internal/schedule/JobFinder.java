@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.pando.spring.ClusterScheduled;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -20,6 +21,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.scheduling.support.CronExpression;
@@ -115,11 +117,26 @@ final class JobFinder {
                 .isEmpty()) {
             throw new IllegalArgumentException("remove @Scheduled, which would also run the method on every instance");
         }
+        if (AnnotatedElementUtils.hasAnnotation(method, Async.class)
+                || AnnotatedElementUtils.hasAnnotation(method.getDeclaringClass(), Async.class)) {
+            throw new IllegalArgumentException(
+                    "remove @Async, with which runs would overlap; each run has a thread of its own anyway");
+        }
         Object bean = beans.getBean(name);
+        if (AopUtils.isCglibProxy(bean) && bypassesProxy(method)) {
+            throw new IllegalArgumentException(
+                    "the bean has a proxy, which cannot pass on a private or final method; remove that modifier");
+        }
         Method invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
         ReflectionUtils.makeAccessible(invocable);
         return due -> ReflectionUtils.invokeMethod(
                 invocable, bean, parameters.isEmpty() ? new Object[0] : new Object[] {due});
+    }
+
+    /// Such a method would run on the proxy itself, whose fields are all null.
+    private static boolean bypassesProxy(Method method) {
+        int modifiers = method.getModifiers();
+        return !Modifier.isStatic(modifiers) && (Modifier.isPrivate(modifiers) || Modifier.isFinal(modifiers));
     }
 
     private String resolve(String text) {

@@ -11,8 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 
 final class JobFinderTest {
@@ -46,6 +48,17 @@ final class JobFinderTest {
         void run() {}
     }
 
+    static final class Asynchronous {
+        @Async
+        @ClusterScheduled(name = "job", every = "1s")
+        void run() {}
+    }
+
+    static class FinalMethod {
+        @ClusterScheduled(name = "job", every = "1s")
+        final void run() {}
+    }
+
     static final class WithParameter {
         @ClusterScheduled(name = "job", every = "1s")
         void run(String text) {}
@@ -73,6 +86,7 @@ final class JobFinderTest {
                 arguments(FiveFields.class, "6 fields"),
                 arguments(NeverDue.class, "is never due"),
                 arguments(AlsoScheduled.class, "remove @Scheduled"),
+                arguments(Asynchronous.class, "remove @Async"),
                 arguments(WithParameter.class, "one Instant"),
                 arguments(SameName.class, "has the name 'job' too"));
     }
@@ -84,6 +98,17 @@ final class JobFinderTest {
                 .isThrownBy(() -> find(type))
                 .withMessageStartingWith("@ClusterScheduled on jobs.run")
                 .withMessageContaining(remedy);
+    }
+
+    @Test
+    void aFinalMethodIsRefusedOnlyIfItsBeanHasAProxy() {
+        DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+        beans.registerSingleton("jobs", new ProxyFactory(new FinalMethod()).getProxy());
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> JobFinder.find(beans))
+                .withMessageContainingAll("jobs.run", "private or final");
+        assertThat(find(FinalMethod.class)).hasSize(1);
     }
 
     private static List<Job> find(Class<?> type) {
