@@ -17,7 +17,8 @@ import java.lang.annotation.Target;
 /// ```
 ///
 /// The method has no parameter, or takes the time at which the run was due. It runs on a virtual thread, through the
-/// bean's proxy, so `@Transactional` applies. All attributes may contain `${…}` placeholders.
+/// bean's proxy, so `@Transactional` applies. It cannot be `@Async`, nor private or final if the bean has a proxy.
+/// All attributes may contain `${…}` placeholders. A schedule keeps the JVM running until the context closes.
 ///
 /// - **Each due time runs at most once**, whatever the instances' clocks say. An instance stores its claim in the
 ///   database before it starts the run.
@@ -46,5 +47,8 @@ public @interface ClusterScheduled {
     String every() default "";
 
     /// The time zone of [#cron]. The default is not the JVM's zone, because all instances must agree.
+    ///
+    /// A fixed time that daylight saving time skips runs at the end of the gap, and one that it repeats runs once.
+    /// An expression whose minute or hour begins with `*` or `0/` follows the wall clock.
     String zone() default "UTC";
 }

@@ -41,8 +41,10 @@ public final class Scheduler implements SmartInitializingSingleton, SmartLifecyc
         SortedMap<String, JobRunner> started = new TreeMap<>();
         jobs.forEach(job -> started.put(job.name(), new JobRunner(pando, job, InstantSource.system())));
         runners = started;
+        // No daemons: as with @Scheduled, an application without a web server must outlive its main method.
         threads = started.entrySet().stream()
-                .map(one -> Thread.ofVirtual()
+                .map(one -> Thread.ofPlatform()
+                        .daemon(false)
                         .name("pando-schedule-" + one.getKey())
                         .start(one.getValue()))
                 .toList();
