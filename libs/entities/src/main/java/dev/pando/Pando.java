@@ -230,6 +230,13 @@ public final class Pando implements AutoCloseable {
         lifecycle.startDeferred();
     }
 
+    /// Stops what [#startEntities] has started, until that is called again. The node stays in its cluster.
+    ///
+    /// @hidden
+    public void pauseEntities() {
+        lifecycle.deferAgain();
+    }
+
     /// Shuts the node down gracefully: delivers its one-way requests, lets running handlers commit, and hands its
     /// shards over to the other nodes. Idempotent.
     @Override

@@ -48,8 +48,8 @@ public final class PandoAutoConfiguration {
     }
 
     @Bean
-    PandoLifecycle pandoLifecycle(Pando pando) {
-        return new PandoLifecycle(pando);
+    PandoLifecycle pandoLifecycle(Pando pando, ApplicationContext context) {
+        return new PandoLifecycle(pando, context);
     }
 
     @Bean

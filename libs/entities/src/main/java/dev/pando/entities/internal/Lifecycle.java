@@ -12,9 +12,9 @@ import dev.pando.core.Self;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
 import java.time.Duration;
+import java.util.Deque;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,8 @@ public final class Lifecycle {
     private final Singletons singletons;
     private final Node node;
     private final AtomicBoolean closing = new AtomicBoolean();
-    private final Queue<Supervisable> deferred = new ConcurrentLinkedQueue<>();
+    private final Deque<Supervisable> deferred = new ConcurrentLinkedDeque<>();
+    private final Deque<Supervisable> startedLate = new ConcurrentLinkedDeque<>();
     private volatile boolean closed;
     private volatile @Nullable Pid root;
     private volatile @Nullable Thread hook;
@@ -89,6 +90,17 @@ public final class Lifecycle {
                 throw new IllegalStateException(
                         "the child '" + spec.id() + "' has failed to start: " + reason.describe());
             }
+            startedLate.add(child);
+        }
+    }
+
+    /// Undoes [#startDeferred]: stops its children gracefully, the last one first.
+    public void deferAgain() {
+        for (Supervisable child = startedLate.pollLast(); child != null; child = startedLate.pollLast()) {
+            String id = child.childSpec().id();
+            var _ = node.call(requireNonNull(root), new Supervisor.TerminateChild(id), Node.FOREVER);
+            var _ = node.call(requireNonNull(root), new Supervisor.DeleteChild(id), Node.FOREVER);
+            deferred.addFirst(child);
         }
     }
 

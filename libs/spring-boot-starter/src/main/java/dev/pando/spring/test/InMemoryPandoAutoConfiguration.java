@@ -31,7 +31,7 @@ final class InMemoryPandoAutoConfiguration {
     }
 
     @Bean
-    PandoLifecycle pandoLifecycle(Pando pando) {
-        return new PandoLifecycle(pando);
+    PandoLifecycle pandoLifecycle(Pando pando, ApplicationContext context) {
+        return new PandoLifecycle(pando, context);
     }
 }
