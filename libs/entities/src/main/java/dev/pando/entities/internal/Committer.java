@@ -75,6 +75,8 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
 
     @Override
     public State init() {
+        // A shutdown then waits for the running transaction. An interrupt would break its connection.
+        Self.trapExits(true);
         return new State(runtime);
     }
 

@@ -71,7 +71,9 @@ public final class EntityRuntime {
     /// The processes of the runtime. Each needs those before it.
     List<Supervisable> children() {
         return List.of(
-                ChildSpec.of("committer", new Committer(this)).name(Committer.NAME),
+                ChildSpec.of("committer", new Committer(this))
+                        .name(Committer.NAME)
+                        .shutdown(POLLER_SHUTDOWN),
                 ChildSpec.of("lease", new LeaseKeeper(this)).shutdown(POLLER_SHUTDOWN),
                 shards.supervisor(),
                 ChildSpec.of("members", new StartGate(shards::awaitMembers)),
