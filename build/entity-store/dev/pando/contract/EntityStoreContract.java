@@ -691,8 +691,11 @@ public abstract class EntityStoreContract {
 
     private static String describe(Result result) {
         return result instanceof Result.Loaded loaded
-                ? loaded.row().map(Row::state).map(EntityStoreContract::text).orElse("-") + " "
-                        + loaded.inbox().size()
+                ? loaded.row()
+                                .flatMap(row -> Optional.ofNullable(row.state()))
+                                .map(EntityStoreContract::text)
+                                .orElse("-")
+                        + " " + loaded.inbox().size()
                 : result.equals(DONE) ? "done" : result.toString();
     }
 

@@ -218,6 +218,8 @@ public final class Pando implements AutoCloseable {
         return runtime.cluster();
     }
 
+    /// The runtime behind this node, for Pando's other modules.
+    ///
     /// @hidden
     public EntityRuntime runtime() {
         return runtime;

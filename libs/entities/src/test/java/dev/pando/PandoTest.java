@@ -84,6 +84,7 @@ final class PandoTest {
     }
 
     @Test
+    @SuppressWarnings("NullAway") // passes null on purpose
     void nodesOnOneFolderShareTheirEntitiesAndRefuseBadRequestsAlike() {
         List<Account> accounts =
                 IntStream.range(0, 40).mapToObj(i -> new Account("a" + i)).toList();

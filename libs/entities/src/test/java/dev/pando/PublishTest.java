@@ -39,6 +39,7 @@ final class PublishTest {
         }
 
         @Override
+        @SuppressWarnings("UnnecessaryStringBuilder") // a value that is not serializable
         public Step<Long> handle(Raise raise, Long price) {
             effects().publish("lots/" + id, new Raised(price + 1));
             if (raise.fault() == Fault.THROW) {

@@ -39,7 +39,7 @@ final class Client implements AutoCloseable {
     }
 
     void open(String auction, String seller, Duration duration) {
-        post("auctions/" + auction, seller, Map.of("title", auction, "seconds", duration.toSeconds()))
+        var _ = post("auctions/" + auction, seller, Map.of("title", auction, "seconds", duration.toSeconds()))
                 .orElseThrow();
     }
 

@@ -65,7 +65,7 @@ public final class Dispatchers {
         return true;
     }
 
-    /// @return as [Dispatcher#dispatch]
+    /// Hands a signal from another node to its dispatcher. The result is that of [Dispatcher#dispatch].
     int receive(RemoteSignal.Dispatch signal) {
         Dispatcher dispatcher = byName.get(signal.to());
         if (dispatcher == null) {

@@ -28,6 +28,8 @@ public final class DatabaseDiscovery implements DiscoveryStrategy {
         this.cluster = cluster;
     }
 
+    /// Discovers a cluster's nodes through their rows in this database.
+    ///
     /// @param source PostgreSQL, SQLite or H2
     /// @param cluster separates the clusters that share the database; use the cluster's name
     public static DatabaseDiscovery of(DataSource source, String cluster) {

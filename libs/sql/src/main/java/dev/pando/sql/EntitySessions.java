@@ -18,6 +18,7 @@ final class EntitySessions implements Database {
     private static final String READ_ONLY = "25006";
 
     /// The settings of [PostgresDialect#begin], and some that leave the planner only the index in a query's order.
+    @SuppressWarnings("InlineFormatString") // too long to read inside a method
     private static final String POSTGRES_BEGIN = """
         set transaction isolation level read committed;
         select set_config('lock_timeout', '2s', true), set_config('idle_in_transaction_session_timeout', '2s', true),

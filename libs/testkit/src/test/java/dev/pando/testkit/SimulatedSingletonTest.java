@@ -1,6 +1,7 @@
 package dev.pando.testkit;
 
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -273,7 +274,7 @@ final class SimulatedSingletonTest {
             throw new IllegalStateException("broken");
         });
 
-        nodes.runFor(ofSeconds(120));
+        nodes.runFor(ofMinutes(2));
 
         assertThat(tokens).hasSizeBetween(30, 39).isSorted().doesNotHaveDuplicates();
         assertThat(nodes.alive())

@@ -24,6 +24,8 @@ public final class EntitiesBench {
         }
     }
 
+    /// The parts to measure, and their sizes.
+    ///
     /// @param nodes of each contender, for changes and activations
     /// @param rounds the turns of each contender, and the kills
     /// @param turn how long one turn of changes takes
@@ -31,6 +33,8 @@ public final class EntitiesBench {
     /// @param population how many in-memory entities there are
     public record Settings(List<Part> parts, int nodes, int rounds, Duration turn, int entities, int population) {}
 
+    /// Measures the chosen parts on the database at this JDBC URL.
+    ///
     /// @throws IllegalStateException when a node fails, or an answer is wrong
     public static EntitiesReport run(String url, Settings settings, Consumer<String> log)
             throws SQLException, IOException, InterruptedException {

@@ -16,6 +16,8 @@ public record EntitiesReport(List<Figure> figures) {
         figures = List.copyOf(figures);
     }
 
+    /// One measurement of both contenders.
+    ///
     /// @param pando one value for each round
     /// @param pekko one value for each round, or none
     /// @param load the machine's load average over the last minute of the measurement; negative if it is unknown

@@ -53,6 +53,8 @@ public final class TopicsBench {
         this.presences = presences;
     }
 
+    /// Measures one contender after the other.
+    ///
     /// @param subscribers on all nodes together
     /// @param presences on the node that is killed
     /// @param servers whether Pando is also measured with a server for each subscriber

@@ -31,6 +31,8 @@ public final class JsonHistory {
         INFO
     }
 
+    /// One call of a history, with its outcome.
+    ///
     /// @param process has one call at a time, and none after an [Outcome#INFO]
     /// @param result the value of an `ok` line; other lines repeat the argument
     public record Call(

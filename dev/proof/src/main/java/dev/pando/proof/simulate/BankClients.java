@@ -135,7 +135,9 @@ final class BankClients {
 
     /// The last accounts are the quietest.
     private static String account(RandomGenerator random) {
-        return ACCOUNTS.get(Math.min(random.nextInt(ACCOUNTS.size()), random.nextInt(ACCOUNTS.size())));
+        int first = random.nextInt(ACCOUNTS.size());
+        int second = random.nextInt(ACCOUNTS.size());
+        return ACCOUNTS.get(Math.min(first, second));
     }
 
     private void call(Function function, String account, int number, Supplier<Object> request) {

@@ -25,6 +25,8 @@ public interface NodeTable {
     /// @hidden
     record Row(String cluster, Endpoint endpoint, String node, Optional<String> fingerprint) {}
 
+    /// A row as a read has found it.
+    ///
     /// @param age the time since the row's last renewal
     /// @hidden
     record Listed(Row row, Duration age) {}

@@ -56,7 +56,7 @@ final class Registration implements Discovery {
         return renew(timeout).stream().map(Row::endpoint).toList();
     }
 
-    /// @return the live rows, including this node's
+    /// Renews this node's row, and returns the live rows, including that one.
     List<Row> renew(Duration timeout) throws Exception {
         List<Listed> found = writes.call(() -> table.renew(own), timeout);
         rows = found;

@@ -97,7 +97,7 @@ abstract sealed class AbstractSubscription implements Subscription permits Callb
         close(ExitReason.normal());
     }
 
-    /// @return `false` if it was closed already
+    /// Closes the subscription. Returns `false` if it was closed already.
     final boolean close(ExitReason reason) {
         Consumer<AbstractSubscription> removal;
         List<Consumer<? super ExitReason>> actions;

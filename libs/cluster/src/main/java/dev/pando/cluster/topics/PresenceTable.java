@@ -45,7 +45,7 @@ final class PresenceTable {
 
     // ---- local entries
 
-    /// @return the id of the new entry
+    /// Adds an entry of this node, and returns its id.
     synchronized long track(Scope scope, String key, byte[] value) {
         long id = ++lastId;
         putLocal(id, scope, key, value);

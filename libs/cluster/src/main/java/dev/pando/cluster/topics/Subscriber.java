@@ -9,6 +9,8 @@ package dev.pando.cluster.topics;
 @FunctionalInterface
 public interface Subscriber<T> {
 
+    /// Handles one message.
+    ///
     /// @throws Exception to close the subscription, as when a client has disconnected
     void accept(T message) throws Exception;
 }

@@ -114,6 +114,7 @@ final class RemediesTest {
                 .hasMessageContainingAll(record.getSimpleName() + ".field", remedy);
     }
 
+    @SuppressWarnings("UnnecessaryStringBuilder") // the builder is the value that is refused
     static Stream<Arguments> values() {
         return Stream.of(
                 arguments(new Unlisted(), "add Unlisted.class to the types of Pando.start(…) or Protocols.of(…)"),

@@ -20,6 +20,8 @@ import dev.pando.entities.testkit.internal.SingleMemberEngine;
 /// Requests and states are serialized as in production. All data is lost when the node closes.
 public final class InMemoryPando {
 
+    /// Starts a node that stores its entities in memory.
+    ///
     /// @param types as for [Pando#builder]
     public static Pando start(Class<?>... types) {
         return start(Pando.builder(types));

@@ -192,6 +192,8 @@ public final class SimulatedEntities implements AutoCloseable {
         return nodes.store();
     }
 
+    /// The contents of the simulated database.
+    ///
     /// @hidden
     public MemoryEntityStore tables() {
         return tables;

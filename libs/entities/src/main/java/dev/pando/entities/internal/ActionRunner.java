@@ -97,8 +97,11 @@ record ActionRunner(EntityRuntime runtime) implements GenServer<ActionRunner.Sta
 
     @Override
     public Step<State> handleInfo(Signal signal, State state) {
-        if (signal instanceof Exit exit && state.running.remove(exit.from()) instanceof Attempt ended) {
-            var _ = Self.sendAfter(ENDED_RETENTION, ended);
+        if (signal instanceof Exit exit) {
+            Attempt ended = state.running.remove(exit.from());
+            if (ended != null) {
+                var _ = Self.sendAfter(ENDED_RETENTION, ended);
+            }
         } else if (signal instanceof Attempt expired) {
             state.known.remove(expired);
         }

@@ -13,7 +13,6 @@ import dev.pando.core.Step;
 import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
-import dev.pando.sql.internal.entities.Row;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -198,7 +197,7 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
             }
             Changes changes = commit.changes();
             return Stream.of(
-                            changes.row().map(Row::state).stream(),
+                            changes.row().flatMap(row -> Optional.ofNullable(row.state())).stream(),
                             changes.timers().stream().map(Changes.Timer::payload),
                             changes.messages().stream().map(Changes.Message::payload),
                             changes.actions().stream().map(Changes.Action::payload),

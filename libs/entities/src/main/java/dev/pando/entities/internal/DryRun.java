@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// Runs an entity's handler for a unit test. It serializes and checks all that a [Handler] does, and stores nothing.
 public final class DryRun {
 
+    /// The outcome of one request.
+    ///
     /// @param answer null if there is none
     /// @param endsStateTimeout whether the type of the state has changed
     public record Result(@Nullable Object answer, List<Effect> effects, boolean endsStateTimeout) {}
@@ -58,6 +60,8 @@ public final class DryRun {
         accept(unchecked(() -> state.prepare(next)), next);
     }
 
+    /// Runs the handler, and returns its effects without carrying them out.
+    ///
     /// @param isCall whether the request needs an answer
     public Result handle(Object request, boolean isCall, Instant now) {
         kind.requireHandles(request);

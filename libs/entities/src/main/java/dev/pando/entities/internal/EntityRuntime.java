@@ -120,6 +120,8 @@ public final class EntityRuntime {
         return store;
     }
 
+    /// The number of the shard that holds an entity.
+    ///
     /// @throws IllegalArgumentException if the kind is unknown, or the id is invalid
     public int shardOf(Entity<?, ?> entity) {
         return kinds.keyOf(entity).shard();

@@ -153,7 +153,7 @@ final class Handler {
         return state instanceof Enum<?> ? state : state.getClass();
     }
 
-    /// @return whether the entity had a state
+    /// Deletes the entity, and returns whether it had a state.
     boolean delete() {
         PendingChanges changes = pending.get();
         boolean existed = state.stored() != null;

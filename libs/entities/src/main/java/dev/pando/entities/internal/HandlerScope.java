@@ -30,6 +30,8 @@ public final class HandlerScope {
         ScopedValue.where(CURRENT, Optional.empty()).run(code);
     }
 
+    /// The scope of the running handler.
+    ///
     /// @throws IllegalStateException unless the calling thread runs a handler of the entity
     public static HandlerScope of(Entity<?, ?> entity) {
         return current()
@@ -63,6 +65,8 @@ public final class HandlerScope {
         return explained;
     }
 
+    /// Records an effect of the handler.
+    ///
     /// @throws IllegalStateException if the handler has returned, or this is another thread
     public void add(Effect effect) {
         if (current().filter(this::equals).isEmpty()) {

@@ -50,7 +50,7 @@ final class SendQueue {
         return size;
     }
 
-    /// @return `false` if there was no room in time
+    /// Queues a request. Returns `false` if there was no room in time.
     boolean add(Request request, Duration timeout) {
         if (!await(() -> size < REQUESTS_MAX && bytes < BYTES_MAX, timeout)) {
             return false;

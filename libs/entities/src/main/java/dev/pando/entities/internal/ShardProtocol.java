@@ -46,12 +46,16 @@ sealed interface ShardProtocol {
     /// The final outcome of a request.
     sealed interface Outcome extends Answer {}
 
+    /// The serialized answer to a request that has succeeded.
+    ///
     /// @param value empty if the request has no answer
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
     record Value(byte[] value) implements Outcome {
         static final Value NONE = new Value(new byte[0]);
     }
 
+    /// The reason why a request has failed.
+    ///
     /// @param rejected whether the request is at fault, and not the handler
     /// @param stackTrace may be empty
     record Failure(boolean rejected, String message, String stackTrace) implements Outcome {}

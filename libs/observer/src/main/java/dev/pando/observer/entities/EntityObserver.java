@@ -50,6 +50,7 @@ public final class EntityObserver implements Function<Pando, Supervisable> {
     }
 
     /// Listens on a port of 127.0.0.1.
+    @SuppressWarnings("AddressSelection") // a literal is one address
     public static EntityObserver on(int port) {
         return on(new InetSocketAddress("127.0.0.1", port));
     }

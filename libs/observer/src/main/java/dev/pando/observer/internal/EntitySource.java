@@ -9,17 +9,25 @@ import java.util.Optional;
 /// console. The records become JSON.
 public interface EntitySource {
 
+    /// The entities of the whole cluster, in figures.
+    ///
     /// @param shards how many there are, also those that no node holds yet
     /// @param latenessMillis by `message`, `timer` and `action`
     record Summary(
             int shards, List<OnNode> nodes, List<OfKind> kinds, Map<String, Long> latenessMillis, long deadLetters) {}
 
+    /// The shards and entities of one node.
+    ///
     /// @param active entities in memory; empty if the node does not answer
     record OnNode(String node, int shards, Optional<Long> active) {}
 
+    /// The active entities of one kind.
+    ///
     /// @param nodes how many nodes know the kind
     record OfKind(String kind, long active, int nodes) {}
 
+    /// A dead letter.
+    ///
     /// @param type `message`, `timer` or `action`
     record Letter(
             long number,

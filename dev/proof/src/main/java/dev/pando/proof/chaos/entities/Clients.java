@@ -2,7 +2,6 @@ package dev.pando.proof.chaos.entities;
 
 import dev.pando.proof.chaos.entities.Account.Journal;
 import dev.pando.proof.chaos.entities.Answer.Status;
-import dev.pando.proof.chaos.entities.Order.Type;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,8 +37,15 @@ final class Clients implements AutoCloseable {
     /// Longer than a fault and the recovery from it.
     private static final Duration IDEMPOTENT_TIMEOUT = Duration.ofMinutes(2);
 
-    private static final List<Type> MIX = List.of(
-            Type.DEPOSIT, Type.DEPOSIT_ONCE, Type.TRANSFER, Type.TRANSFER, Type.HOLD, Type.READ, Type.READ, Type.READ);
+    private static final List<Order.Type> MIX = List.of(
+            Order.Type.DEPOSIT,
+            Order.Type.DEPOSIT_ONCE,
+            Order.Type.TRANSFER,
+            Order.Type.TRANSFER,
+            Order.Type.HOLD,
+            Order.Type.READ,
+            Order.Type.READ,
+            Order.Type.READ);
 
     private final Deployment deployment;
     private final long origin = System.nanoTime();
@@ -70,11 +76,12 @@ final class Clients implements AutoCloseable {
             for (long sent = 0; !stopped; sent++) {
                 sleep(Duration.ofNanos(begun + TimeUnit.SECONDS.toNanos(sent) / perSecond - now()));
                 firstAccount = (int) (sent / perSecond);
-                Type type = MIX.get(random.nextInt(MIX.size()));
+                Order.Type type = MIX.get(random.nextInt(MIX.size()));
                 int account = firstAccount + random.nextInt(WINDOW);
-                int to = type == Type.TRANSFER ? firstAccount + random.nextInt(WINDOW) : account;
+                int to = type == Order.Type.TRANSFER ? firstAccount + random.nextInt(WINDOW) : account;
                 Order order = new Order(orders.incrementAndGet(), type, account, 1 + random.nextInt(CENTS_MAX), to);
-                senders.execute(type == Type.DEPOSIT_ONCE ? () -> sendIdempotent(order) : () -> send(order, anyNode()));
+                senders.execute(
+                        type == Order.Type.DEPOSIT_ONCE ? () -> sendIdempotent(order) : () -> send(order, anyNode()));
             }
         }
     }
@@ -131,7 +138,7 @@ final class Clients implements AutoCloseable {
         try (ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int node : nodes) {
                 IntStream.range(first, first + WINDOW)
-                        .forEach(account -> readers.execute(() -> read(Type.READ, account, node, silent)));
+                        .forEach(account -> readers.execute(() -> read(Order.Type.READ, account, node, silent)));
             }
         }
         return List.copyOf(silent);
@@ -147,14 +154,15 @@ final class Clients implements AutoCloseable {
         Map<Integer, Journal> journals = new ConcurrentHashMap<>();
         try (ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
             IntStream.range(0, accounts())
-                    .forEach(account -> readers.execute(() -> read(Type.READ_JOURNAL, account, anyNode(), violations)
-                            .journal()
-                            .ifPresent(journal -> journals.put(account, journal))));
+                    .forEach(account ->
+                            readers.execute(() -> read(Order.Type.READ_JOURNAL, account, anyNode(), violations)
+                                    .journal()
+                                    .ifPresent(journal -> journals.put(account, journal))));
         }
         return journals;
     }
 
-    private Answer read(Type type, int account, int node, Collection<String> silent) {
+    private Answer read(Order.Type type, int account, int node, Collection<String> silent) {
         long begun = now();
         while (true) {
             Answer answer = send(new Order(orders.incrementAndGet(), type, account, 0, account), node);

@@ -53,6 +53,8 @@ public final class Database implements AutoCloseable {
         this.bouncerPort = pgBouncer ? OptionalInt.of(ports.getLast()) : OptionalInt.empty();
     }
 
+    /// Starts the database, and PgBouncer if it was asked for.
+    ///
     /// @param programs the folder with PostgreSQL's programs
     public void start(Path programs) throws IOException, InterruptedException {
         List<String> settings = new ArrayList<>();

@@ -6,7 +6,6 @@ import dev.pando.proof.chaos.entities.Account.Entry;
 import dev.pando.proof.chaos.entities.Account.Journal;
 import dev.pando.proof.chaos.entities.Account.Receipt;
 import dev.pando.proof.chaos.entities.Answer.Status;
-import dev.pando.proof.chaos.entities.Order.Type;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,11 +14,11 @@ import org.junit.jupiter.api.Test;
 
 final class AuditTest {
 
-    private static final Order DEPOSIT = new Order(1, Type.DEPOSIT, 0, 10, 0);
-    private static final Order TRANSFER = new Order(2, Type.TRANSFER, 0, 3, 1);
-    private static final Order LATER_TRANSFER = new Order(3, Type.TRANSFER, 0, 4, 1);
-    private static final Order HOLD = new Order(4, Type.HOLD, 0, 5, 0);
-    private static final Order READ = new Order(5, Type.READ, 0, 0, 0);
+    private static final Order DEPOSIT = new Order(1, Order.Type.DEPOSIT, 0, 10, 0);
+    private static final Order TRANSFER = new Order(2, Order.Type.TRANSFER, 0, 3, 1);
+    private static final Order LATER_TRANSFER = new Order(3, Order.Type.TRANSFER, 0, 4, 1);
+    private static final Order HOLD = new Order(4, Order.Type.HOLD, 0, 5, 0);
+    private static final Order READ = new Order(5, Order.Type.READ, 0, 0, 0);
     private static final Answer UNKNOWN = Answer.failed(Status.UNKNOWN, "timeout");
 
     private final List<Exchange> history = new ArrayList<>();

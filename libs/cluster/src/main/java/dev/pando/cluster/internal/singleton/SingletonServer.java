@@ -49,6 +49,8 @@ public final class SingletonServer implements GenServer<SingletonMessage, Candid
         this.directory = directory;
     }
 
+    /// Describes the server that runs a singleton whenever this node is elected.
+    ///
     /// @param elections called in the server at each of its starts
     public static ChildSpec childSpec(
             Cluster cluster, ChildSpec spec, Supplier<Election> elections, SingletonDirectory directory) {

@@ -28,6 +28,8 @@ public record PandoSchedule(String name) implements Entity<PandoSchedule.Request
     private static final Logger log = LoggerFactory.getLogger(ClusterScheduled.class);
     private static final String LEASE_TIMER = "lease";
 
+    /// The stored progress of a schedule.
+    ///
     /// @param claimedUntil no run that is due up to this time will be granted
     public record State(String timetable, Instant claimedUntil, Optional<Run> last) {
 

@@ -34,8 +34,8 @@ public interface EntityStore extends AutoCloseable {
 
     /// Runs the operations in one transaction, and returns their results in the same order.
     ///
-    /// Acquisitions and releases apply after all other operations, in their order. No entity has two operations with
-    /// a current token in one call.
+    /// Acquisitions and releases apply after all other operations, in their order. No entity has two operations
+    /// with a current token in one call.
     ///
     /// @throws StateStoreException that is not temporary if the database refuses one of the operations. Nothing was
     ///     committed then
@@ -54,6 +54,8 @@ public interface EntityStore extends AutoCloseable {
     /// @param after [DuePage#next] of the previous page; empty for the first page
     DuePage due(Holder holder, Instant now, Optional<Position> after, int max);
 
+    /// One page of the entities that have due items.
+    ///
     /// @param entities without duplicates
     /// @param next empty on the last page
     record DuePage(List<Key> entities, Optional<Position> next) {}
@@ -67,6 +69,8 @@ public interface EntityStore extends AutoCloseable {
     /// Lists the dead letters with numbers above `after`, in ascending order.
     List<Dead> deadLetters(long after, int max);
 
+    /// A dead letter of an entity.
+    ///
     /// @param time of the last failure
     record Dead(Key entity, Item item, Instant time, String error) {}
 
@@ -85,6 +89,8 @@ public interface EntityStore extends AutoCloseable {
     /// What waits in the whole cluster, for meters.
     Backlog backlog(Instant now);
 
+    /// The work that waits in the store, and the shards of each node.
+    ///
     /// @param oldest for each type with an item that is due and no dead letter, the earliest [Item#due]
     /// @param shards the number of shards of each node with a lease
     record Backlog(SortedMap<Item.Type, Instant> oldest, long deadLetters, SortedMap<String, Integer> shards) {}

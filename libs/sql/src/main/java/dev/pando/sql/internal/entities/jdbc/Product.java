@@ -10,6 +10,8 @@ public enum Product {
     SQLITE,
     H2;
 
+    /// The database product of this name.
+    ///
     /// @param name as the JDBC driver reports it
     public static Product named(String name) {
         return switch (name) {

@@ -77,7 +77,9 @@ final class SerialBatch {
         for (String key : load.idempotencyKeys()) {
             entities.readAnswer(load.key(), key, now).ifPresent(content -> answers.put(key, content));
         }
-        loadedBytes += row.map(Row::state).map(state -> state.length).orElse(0);
+        loadedBytes += row.flatMap(found -> Optional.ofNullable(found.state()))
+                .map(state -> state.length)
+                .orElse(0);
         loadedBytes += inbox.stream().mapToLong(item -> item.payload().length).sum();
         return isCurrent(load) ? new Result.Loaded(row, inbox, answers) : FENCED;
     }
