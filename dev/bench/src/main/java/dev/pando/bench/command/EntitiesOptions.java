@@ -18,8 +18,8 @@ import picocli.CommandLine.Option;
 /// The options of `pando bench entities`.
 final class EntitiesOptions extends BenchCommand.Format {
 
-    /// Pekko's pool on each node, and Pando's beside it.
-    private static final int CONNECTIONS_PER_NODE = 100;
+    /// Pando's pool, and Pekko's for each of its three starts: a terminated actor system does not close its pool.
+    private static final int CONNECTIONS_PER_NODE = 220;
 
     @Option(
             names = "--only",
@@ -32,7 +32,7 @@ final class EntitiesOptions extends BenchCommand.Format {
             names = "--postgres",
             paramLabel = "URL",
             description =
-                    "The JDBC URL of a PostgreSQL database, with ?user= and password, and 100 connections for each"
+                    "The JDBC URL of a PostgreSQL database, with ?user= and password, and 220 connections for each"
                             + " node. Default: a server of the benchmark's own, from initdb and postgres on the PATH.")
     private @Nullable String postgres;
 
