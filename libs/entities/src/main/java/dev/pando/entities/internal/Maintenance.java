@@ -28,7 +28,8 @@ record Maintenance(EntityRuntime runtime) implements GenServer<Maintenance.HasDa
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(5);
     private static final Duration PEER_TIMEOUT = Duration.ofMillis(500);
 
-    /// More than one, because the lease is also out of date just after a pause of the JVM.
+    /// Checks in a row in which only other nodes reach the database. One such check also follows a pause of the JVM,
+    /// or the end of an outage of all nodes.
     private static final int MISSED_CHECKS_MAX = 3;
 
     record HasDatabase() implements Call<Boolean> {}
@@ -68,12 +69,14 @@ record Maintenance(EntityRuntime runtime) implements GenServer<Maintenance.HasDa
         if (runtime.lease().isCurrent(runtime.nanos())) {
             return new State(0, state.drained() && !undrain());
         }
-        int missed = Math.min(state.missedChecks() + 1, MISSED_CHECKS_MAX);
-        boolean drains = !state.drained() && missed == MISSED_CHECKS_MAX && peerHasDatabase();
-        if (drains) {
+        if (state.drained()) {
+            return state;
+        }
+        int missed = peerHasDatabase() ? state.missedChecks() + 1 : 0;
+        if (missed == MISSED_CHECKS_MAX) {
             drain();
         }
-        return new State(missed, state.drained() || drains);
+        return new State(missed, missed == MISSED_CHECKS_MAX);
     }
 
     private boolean peerHasDatabase() {
