@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 /// ```java
 /// Singleton counter = Singleton.of(cluster, ChildSpec.of("counter", new Counter()), SqlLeaseStore.of(dataSource));
 /// node.start(Supervisor.of(Strategy.REST_FOR_ONE, cluster, counter));
-/// IO.println(counter.call(new Counter.Sum()));
+/// IO.println(counter.call(new Counter.Next()));
 /// ```
 ///
 /// | form | decided by | during a partition |

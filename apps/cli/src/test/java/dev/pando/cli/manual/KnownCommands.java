@@ -70,6 +70,8 @@ final class KnownCommands {
             }),
             // The service
             serves("./pando serve$", SERVING),
+            new Known("./pando serve --discover .* &$", (shell, text) -> serve(shell, text.replace(" &", ""), SERVING)),
+            new Known("./pando serve --discover ", (shell, text) -> shell.serve(text, SERVING)),
             prints("curl --json .*/donations$", "\"amount\" *: *\"100.00\""),
             new Known("curl --json .*\"ID\".*/adjustments$", KnownCommands::refund),
             prints("curl --data-binary @paypal.csv .*/imports\\?", "\"state\" *:")

@@ -18,11 +18,14 @@ record Sample(String page, int line, String code, String setup, Optional<String>
     private static final Pattern IMPORT = Pattern.compile("^import .*;$", Pattern.MULTILINE);
     private static final Pattern MAIN = Pattern.compile("^void main\\(", Pattern.MULTILINE);
     private static final Pattern TYPE = Pattern.compile("^(?:class|record) (\\w+)", Pattern.MULTILINE);
-    private static final Pattern DECLARATION = Pattern.compile("@|record ");
+
+    /// The start of a fragment that has members. An empty record before statements is local to them.
+    private static final Pattern DECLARATION = Pattern.compile("@|interface |record (?!.*\\{}\n\n[A-Z]\\S* \\w+ = )");
 
     private static final String IMPORTS = """
         import static dev.pando.core.Step.reply;
-        import dev.pando.Pando;
+        import static org.assertj.core.api.Assertions.assertThat;
+        import dev.pando.*;
         import dev.pando.cluster.*;
         import dev.pando.cluster.discovery.*;
         import dev.pando.cluster.topics.*;
@@ -31,11 +34,13 @@ record Sample(String page, int line, String code, String setup, Optional<String>
         import dev.pando.core.Registration.*;
         import dev.pando.core.wire.*;
         import dev.pando.donations.*;
+        import dev.pando.entities.testkit.*;
         import dev.pando.global.*;
         import dev.pando.horde.*;
         import dev.pando.kubernetes.*;
         import dev.pando.observer.*;
         import dev.pando.observer.console.*;
+        import dev.pando.observer.entities.*;
         import dev.pando.observer.http.*;
         import dev.pando.opentelemetry.*;
         import dev.pando.sql.*;
@@ -47,7 +52,7 @@ record Sample(String page, int line, String code, String setup, Optional<String>
         import module java.base;
         """;
 
-    /// The source of `given.Given`, the superclass of all fragments.
+    /// The source of `given.Given`, the superclass of all fragments. Pages about entities get entities for servers.
     static final String GIVEN = "package given;\n" + IMPORTS + """
         public class Given {
             public record Counter() implements GenServer<Counter.Next, Integer> {
@@ -73,6 +78,20 @@ record Sample(String page, int line, String code, String setup, Optional<String>
             public String user;
             public String password;
             public Entry entry;
+
+            public static class Entities extends Given {
+                public record Counter(String id) implements Entity<Counter.Add, Long> {
+                    public record Add(long n) implements Ask<Counter, Long> {}
+                    public Long init() { return 0L; }
+                    public Step<Long> handle(Add add, Long sum) { return reply(add, sum + add.n(), sum + add.n()); }
+                }
+                public record Order(String id) implements Entity<Order.Place, String> {
+                    public record Place() implements Ask<Order, Void> {}
+                    public String init() { return "new"; }
+                    public Step<String> handle(Place place, String status) { return reply(place, "placed"); }
+                }
+                public Object mailer;
+            }
         }
         """;
 
@@ -93,7 +112,8 @@ record Sample(String page, int line, String code, String setup, Optional<String>
         if (isFragment()) {
             String members =
                     DECLARATION.matcher(code).lookingAt() ? code : "void run() throws Exception {\n" + code + "}";
-            return head + IMPORTS + "class " + className() + " extends given.Given {\n" + members + "}\n";
+            String given = page.contains("entities") ? "given.Given.Entities" : "given.Given";
+            return head + IMPORTS + "class " + className() + " extends " + given + " {\n" + members + "}\n";
         }
         if (isCompactFile()) {
             String imports = code.lines().filter(IMPORT.asPredicate()).collect(Collectors.joining("\n"));

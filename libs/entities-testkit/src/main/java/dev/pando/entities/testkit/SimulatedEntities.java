@@ -101,7 +101,7 @@ public final class SimulatedEntities implements AutoCloseable {
     /// As [#start(long, int, Class...)], with resources and other settings.
     ///
     /// ```java
-    /// SimulatedEntities.start(17, 3, builder -> builder.resource(mailer).attempts(3), Order.class)
+    /// SimulatedEntities.start(17, 3, builder -> builder.resource(mailer).attempts(3), Order.class);
     /// ```
     ///
     /// @param settings runs at each start of a node. Names and cluster settings have no effect
