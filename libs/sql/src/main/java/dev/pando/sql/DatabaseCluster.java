@@ -32,8 +32,8 @@ import javax.sql.DataSource;
 /// The table does not decide membership. While the database is unavailable, sessions continue, and nodes accept the
 /// keys that they have read before. A new node cannot start.
 ///
-/// It works on PostgreSQL, also behind PgBouncer, on SQLite and on H2, and needs `pando-cluster` on the class path. To
-/// take only addresses from the database, use [DatabaseDiscovery].
+/// It works on PostgreSQL, also behind PgBouncer, on SQLite and on H2, and needs `pando-cluster` on the class path.
+/// To take only addresses from the database, use [DatabaseDiscovery].
 public final class DatabaseCluster implements Supervisable {
 
     private final TableDirectory directory;
@@ -92,13 +92,14 @@ public final class DatabaseCluster implements Supervisable {
         return topologies;
     }
 
-    /// Waits until this node is connected to the nodes that were running when it joined. Call it after both children
-    /// have started.
+    /// Waits until this node is connected to the nodes that were running when it joined. Call it after both
+    /// children have started.
     ///
     /// Returns at once if there were none. The row of a killed node delays it only if that node's machine does not
     /// answer, and then for about 10 seconds at most.
     ///
-    /// @return `false` after the timeout or an interrupt. The log names the missing nodes, and the attempts continue
+    /// @return `false` after the timeout or an interrupt. The log names the missing nodes, and the attempts
+    ///     continue
     /// @throws IllegalStateException if the cluster's child has not been started
     public boolean awaitPeers(Duration timeout) {
         return directory.awaitPeers(cluster(), timeout);

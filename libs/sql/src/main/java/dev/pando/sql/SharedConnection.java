@@ -15,7 +15,8 @@ final class SharedConnection {
 
     /// A data source whose connections are all this one, and cannot close it.
     ///
-    /// @param keepsTransaction whether they also cannot commit, so that all their work is in the caller's transaction
+    /// @param keepsTransaction whether they also cannot commit, so that all their work is in the caller's
+    ///     transaction
     static DataSource lend(DataSource source, Connection connection, boolean keepsTransaction) {
         List<String> ignored = keepsTransaction ? List.of("close", "commit", "setAutoCommit") : List.of("close");
         var borrowed = (Connection) Proxy.newProxyInstance(

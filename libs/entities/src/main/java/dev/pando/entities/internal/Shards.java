@@ -52,7 +52,8 @@ final class Shards {
     }
 
     /// Waits until the supervisor has met those of the connected nodes. A shard that started before would move
-    /// seconds later, which resets its in-memory entities. The wait is short, because a peer may not run entities yet.
+    /// seconds later, which resets its in-memory entities. The wait is short, because a peer may not run entities
+    /// yet.
     boolean awaitMembers() {
         long deadline = node.host().clock().nanos() + MEMBERS_TIMEOUT.toNanos();
         while (node.host().clock().nanos() - deadline < 0) {
