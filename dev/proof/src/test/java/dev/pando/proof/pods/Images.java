@@ -71,7 +71,7 @@ final class Images {
                     .getValue(Attributes.Name.CLASS_PATH)
                     .split(" ", -1)) {
                 Path file = command.resolveSibling(path);
-                String name = file.getFileName().toString().replaceFirst("^(pando-[a-z]+)-.*\\.jar$", "$1.jar");
+                String name = file.getFileName().toString().replaceFirst("^(pando-[a-z-]+)-[0-9].*\\.jar$", "$1.jar");
                 Files.copy(released.test(name) ? RELEASED.resolve(name) : file, lib.resolve(name));
             }
         }
