@@ -13,9 +13,11 @@ public final class EntityException extends RuntimeException {
         REJECTED,
         /// The handler has thrown an exception, or its result cannot be stored. Nothing has changed.
         FAILED,
-        /// The entity or the database could not be reached in time. Nothing has changed, so you can try again.
+        /// The entity or the database could not be reached in time. This call has changed nothing, so you can
+        /// try again. An earlier call with an unknown outcome may still take effect.
         UNAVAILABLE,
-        /// No answer came in time, and the request may take effect. Use [Pando#callOnce] for requests that you repeat.
+        /// No answer came in time, and the request may take effect. Repeat it only if you made it with
+        /// [Pando#callOnce], and with the same key.
         UNKNOWN_OUTCOME
     }
 

@@ -331,13 +331,22 @@ public final class Client {
                 .filter(outage -> !cause.contains(outage))
                 .map(outage -> ". This node cannot reach the database: " + outage)
                 .orElse("");
-        String remedy = inDoubt
-                ? "The request may take effect; use callOnce for requests that you repeat"
-                : "Nothing has changed; try again later";
         return new EntityException(
                 inDoubt ? Reason.UNKNOWN_OUTCOME : Reason.UNAVAILABLE,
-                request.subject() + " is unavailable: " + cause + database + ". " + remedy,
+                request.subject() + " is unavailable: " + cause + database + ". " + remedy(request, inDoubt),
                 null);
+    }
+
+    /// An idempotency key protects a repetition only if the first call had it too.
+    private static String remedy(Request request, boolean inDoubt) {
+        if (request.idempotencyKey().isPresent()) {
+            return (inDoubt ? "The request may take effect" : "Only an earlier call with this key can take effect")
+                    + "; repeat it with the same idempotency key";
+        }
+        return inDoubt
+                ? "The request may take effect, and a repetition could apply it twice. Read the state first, or make"
+                        + " such requests with callOnce from the start"
+                : "Nothing has changed; try again later";
     }
 
     private EntityException closed(Request request, Reason reason) {

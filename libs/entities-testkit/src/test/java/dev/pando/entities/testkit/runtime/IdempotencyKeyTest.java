@@ -37,6 +37,21 @@ final class IdempotencyKeyTest extends RuntimeFixture {
     }
 
     @Test
+    void anErrorAdvisesARepetitionAfterAnUnknownOutcomeOnlyUnderTheSameKey() {
+        start(builder -> builder.callTimeout(SECOND.multipliedBy(2)));
+        world.slow.put("slow", SECOND.multipliedBy(3));
+
+        assertThat(failure(() -> append(BOB, "slow"))).hasMessageContaining("could apply it twice");
+        assertThat(failure(() -> appendOnce("key", ADA, "slow"))).hasMessageContaining("the same idempotency key");
+
+        cluster.nodes().runFor(SECOND.multipliedBy(3));
+        cluster.database().fail(HOUR);
+        assertThat(failure(() -> appendOnce("key", ADA, "slow")))
+                .hasMessageContaining("the same idempotency key")
+                .hasMessageNotContaining("Nothing has changed");
+    }
+
+    @Test
     void aKeyBelongsToOneEntity() {
         start();
         appendOnce("key", ADA, "a");
