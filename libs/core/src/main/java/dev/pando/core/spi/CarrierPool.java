@@ -53,6 +53,11 @@ final class CarrierPool implements SpareCarriers.Pool {
     }
 
     @Override
+    public long steals() {
+        return pool.getStealCount();
+    }
+
+    @Override
     public void grow(int carriers) {
         grow(pool, carriers);
     }

@@ -13,6 +13,9 @@ import org.slf4j.LoggerFactory;
 /// thread ten times a second, and adds carriers if a probe has not run after 100 ms. The operating system
 /// time-slices them, and they are removed once they are idle.
 ///
+/// A backlog of short tasks delays the probe too. More carriers would not shorten it, and would take the processors
+/// from the JIT compiler and the garbage collector. So while tasks keep starting, the probe may wait for a second.
+///
 /// See `docs/internals/adr/0023-room-for-what-comes-from-outside.md`.
 final class SpareCarriers {
 
@@ -27,6 +30,9 @@ final class SpareCarriers {
 
         /// The number of carriers, including idle ones and blocked ones, which the JDK does not count as running.
         int threads();
+
+        /// How many tasks the carriers have taken from queues other than their own.
+        long steals();
 
         /// Changes how many may run at the same time.
         void grow(int carriers);
@@ -48,6 +54,12 @@ final class SpareCarriers {
     /// whole machine.
     static final int MISSED_PROBES_MAX = 2;
 
+    /// With so many steals for each carrier between two probes, the carriers work off a backlog of short tasks.
+    static final int BACKLOG_STEALS_MIN = 4;
+
+    /// A backlog may delay the probe for so many probe periods. Then one carrier is added.
+    static final int BACKLOG_PERIODS_MAX = 10;
+
     /// Idle spare carriers are removed after this many timely probes.
     static final int TIMELY_PROBES_TO_SHRINK = 10;
 
@@ -62,6 +74,8 @@ final class SpareCarriers {
     private volatile boolean ran = true;
     private int missedProbes;
     private int timelyProbes;
+    private int backlogPeriods;
+    private long steals;
     private int spare;
 
     SpareCarriers(Pool pool, int processors) {
@@ -103,7 +117,10 @@ final class SpareCarriers {
             return;
         }
         missedProbes = 0;
+        long stealsBefore = steals;
+        steals = pool.steals();
         if (ran) {
+            backlogPeriods = 0;
             timelyProbes++;
             if (timelyProbes >= TIMELY_PROBES_TO_SHRINK) {
                 timelyProbes = 0;
@@ -111,20 +128,24 @@ final class SpareCarriers {
             }
             ran = false;
             pool.start(() -> ran = true);
-        } else {
-            timelyProbes = 0;
-            add();
-            pool.wake();
+            return;
         }
+        timelyProbes = 0;
+        if (steals - stealsBefore < (long) BACKLOG_STEALS_MIN * pool.parallelism()) {
+            // Add only a few carriers at a time. With many, all waiting handlers would share the processors, and
+            // all would finish late.
+            add(1 + (processors + spare) / 2);
+        } else if (++backlogPeriods >= BACKLOG_PERIODS_MAX) {
+            backlogPeriods = 0;
+            add(1);
+        }
+        pool.wake();
     }
 
-    private void add() {
+    private void add(int more) {
         // The JDK starts a carrier only while the pool has fewer threads than its parallelism, and blocked threads
         // count towards that number.
         int blocked = Math.max(0, pool.threads() - pool.parallelism());
-        // Add only a few carriers at a time. With many, all waiting handlers would share the processors, and all
-        // would finish late.
-        int more = 1 + (processors + spare) / 2;
         int added = Math.min(blocked + more, SPARE_MAX - spare);
         if (added > 0) {
             pool.grow(added);

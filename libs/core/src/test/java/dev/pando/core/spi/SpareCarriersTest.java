@@ -19,6 +19,8 @@ class SpareCarriersTest {
         int parallelism = PROCESSORS;
         int busy;
         int blocked;
+        int stealsPerCheck;
+        long steals;
         boolean isAwake = true;
         final List<Runnable> waiting = new ArrayList<>();
 
@@ -38,6 +40,11 @@ class SpareCarriersTest {
         }
 
         @Override
+        public long steals() {
+            return steals;
+        }
+
+        @Override
         public void grow(int carriers) {
             parallelism += carriers;
             isAwake &= carriers < 0;
@@ -54,6 +61,7 @@ class SpareCarriersTest {
         }
 
         void run() {
+            steals += stealsPerCheck;
             if (isAwake && busy + blocked < parallelism) {
                 List.copyOf(waiting).forEach(Runnable::run);
                 waiting.clear();
@@ -87,6 +95,18 @@ class SpareCarriersTest {
         pool.busy = 10 * PROCESSORS;
         look(40);
         assertThat(pool.waiting).isEmpty();
+    }
+
+    @Test
+    void aBacklogOfShortTasksGetsAtMostOneCarrierASecond() {
+        pool.busy = 1000;
+        pool.stealsPerCheck = 100;
+
+        look(20);
+        assertThat(pool.parallelism).isEqualTo(PROCESSORS);
+
+        look(44);
+        assertThat(pool.parallelism).isEqualTo(PROCESSORS + 3);
     }
 
     @Test
