@@ -199,8 +199,8 @@ public final class Rules {
                         .anyMatch(target -> !mayUse(type.getPackageName(), target))));
     }
 
-    /// The public types of entities are in `dev.pando`, their store is in the module `sql`, and their meters are in
-    /// `observer`.
+    /// The public types of entities are in `dev.pando`, their store is in the module `sql`, their meters are in
+    /// `observer`, and their benchmark needs an entity of each shard.
     private static boolean mayUse(String user, JavaClass internal) {
         // The suite of entities reads their simulated database, and injects bugs into it.
         if (user.equals("dev.pando.proof.simulate")
@@ -212,7 +212,7 @@ public final class Rules {
                 internal.getPackageName().equals("dev.pando.sql.internal.entities") && !user.startsWith("dev.pando.sql")
                         ? "dev.pando.entities"
                         : module(internal);
-        boolean ofEntities = user.equals("dev.pando") || user.equals("dev.pando.observer.entities");
+        boolean ofEntities = user.matches("dev\\.pando(\\.observer\\.entities|\\.bench\\.entities)?");
         return user.startsWith(owner) || (ofEntities && owner.equals("dev.pando.entities"));
     }
 

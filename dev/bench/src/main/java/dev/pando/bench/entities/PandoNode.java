@@ -96,6 +96,14 @@ final class PandoNode implements AutoCloseable {
         return pando;
     }
 
+    int shards() {
+        return pando.runtime().inspector().shards();
+    }
+
+    int shardOf(String account) {
+        return pando.runtime().shardOf(new Account(account));
+    }
+
     /// Adds to a balance, and returns it when it is stored. 0 only reads it.
     long deposit(String account, long cents) {
         return pando.call(new Account(account), new Account.Deposit(cents), Waits.LIMIT);
