@@ -42,7 +42,8 @@ public record TlsFailure(String text, boolean isCertain) {
         if (said.contains("Empty client certificate chain")) {
             return new TlsFailure("it shows no certificate; give it one (" + SETTINGS + ")", true);
         }
-        return new TlsFailure("it ends the TLS handshake (" + said + "); does it speak TLS at all?", false);
+        return new TlsFailure(
+                "it ends the TLS handshake (" + said + "); it may be shutting down, or have TLS turned off", false);
     }
 
     private static TlsFailure ofAlert(String alert, TlsCredentials own) {

@@ -61,7 +61,8 @@ final class EntityExceptionAdvice {
                         HttpStatus.INTERNAL_SERVER_ERROR, "The request has failed. Nothing has changed.");
             case UNAVAILABLE ->
                 ProblemDetail.forStatusAndDetail(
-                        HttpStatus.SERVICE_UNAVAILABLE, "The service is unavailable. Nothing has changed; try again.");
+                        HttpStatus.SERVICE_UNAVAILABLE,
+                        "The service is unavailable, and has not handled this attempt. Try again.");
             case UNKNOWN_OUTCOME ->
                 ProblemDetail.forStatusAndDetail(
                         HttpStatus.GATEWAY_TIMEOUT, "No answer came in time. The request may have taken effect.");
