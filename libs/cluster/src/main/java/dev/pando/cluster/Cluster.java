@@ -289,6 +289,23 @@ public final class Cluster implements Supervisable {
         return sessions.labels(of);
     }
 
+    /// The region and zone of this node.
+    public Location location() {
+        return Location.of(labels());
+    }
+
+    /// The region and zone of this node or a connected one.
+    public Optional<Location> location(NodeName of) {
+        return labels(of).map(Location::of);
+    }
+
+    /// How far a node is from this one; empty if it is not connected.
+    public Optional<Distance> distance(NodeName to) {
+        return to.equals(node.name())
+                ? Optional.of(Distance.SAME_NODE)
+                : location(to).map(location()::distanceTo);
+    }
+
     /// Waits until this many nodes, including this one, are connected.
     ///
     /// @return `false` when the time is up

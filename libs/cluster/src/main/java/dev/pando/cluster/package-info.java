@@ -4,6 +4,7 @@
 ///
 /// - **Configuration**: `ClusterConfig`, with `Cookie` or `Cookies` as shared secret, and `Tls`.
 /// - **Membership**: `NodeUp` and `NodeDown` are sent to subscribers, `PeerInfo` has the counters of a connection.
+/// - **Regions**: the `Location` of a node, and the `Distance` between two.
 /// - **Groups of processes**: `Groups`, and `GroupNotice` for the monitors of a group.
 /// - **One process in the cluster**: `Singleton`.
 /// - **Work on other nodes**: `Job`.

@@ -4,6 +4,7 @@ import dev.pando.cluster.Cluster;
 import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.Cookie;
 import dev.pando.cluster.spi.Engine;
+import dev.pando.cluster.spi.Firewall;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Nodes over JGroups in this JVM, on free ports of 127.0.0.1.
 ///
-/// A partition drops frames at the receiver, and each side detects the silence, as with a pulled cable. Waits poll
+/// A partition drops frames at the receiver, and each side detects the silence, as with a pulled cable. The
+/// receiver also adds the latency between regions, below JGroups' protocols. Waits poll
 /// every few milliseconds, and due faults are injected in between, on the test's thread. The seed determines only
 /// the faults.
 ///
@@ -102,6 +106,7 @@ final class RealNodes<A> extends TestCluster<A> {
 
     private final long seed;
     private final RandomStreams random;
+    private final RandomGenerator jitter;
     private final Cookie cookie = Cookie.random();
     private final List<Integer> ports;
     private final Map<String, Run> runs = new ConcurrentHashMap<>();
@@ -115,9 +120,10 @@ final class RealNodes<A> extends TestCluster<A> {
     private int actions;
 
     private RealNodes(long seed, int count, Setup<A> setup) {
-        super(setup);
+        super(setup, setup.regions());
         this.seed = seed;
         this.random = new RandomStreams(seed);
+        this.jitter = random.stream("jitter");
         this.ports = new CopyOnWriteArrayList<>(FreePorts.take(count));
     }
 
@@ -168,11 +174,36 @@ final class RealNodes<A> extends TestCluster<A> {
                 .cookie(cookie)
                 .hosts(ports.stream().map(port -> "127.0.0.1:" + port).toList())
                 .listen("127.0.0.1", ports.get(index(name)));
-        return Cluster.of(node, () -> {
-            Engine engine = Cluster.engine(config, sender -> !run.off && admits(sender, name));
+        Supplier<Engine> engines = () -> {
+            Engine engine = Cluster.engine(config, firewall(run, name));
             run.engines.add(engine);
             return engine;
-        });
+        };
+        return Cluster.of(node, engines, regions().labels(name));
+    }
+
+    private Firewall firewall(Run run, String to) {
+        Map<Integer, Optional<Latency>> latencies = new ConcurrentHashMap<>();
+        return new Firewall() {
+            @Override
+            public boolean admits(InetSocketAddress sender) {
+                return !run.off && RealNodes.this.admits(sender, to);
+            }
+
+            @Override
+            public Duration delay(InetSocketAddress sender) {
+                return latencies
+                        .computeIfAbsent(sender.getPort(), port -> regions().latency(name(ports.indexOf(port)), to))
+                        .map(RealNodes.this::draw)
+                        .orElse(Duration.ZERO);
+            }
+        };
+    }
+
+    private Duration draw(Latency latency) {
+        synchronized (jitter) {
+            return Duration.ofNanos(latency.drawNanos(jitter));
+        }
     }
 
     private static int index(String name) {

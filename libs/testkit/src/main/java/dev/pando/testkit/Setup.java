@@ -24,13 +24,28 @@ public interface Setup<A> extends Boot<A> {
         return true;
     }
 
+    /// The labels of the nodes, and the latency between their regions. None by default.
+    default Regions regions() {
+        return Regions.none();
+    }
+
     /// Runs in [TestCluster#shutDown] before the node closes, if it has booted: the graceful shutdown of your
     /// service. It may close the node itself. Does nothing by default.
     default void shutDown(A app) {}
 
     /// A setup of its parts.
     static <A> Setup<A> of(Protocols protocols, Supplier<Resources> resources, Boot<A> boot) {
+        return of(protocols, resources, Regions.none(), boot);
+    }
+
+    /// A setup of its parts, for nodes in regions.
+    static <A> Setup<A> of(Protocols protocols, Supplier<Resources> resources, Regions regions, Boot<A> boot) {
         return new Setup<>() {
+            @Override
+            public Regions regions() {
+                return regions;
+            }
+
             @Override
             public Protocols protocols() {
                 return protocols;

@@ -45,6 +45,8 @@ final class SimulatedNetwork {
     private static final Duration DELAY_MIN = Duration.ofNanos(50_000);
     private static final Duration DELAY_MAX = Duration.ofMillis(2);
     private static final int ON_THE_WAY_MAX = 4;
+    /// The window of the production engine. A smaller one would throttle a link with a long round trip.
+    private static final int ON_THE_WAY_BETWEEN_REGIONS_MAX = 400;
     private static final int PORT = 7800;
 
     /// The events that make members recompute their views, and how long each takes to be detected.
@@ -74,6 +76,8 @@ final class SimulatedNetwork {
     private final List<String> addresses = new ArrayList<>();
     /// Which machines know each other, if discovery is required.
     private final Set<Way> acquaintances = new LinkedHashSet<>();
+    private final List<Simulation.Tap> taps = new ArrayList<>();
+    private Regions regions = Regions.none();
     private boolean discoveryRequired;
     private int numbers;
 
@@ -92,6 +96,8 @@ final class SimulatedNetwork {
     /// One direction between two machines.
     private static final class Link {
         private final Deque<Parcel> onTheWay = new ArrayDeque<>();
+        /// Null inside a region.
+        private final @Nullable Latency latency;
         private boolean cut;
         private long slowedNanos;
         private long losesUntilNanos;
@@ -100,11 +106,16 @@ final class SimulatedNetwork {
         private long lastNanos;
         private boolean moving;
 
+        Link(@Nullable Latency latency) {
+            this.latency = latency;
+        }
+
         /// Whether a member may send. What an earlier start of its machine has sent does not count: that went out
         /// by a connection of its own.
         boolean takes(Port from, long nowNanos) {
+            int window = latency == null ? ON_THE_WAY_MAX : ON_THE_WAY_BETWEEN_REGIONS_MAX;
             return nowNanos >= stallsUntilNanos
-                    && onTheWay.stream().filter(parcel -> parcel.from() == from).count() < ON_THE_WAY_MAX;
+                    && onTheWay.stream().filter(parcel -> parcel.from() == from).count() < window;
         }
 
         void heal() {
@@ -119,6 +130,24 @@ final class SimulatedNetwork {
     SimulatedNetwork(Kernel kernel, RandomGenerator random) {
         this.kernel = kernel;
         this.random = random;
+    }
+
+    void regions(Regions regions) {
+        if (!links.isEmpty() || numbers > 0) {
+            if (!regions.equals(this.regions)) {
+                throw new IllegalStateException("the network is in use already; set the regions before a node joins");
+            }
+            return;
+        }
+        this.regions = regions;
+    }
+
+    Regions regions() {
+        return regions;
+    }
+
+    void tap(Simulation.Tap tap) {
+        taps.add(tap);
     }
 
     /// A new engine for a machine.
@@ -335,16 +364,21 @@ final class SimulatedNetwork {
     // ---- frames
 
     private Link link(String from, String to) {
-        return links.computeIfAbsent(new Way(from, to), _ -> new Link());
+        return links.computeIfAbsent(
+                new Way(from, to), _ -> new Link(regions.latency(from, to).orElse(null)));
     }
 
     private void send(Port from, Port to, byte[] frame) {
         Link link = link(from.id.machine(), to.id.machine());
+        taps.forEach(tap -> tap.sent(from.id.machine(), to.id.machine(), frame));
         if (kernel.nanos() < link.losesUntilNanos) {
             kernel.trace().add(kernel.nanos(), from.id.machine(), "loses", "a frame for " + to.id);
             return;
         }
         long due = kernel.nanos() + link.slowedNanos + between(DELAY_MIN, DELAY_MAX);
+        if (link.latency != null) {
+            due += link.latency.drawNanos(random);
+        }
         link.lastNanos = Math.max(link.lastNanos + 1, due);
         link.onTheWay.add(new Parcel(from, to, frame.clone(), link.lastNanos));
         move(link);

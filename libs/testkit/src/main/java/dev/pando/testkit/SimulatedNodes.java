@@ -20,8 +20,15 @@ public final class SimulatedNodes<A> extends TestCluster<A> {
     private final Simulation simulation;
 
     private SimulatedNodes(Simulation simulation, Setup<A> setup) {
-        super(setup);
+        super(setup, regions(simulation, setup));
         this.simulation = simulation;
+        simulation.regions(regions());
+    }
+
+    /// A setup without regions keeps those that the simulation was given.
+    private static Regions regions(Simulation simulation, Setup<?> setup) {
+        Regions own = setup.regions();
+        return own.equals(Regions.none()) ? simulation.regions() : own;
     }
 
     /// Starts so many nodes and returns when all have booted and see each other. Closing it closes the

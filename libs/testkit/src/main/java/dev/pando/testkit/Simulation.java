@@ -13,7 +13,6 @@ import dev.pando.core.wire.Feature;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -165,7 +164,34 @@ public final class Simulation implements AutoCloseable {
         if (machine == null) {
             throw new IllegalArgumentException(node + " is no node of this simulation; use Simulation.start");
         }
-        return Cluster.of(node, () -> network.engine(machine), Collections.emptySortedMap(), features);
+        return Cluster.of(node, () -> network.engine(machine), regions().labels(machine.name()), features);
+    }
+
+    /// Gives the nodes their labels, and sets the latency between regions. A [TestCluster] does this with
+    /// [Setup#regions].
+    ///
+    /// @throws IllegalStateException if a node has joined already
+    public void regions(Regions regions) {
+        network.regions(regions);
+    }
+
+    Regions regions() {
+        return network.regions();
+    }
+
+    /// Sees the frames of a simulated network. It must neither block nor change a frame.
+    ///
+    /// @hidden
+    @FunctionalInterface
+    public interface Tap {
+        void sent(String from, String to, byte[] frame);
+    }
+
+    /// Shows a tap each frame that one machine sends to another from now on, whether or not it arrives.
+    ///
+    /// @hidden
+    public void tap(Tap tap) {
+        network.tap(tap);
     }
 
     /// Stops nodes from finding each other by themselves. A node then finds only the nodes that it seeks through

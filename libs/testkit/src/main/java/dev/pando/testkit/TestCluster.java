@@ -1,6 +1,7 @@
 package dev.pando.testkit;
 
 import dev.pando.cluster.Cluster;
+import dev.pando.cluster.Location;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Node;
 import dev.pando.core.ProcessBody;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -41,6 +43,7 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
     private static final int LAST_EVENTS = 60;
 
     private final Setup<A> setup;
+    private final Regions regions;
     private final Map<String, Member<A>> members = new LinkedHashMap<>();
     private final Set<String> crashed = new LinkedHashSet<>();
     /// Shut down on purpose, which is no fault: [#heal] leaves them alone.
@@ -120,8 +123,13 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
         }
     }
 
-    TestCluster(Setup<A> setup) {
+    TestCluster(Setup<A> setup, Regions regions) {
         this.setup = setup;
+        this.regions = regions;
+    }
+
+    final Regions regions() {
+        return regions;
     }
 
     // ---- what the two kinds do differently
@@ -337,6 +345,34 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
         return List.copyOf(members.keySet());
     }
 
+    /// The names of the nodes in a region, also of those that are down; see [Setup#regions].
+    ///
+    /// @throws IllegalArgumentException if there are none
+    public final List<String> inRegion(String region) {
+        return labelled(Location.REGION, region);
+    }
+
+    /// The names of the nodes in a zone, also of those that are down; see [Setup#regions].
+    ///
+    /// @throws IllegalArgumentException if there are none
+    public final List<String> inZone(String zone) {
+        return labelled(Location.ZONE, zone);
+    }
+
+    private List<String> labelled(String key, String value) {
+        Map<String, List<String>> byValue = new TreeMap<>();
+        members.forEach((name, member) -> Optional.ofNullable(
+                        member.cluster.labels().get(key))
+                .ifPresent(own ->
+                        byValue.computeIfAbsent(own, _ -> new ArrayList<>()).add(name)));
+        List<String> found = byValue.get(value);
+        if (found == null) {
+            throw new IllegalArgumentException(
+                    "no node is in the " + key + " " + value + "; Setup.regions has put them into " + byValue.keySet());
+        }
+        return List.copyOf(found);
+    }
+
     /// The nodes that have neither crashed nor shut down, in order of their names.
     public final List<Member<A>> alive() {
         return members.values().stream().filter(member -> isAlive(member.name)).toList();
@@ -363,6 +399,16 @@ public abstract sealed class TestCluster<A> implements AutoCloseable permits Sim
         List<String> others =
                 members.keySet().stream().filter(name -> !side.contains(name)).toList();
         cut(side, others);
+    }
+
+    /// Partitions the nodes of a region from all others, until [#heal].
+    public final void partitionRegion(String region) {
+        partition(inRegion(region));
+    }
+
+    /// Crashes all nodes of a zone at the same time. [#heal] restarts them.
+    public final void crashZone(String zone) {
+        inZone(zone).forEach(this::crash);
     }
 
     /// Crashes a node as a power failure does, without a graceful shutdown. On real nodes, code that ignores its

@@ -3,7 +3,8 @@
 /// Start with [SimulatedCluster], a JUnit test that runs once for each seed, or with [Simulation], which needs no
 /// JUnit.
 ///
-/// - The cluster under test: [TestCluster] and [SimulatedNodes]. [Setup] and [Boot] say what its nodes run.
+/// - The cluster under test: [TestCluster] and [SimulatedNodes]. [Setup] and [Boot] say what its nodes run,
+///   and [Regions] where they run.
 /// - Checkers, each of which returns a [Verdict]: [Linearizability] (with [Operation] and [Register]),
 ///   [SingleOwner], [TokenOrder], [GroupMembership], [CallOutcomes], [Conservation].
 /// - Durable states and timers: [SimulatedStateStore]. `SimulatedDatabase` has its latency and faults.

@@ -7,6 +7,7 @@ import java.io.DataInput;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -61,6 +62,7 @@ final class TcpTransport extends TCP {
     private final MessageFilter guard;
     private final long sweepMillis;
     private final ReachableMembers links = new ReachableMembers(this::renew);
+    private final DelayLines delayed = new DelayLines();
     private volatile @Nullable Future<?> sweeping;
     private Set<Address> lastSwept = Set.of();
 
@@ -92,6 +94,7 @@ final class TcpTransport extends TCP {
         if (task != null) {
             task.cancel(true);
         }
+        delayed.close();
         super.stop();
     }
 
@@ -148,9 +151,18 @@ final class TcpTransport extends TCP {
             throw new EOFException("refused");
         }
         byte[] frame = read(in, length);
-        if (admits(sender)) {
-            receive(sender, frame, 0, length);
+        if (sender instanceof IpAddress ip) {
+            InetSocketAddress endpoint = new InetSocketAddress(ip.getIpAddress(), ip.getPort());
+            if (!firewall.admits(endpoint)) {
+                return;
+            }
+            Duration delay = firewall.delay(endpoint);
+            if (delay.isPositive() || delayed.isUsed()) {
+                delayed.add(sender, delay, () -> receive(sender, frame, 0, length));
+                return;
+            }
         }
+        receive(sender, frame, 0, length);
     }
 
     /// Grows the buffer as the bytes arrive. Otherwise many peers that only announce a long frame could exhaust
@@ -164,11 +176,6 @@ final class TcpTransport extends TCP {
             in.readFully(frame, read, frame.length - read);
         }
         return frame;
-    }
-
-    private boolean admits(Address sender) {
-        return !(sender instanceof IpAddress endpoint)
-                || firewall.admits(new InetSocketAddress(endpoint.getIpAddress(), endpoint.getPort()));
     }
 
     @Override
