@@ -55,13 +55,22 @@ public record ClientKey(Optional<String> client, String key) {
 
     /// All ids under which the row of this key can be.
     List<String> ids() {
+        return List.of(clientId(), id(), otherId());
+    }
+
+    /// The [#id] of the key's other spelling, with or without quotes.
+    String otherId() {
         String bare = unquoted(key);
         String quoted = '"' + bare.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
-        return List.of(clientId(), id(), id(key.equals(bare) ? quoted : bare));
+        return id(key.equals(bare) ? quoted : bare);
     }
 
     /// Whether a row under one of the [#ids] is this key's.
     boolean matches(Optional<String> clientOfRow) {
+        return matches(client, clientOfRow);
+    }
+
+    static boolean matches(Optional<String> client, Optional<String> clientOfRow) {
         return client.isEmpty() || clientOfRow.isEmpty() || client.equals(clientOfRow);
     }
 

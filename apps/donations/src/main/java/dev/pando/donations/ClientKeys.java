@@ -7,6 +7,8 @@ import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /// The table `client_key`, for the rows of one other table. Its unique hash decides between two spellings of a key that
@@ -19,16 +21,22 @@ enum ClientKeys {
     ///
     /// @param keys by the ids of their rows
     void insert(Connection connection, Map<String, ClientKey> keys) throws SQLException {
+        SortedMap<String, Submission.Key> hashes = new TreeMap<>();
+        keys.forEach((id, key) -> hashes.put(id, Submission.Key.of(key)));
+        insertHashes(connection, hashes);
+    }
+
+    void insertHashes(Connection connection, Map<String, Submission.Key> keys) throws SQLException {
         if (keys.isEmpty()) {
             return;
         }
         try (PreparedStatement insert = connection.prepareStatement(
                 "insert into client_key (kind, id, client, key_hash) values (?, ?, ?, ?)")) {
-            for (Map.Entry<String, ClientKey> row : keys.entrySet()) {
+            for (Map.Entry<String, Submission.Key> row : keys.entrySet()) {
                 insert.setString(1, kind());
                 insert.setString(2, row.getKey());
                 insert.setString(3, row.getValue().client().orElse(null));
-                insert.setString(4, row.getValue().clientId());
+                insert.setString(4, row.getValue().hash());
                 insert.addBatch();
             }
             insert.executeBatch();

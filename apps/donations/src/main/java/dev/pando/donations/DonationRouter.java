@@ -100,7 +100,8 @@ public final class DonationRouter implements GenServer<DonationRouter.Message, D
                 ? new DonationWorker.ProcessKeyed(route.donation(), route.source(), key.get())
                 : new DonationWorker.ProcessDonation(route.donation(), route.source());
         try {
-            return router.call(id, request, route.within());
+            String workerId = workers instanceof HordeWorkers horde ? horde.workerId(route.donation()) : id;
+            return router.call(workerId, request, route.within());
         } catch (ExitException e) {
             boolean isOlderWorker = key.isPresent() && e.reason() instanceof ExitReason.NotAccepted;
             return isOlderWorker ? process(route, Optional.empty()) : new Unrouted(id, e.reason());

@@ -26,6 +26,8 @@ import org.slf4j.LoggerFactory;
 /// whoever starts the next one claims the id anew. So does one that cannot reach the ledger in time.
 ///
 /// Needs a [Ledger] on its node.
+///
+/// @param donationId also its child id. [Workers#regional] puts the donation's region before it
 public record DonationWorker(String donationId)
         implements GenServer<DonationWorker.Message, DonationWorker.State>,
                 Handoff<DonationWorker.State, DonationWorker.State> {
@@ -89,7 +91,7 @@ public record DonationWorker(String donationId)
 
     private Step<State> process(
             Call<Receipt> process, Donation donation, String source, Optional<ClientKey> key, State state) {
-        if (!donation.id().equals(donationId)) {
+        if (!donation.id().equals(donationId) && !RegionalIds.regional(donation).equals(donationId)) {
             throw new IllegalArgumentException(
                     "donation " + donation.id() + " was sent to the worker of " + donationId);
         }
@@ -110,9 +112,9 @@ public record DonationWorker(String donationId)
             return stop(ExitReason.shutdown(), state);
         }
         return switch (recording) {
-            case Recording.Recorded() -> reply(process, new Receipt(donationId, zakat, true, true), state);
+            case Recording.Recorded() -> reply(process, new Receipt(donation.id(), zakat, true, true), state);
             case Recording.Duplicate(Entry existing, boolean sameContent) ->
-                reply(process, new Receipt(donationId, existing.zakat(), false, sameContent), state);
+                reply(process, new Receipt(donation.id(), existing.zakat(), false, sameContent), state);
             case Recording.Refused(Token token, Token highest) -> {
                 log.warn(
                         "the worker of donation {} ends: another one has taken its place ({}, after {})",

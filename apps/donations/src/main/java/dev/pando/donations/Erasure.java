@@ -1,9 +1,9 @@
 package dev.pando.donations;
 
+import dev.pando.core.spi.Clock;
 import dev.pando.donations.internal.imports.ErasedIds;
 import java.sql.SQLException;
 import java.text.Normalizer;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -29,7 +29,7 @@ record Erasure(Handle handle) {
     }
 
     /// Returns how many donations had the name.
-    long erase(String name, Optional<String> author, Instant now) throws SQLException {
+    long erase(String name, Optional<String> author, Clock clock) throws SQLException {
         LedgerLock.lock(handle);
         List<Row> rows = rowsOf(name);
         List<Row> named = rows.stream().filter(row -> !row.isErased()).toList();
@@ -38,26 +38,46 @@ record Erasure(Handle handle) {
             names.execute();
         }
         replaceIds(rows);
+        long donations = named.size() + eraseConflicts(name);
+        new ErasedNames(handle, clock).add(name);
         handle.createUpdate("insert into erasure (author, donations, erased_at) values (:author, :donations, :now)")
                 .bind("author", author.orElse(null))
-                .bind("donations", named.size())
-                .bind("now", now.truncatedTo(ChronoUnit.SECONDS).toString())
+                .bind("donations", donations)
+                .bind("now", clock.now().truncatedTo(ChronoUnit.SECONDS).toString())
                 .execute();
-        return named.size();
+        return donations;
     }
 
-    /// The rows with the name in any Unicode normalization form, and those that were erased before: release 0.2 has
-    /// left their ids. SQL has no portable normalization, so it only narrows the search.
-    private List<Row> rowsOf(String name) {
+    /// Returns how many conflicts had the name, apart from those that are donations too.
+    private long eraseConflicts(String name) {
         String decomposed = decomposed(name);
+        return new ConflictTable(handle)
+                        .erase(
+                                like(decomposed),
+                                donor -> !donor.equals(Donor.ERASED.name())
+                                        && decomposed(donor).equals(decomposed))
+                        .stream()
+                        .filter(conflict -> conflict.state() != Conflict.State.RECORDED)
+                        .count();
+    }
+
+    /// SQL has no portable normalization, so this pattern only narrows the search.
+    private static String like(String decomposed) {
         String invariant = INVARIANT_RUN
                 .matcher(decomposed)
                 .results()
                 .map(MatchResult::group)
                 .max(Comparator.comparingInt(String::length))
                 .orElse("");
+        return "%" + invariant + "%";
+    }
+
+    /// The rows with the name in any Unicode normalization form, and those that were erased before: release 0.2 has
+    /// left their ids.
+    private List<Row> rowsOf(String name) {
+        String decomposed = decomposed(name);
         return handle.createQuery("select id, donor, worker from donation where donor like :like or donor = :erased")
-                .bind("like", "%" + invariant + "%")
+                .bind("like", like(decomposed))
                 .bind("erased", Donor.ERASED.name())
                 .setFetchSize(Ledger.FETCH_ROWS)
                 .map((row, _) -> new Row(row.getString("id"), row.getString("donor"), row.getString("worker")))
@@ -68,7 +88,7 @@ record Erasure(Handle handle) {
                         .toList());
     }
 
-    private static String decomposed(String text) {
+    static String decomposed(String text) {
         return Normalizer.normalize(text, Normalizer.Form.NFD);
     }
 

@@ -230,6 +230,8 @@ final class H2LedgerServer implements AutoCloseable {
             statement.execute("grant select, insert on donation, adjustment, client_key to " + USER);
             statement.execute("grant select on schema public to " + USER);
             statement.execute("grant insert on import_file, import_row to " + USER);
+            statement.execute("grant insert on donation_conflict, key_alias, ledger_identity to " + USER);
+            statement.execute("grant insert, delete on open_journal to " + USER);
             statement.execute("grant update on ledger_lock to " + USER);
             statement.execute("grant insert, update on ledger_import, import_sum, donation_slot to " + USER);
             statement.execute("grant select, insert, update on token_fence, donation_total to " + USER);

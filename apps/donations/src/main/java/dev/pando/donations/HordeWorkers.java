@@ -9,7 +9,6 @@ import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisor;
-import dev.pando.horde.Child;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Placement;
@@ -19,6 +18,7 @@ import dev.pando.observer.console.Console;
 import dev.pando.observer.http.HealthChecks;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// Workers that are children of a distributed supervisor.
 final class HordeWorkers implements Workers {
@@ -35,10 +35,24 @@ final class HordeWorkers implements Workers {
 
     private final Node node;
     private final DistributedSupervisor supervisor;
+    private final Optional<RegionalIds> regions;
 
     HordeWorkers(Cluster cluster, SupervisorOptions options) {
+        this(cluster, options, Optional.empty());
+    }
+
+    private HordeWorkers(Cluster cluster, SupervisorOptions options, Optional<RegionalIds> regions) {
+        this.regions = regions;
         this.node = cluster.node();
         this.supervisor = DistributedSupervisor.of(cluster, "donations", options);
+    }
+
+    static HordeWorkers regional(Cluster cluster, Placement within) {
+        return new HordeWorkers(cluster, options(RegionalIds.placement(within)), Optional.of(new RegionalIds(cluster)));
+    }
+
+    String workerId(Donation donation) {
+        return regions.map(ids -> ids.of(donation)).orElse(donation.id());
     }
 
     /// For a service that runs for long.
@@ -103,7 +117,7 @@ final class HordeWorkers implements Workers {
         return supervisor.childrenOn(node.name(), Node.CALL).stream()
                 .filter(child ->
                         child.state() == ChildState.RUNNING && child.pid().isPresent())
-                .map(Child::id)
+                .map(child -> regions.isPresent() ? RegionalIds.donationId(child.id()) : child.id())
                 .toList();
     }
 

@@ -100,13 +100,20 @@ public final class Ledger implements AutoCloseable {
             ledger.run(
                     "cannot be used",
                     handle -> handle.execute(
-                            "select counted, stamp, nr from donation, token_fence, adjustment, client_key, ledger_lock"
-                                    + " where 1 = 0"));
+                            "select counted, stamp, nr from donation, token_fence, adjustment, client_key, ledger_lock,"
+                                    + " erased_name where 1 = 0"));
         } catch (LedgerException e) {
             ledger.close();
             throw e;
         }
         return ledger;
+    }
+
+    /// A ledger whose database may be unavailable. Nothing checks that it is migrated.
+    ///
+    /// @hidden
+    public static Ledger unconnected(LedgerConfig config) {
+        return new Ledger(config, LedgerPool.open(config, false));
     }
 
     /// Records a donation once. The table's key decides, so any number of callers may race; one of
@@ -341,8 +348,9 @@ public final class Ledger implements AutoCloseable {
     }
 
     /// Replaces a donor's name wherever it stands, in any Unicode normalization form. An imported donation whose id
-    /// is a hash of the name gets a keyed hash as its id. All else stays, and so do the sums. For an H2 ledger of a
-    /// [LedgerServer], call it in the server's process.
+    /// is a hash of the name gets a keyed hash as its id. All else stays, and so do the sums. The erasure also
+    /// reaches conflicts, and the donations that wait in the journal of a node. For an H2 ledger of a [LedgerServer],
+    /// call it in the server's process.
     ///
     /// @return how many donations had the name
     public long erase(String donorName) {
@@ -357,8 +365,7 @@ public final class Ledger implements AutoCloseable {
     private long erase(String donorName, Optional<String> author) {
         long erased = writeAsOwner(
                 "cannot erase a donor",
-                handle -> new Erasure(handle)
-                        .erase(donorName, author, host.clock().now()));
+                handle -> new Erasure(handle).erase(donorName, author, host.clock()));
         if (config.isSqlite()) {
             run("cannot remove an erased name from its files", SqliteLedger::emptyLog);
         }
@@ -425,6 +432,10 @@ public final class Ledger implements AutoCloseable {
         writer.close();
         pool.close();
         host.scheduler().close();
+    }
+
+    LedgerConfig config() {
+        return config;
     }
 
     <T> T run(String problem, HandleCallback<T, SQLException> work) {

@@ -18,26 +18,43 @@ public final class LedgerException extends RuntimeException {
     /// and H2's own errors.
     private static final List<String> SET_UP_ERRORS = List.of("0A", "28", "3D", "3F", "42", "90");
 
+    /// SQLState classes: a refused value, a violated constraint, an exceeded limit, and `raise` in a trigger.
+    private static final List<String> ROW_ERRORS = List.of("22", "23", "54", "P0");
+
     private final boolean temporary;
 
+    /// The database's SQLState, or empty text.
+    private final String state;
+
     LedgerException(String message) {
-        this(message, false);
+        this(message, false, "");
     }
 
-    private LedgerException(String message, boolean temporary) {
+    private LedgerException(String message, boolean temporary, String state) {
         super(message);
         this.temporary = temporary;
+        this.state = state;
     }
 
     LedgerException(String message, Throwable cause) {
         super(message, cause);
         temporary = isTemporary(cause);
+        state = rootSqlException(cause).map(SqlErrors::state).orElse("");
     }
 
     /// Whether the same call can succeed later: the database was unavailable or read-only, a row was locked, or too
     /// much was to be recorded at once.
     public boolean isTemporary() {
         return temporary;
+    }
+
+    /// Whether the database refuses the content of a row.
+    boolean refusesRow() {
+        return ROW_ERRORS.stream().anyMatch(state::startsWith);
+    }
+
+    boolean violatesUniqueKey() {
+        return state.equals(UNIQUE_VIOLATION);
     }
 
     private static boolean isTemporary(Throwable cause) {
@@ -64,7 +81,7 @@ public final class LedgerException extends RuntimeException {
         Optional<SQLException> sql = rootSqlException(thrown);
         String state = sql.map(SqlErrors::state).orElse("");
         if (state.startsWith("22") || state.startsWith("23")) {
-            return new LedgerException(what + "SQLState " + state, isTemporary(thrown));
+            return new LedgerException(what + "SQLState " + state, isTemporary(thrown), state);
         }
         String detail = String.valueOf(sql.isPresent() ? sql.get().getMessage() : thrown.getMessage());
         return new LedgerException(what + detail.lines().findFirst().orElse(""), thrown);

@@ -18,9 +18,18 @@ final class LedgerPool {
     private LedgerPool() {}
 
     static HikariDataSource open(LedgerConfig config) {
+        return open(config, true);
+    }
+
+    /// @param connects whether to fail if the database does not answer now
+    static HikariDataSource open(LedgerConfig config, boolean connects) {
         H2Loopback.prefer();
         try {
-            return new HikariDataSource(settings(config));
+            HikariConfig settings = settings(config);
+            if (!connects) {
+                settings.setInitializationFailTimeout(-1);
+            }
+            return new HikariDataSource(settings);
         } catch (PoolInitializationException | UncheckedIOException e) {
             throw LedgerException.of(config, "cannot be opened", e);
         }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 record LedgerTable(String name, Map<String, Type> columns) {
 
     /// The version of the latest migration.
-    static final int SCHEMA = 6;
+    static final int SCHEMA = 7;
 
     /// In the order in which they are restored.
     static final List<LedgerTable> ALL = List.of(
@@ -62,7 +62,18 @@ record LedgerTable(String name, Map<String, Type> columns) {
             named("donation_slot")
                     .with(TEXT, "currency", "region", "source")
                     .with(INTEGER, "slot", "donations")
-                    .with(MONEY, "amount", "zakat"));
+                    .with(MONEY, "amount", "zakat"),
+            named("donation_conflict")
+                    .with(INTEGER, "nr")
+                    .with(TEXT, "reason", "state", "client", "key_hash", "key_id", "key_other_id", "donor")
+                    .with(TEXT, "currency", "region", "source", "node", "donation_id", "settled_by")
+                    .with(MONEY, "amount")
+                    .with(TIME, "donated_at", "accepted_at", "settled_at")
+                    .with(BOOLEAN, "has_time"),
+            named("key_alias").with(TEXT, "key_hash", "donation_id"),
+            named("erased_name").with(TEXT, "name_hash").with(TIME, "erased_at"),
+            named("ledger_identity").with(INTEGER, "id").with(TEXT, "uuid"),
+            named("open_journal").with(TEXT, "uuid", "node", "folder"));
 
     /// Converts a column's values to and from a text that is the same for every database.
     enum Type {

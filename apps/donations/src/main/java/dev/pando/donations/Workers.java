@@ -61,6 +61,15 @@ public sealed interface Workers extends Supervisable permits NamedWorkers, Globa
         return new HordeWorkers(cluster, options);
     }
 
+    /// As [#horde(Cluster, Placement)], but a [DonationRouter] has each donation processed by a node whose label
+    /// `region` is the donation's region. Any node does it while there is no such node, or a node of release 0.2 is
+    /// in the cluster.
+    ///
+    /// @param placement chooses among the region's nodes; the same on all nodes
+    static Workers regional(Cluster cluster, Placement placement) {
+        return HordeWorkers.regional(cluster, placement);
+    }
+
     /// How long workers stay when nothing comes: 30 seconds, or less in proportion where the heap is below 2 GiB.
     static Duration idleTime() {
         return HordeWorkers.idleTime(Runtime.getRuntime().maxMemory());

@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import java.util.UUID;
 
 /// A database of a test's own, for an empty ledger.
-interface LedgerPlace extends AutoCloseable {
+public interface LedgerPlace extends AutoCloseable {
 
     LedgerConfig config();
 

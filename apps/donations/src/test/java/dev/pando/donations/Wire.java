@@ -9,30 +9,41 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// A TCP connection to a local port that a test can break and restore.
-final class Wire implements AutoCloseable {
+public final class Wire implements AutoCloseable {
 
     private final int target;
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private volatile boolean cut;
+    private volatile boolean silent;
 
-    Wire(int target) throws IOException {
+    public Wire(int target) throws IOException {
         this.target = target;
         Thread.startVirtualThread(this::accept);
     }
 
-    int port() {
+    public int port() {
         return listener.getLocalPort();
     }
 
     /// Ends all connections, and new ones at once, until [#mend]. It goes on listening, lest someone takes the port.
-    void cut() {
+    public void cut() {
         cut = true;
         sockets.forEach(Wire::end);
         sockets.clear();
     }
 
-    void mend() {
+    /// Drops all data from now on, as a black hole does.
+    public void silence() {
+        silent = true;
+    }
+
+    public void mend() {
+        if (silent) {
+            // The open connections have lost data.
+            cut();
+        }
+        silent = false;
         cut = false;
     }
 
@@ -41,6 +52,8 @@ final class Wire implements AutoCloseable {
             try {
                 Socket client = listener.accept();
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
+                client.setTcpNoDelay(true);
+                server.setTcpNoDelay(true);
                 sockets.addAll(List.of(client, server));
                 if (cut) {
                     cut();
@@ -53,10 +66,15 @@ final class Wire implements AutoCloseable {
         }
     }
 
-    private static void copy(Socket from, Socket to) {
+    private void copy(Socket from, Socket to) {
         try (from;
                 to) {
-            from.getInputStream().transferTo(to.getOutputStream());
+            byte[] buffer = new byte[8192];
+            for (int length; (length = from.getInputStream().read(buffer)) >= 0; ) {
+                if (!silent) {
+                    to.getOutputStream().write(buffer, 0, length);
+                }
+            }
         } catch (IOException _) {
             // Cut.
         }

@@ -28,7 +28,13 @@ record ServiceBooks(ServiceClient client) implements Books {
         StringJoiner parameters = parameters(query.filter());
         add(parameters, "by", Optional.of(query.by().name().toLowerCase(Locale.ROOT)));
         add(parameters, "zone", Optional.of(query.zone()));
-        JsonNode body = get("/totals?" + parameters, "totals");
+        JsonNode body = client.get("/totals?" + parameters).orElseThrow(ServiceBooks::noService);
+        if (body.path("ledger").asText().equals("unavailable")) {
+            throw new UsageException("--service: this node cannot reach the ledger. Try again later, or another node");
+        }
+        if (!body.path("totals").isArray()) {
+            throw noService();
+        }
         return new PeriodTotals(
                 body.path("totals").valueStream().map(ServiceBooks::total).toList(),
                 body.path("undated").valueStream().map(ServiceBooks::total).toList());

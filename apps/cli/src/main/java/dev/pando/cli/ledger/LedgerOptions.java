@@ -1,7 +1,6 @@
 package dev.pando.cli.ledger;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.pando.cli.UsageException;
 import dev.pando.cli.node.Given;
 import dev.pando.cli.node.NodeFile;
 import dev.pando.donations.Ledger;
@@ -10,6 +9,7 @@ import dev.pando.donations.LedgerException;
 import dev.pando.donations.LedgerServer;
 import dev.pando.sql.SqliteDatabase;
 import java.io.IOException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,6 +66,20 @@ public final class LedgerOptions {
             }
             throw place.refused(e);
         }
+    }
+
+    /// The ledger of a URL whose database is unavailable. Run its [#migration] before its first use.
+    public OpenLedger unconnected(NodeFile file) {
+        Given<String> place = place(file);
+        return new OpenLedger(Ledger.unconnected(settings(server(place, file))), Optional.empty(), shown(place));
+    }
+
+    /// Brings the tables of a URL up to date.
+    ///
+    /// @throws LedgerException if that fails
+    public Runnable migration(NodeFile file) {
+        LedgerConfig config = settings(server(place(file), file));
+        return () -> migrated(config).close();
     }
 
     /// A pool for the node's row in the ledger's database. It is separate from the ledger's pool, so that donations

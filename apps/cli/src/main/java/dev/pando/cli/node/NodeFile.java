@@ -53,7 +53,9 @@ public record NodeFile(
             Optional<Path> ledgerPasswordFile,
             Optional<Path> tokens,
             List<String> corsOrigins,
-            boolean discover) {
+            boolean discover,
+            Optional<Path> journal,
+            Optional<Integer> journalLimit) {
 
         static ServiceFile none() {
             return new ServiceFile(
@@ -63,7 +65,9 @@ public record NodeFile(
                     Optional.empty(),
                     Optional.empty(),
                     List.of(),
-                    false);
+                    false,
+                    Optional.empty(),
+                    Optional.empty());
         }
 
         /// Leaves the password out.
@@ -146,7 +150,9 @@ public record NodeFile(
                         pando.optionalText("ledger_password_file").map(Path::of),
                         pando.optionalText("tokens").map(Path::of),
                         pando.texts("cors_origins"),
-                        pando.flag("discover", false)));
+                        pando.flag("discover", false),
+                        pando.optionalText("journal").map(Path::of),
+                        pando.has("journal_limit") ? Optional.of(pando.number("journal_limit", 1)) : Optional.empty()));
         pando.end();
         return read;
     }

@@ -14,8 +14,9 @@ import dev.pando.cli.node.NodeFile;
 import dev.pando.cluster.ClusterConfig;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
-import dev.pando.core.Resources;
 import dev.pando.donations.DonationProtocols;
+import dev.pando.donations.LedgerException;
+import dev.pando.donations.journal.JournalConfig;
 import dev.pando.donations.service.Role;
 import dev.pando.donations.service.ServiceConfig;
 import dev.pando.donations.service.ServiceLimits;
@@ -25,11 +26,12 @@ import dev.pando.observer.MonitorConfig;
 import dev.pando.observer.http.Tokens;
 import dev.pando.opentelemetry.OpenTelemetryTracing;
 import io.opentelemetry.api.GlobalOpenTelemetry;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -78,6 +80,9 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
 
     @Mixin
     LedgerOptions ledger = new LedgerOptions();
+
+    @Mixin
+    JournalOptions journal = new JournalOptions();
 
     @Mixin
     MemberOptions member = new MemberOptions();
@@ -138,30 +143,58 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
         if (GlobalOpenTelemetry.isSet()) {
             OpenTelemetryTracing.bind(GlobalOpenTelemetry.get());
         }
-        OpenLedger open = LedgerWait.until(
-                () -> ledger.open(file, hasCluster),
-                name,
-                config,
-                spec.commandLine().getErr());
-        try (HikariDataSource pool = discovery.isPresent() ? ledger.discoveryPool(file) : null;
-                Node node =
-                        name.use(called -> Node.start(called, DonationProtocols.all(), Resources.of(open.ledger())))) {
-            Optional<String> region = Optional.ofNullable(member.labels(file).get("region"));
-            ServiceNode service = new ServiceNode(
-                    node,
-                    config,
-                    corsOrigins(file),
-                    open,
-                    region,
-                    spec.commandLine().getOut());
-            if (discovery.isPresent()) {
-                return service.runInCluster(discovery.get().join(node, Objects.requireNonNull(pool)), placement, nodes);
+        Optional<Given<JournalConfig>> kept =
+                journal.config(file, placement.required().isPresent());
+        Optional<String> region = Optional.ofNullable(member.labels(file).get("region"));
+        PrintWriter out = spec.commandLine().getOut();
+        while (true) {
+            try (Books books = books(file, hasCluster, kept, name, config);
+                    HikariDataSource pool =
+                            discovery.isPresent() && books.isConnected() ? ledger.discoveryPool(file) : null;
+                    Node node = name.use(called -> Node.start(called, DonationProtocols.all(), books.resources()))) {
+                ServiceNode service = new ServiceNode(node, config, corsOrigins(file), books, region, out);
+                if (discovery.isEmpty()) {
+                    return cluster.isPresent()
+                            ? service.runInCluster(cluster.get(), placement, member.topologies(file, true), nodes)
+                            : service.runAlone();
+                }
+                if (pool != null) {
+                    return service.runInCluster(discovery.get().join(node, pool), placement, nodes);
+                }
+                // The other nodes are listed in the ledger's database.
+                OptionalInt exitCode = service.runAloneUntilLedgerAnswers();
+                if (exitCode.isPresent()) {
+                    return exitCode.getAsInt();
+                }
             }
-            return cluster.isPresent()
-                    ? service.runInCluster(cluster.get(), placement, member.topologies(file, true), nodes)
-                    : service.runAlone();
-        } finally {
-            open.close();
+        }
+    }
+
+    /// Waits for the ledger's database, unless a journal takes donations meanwhile.
+    private Books books(
+            NodeFile file,
+            boolean hasCluster,
+            Optional<Given<JournalConfig>> kept,
+            Given<String> name,
+            ServiceConfig config)
+            throws InterruptedException {
+        PrintWriter err = spec.commandLine().getErr();
+        String node = name.use(NodeName::of).toString();
+        if (kept.filter(given -> given.value().takesDonations()).isEmpty()) {
+            kept.ifPresent(given -> err.println(given.name() + ": is only replayed. With voters, a node that cannot"
+                    + " reach the ledger answers 503"));
+            err.flush();
+            OpenLedger open = LedgerWait.until(() -> ledger.open(file, hasCluster), name, config, err);
+            return Books.of(open, kept, node, Optional.empty());
+        }
+        try {
+            return Books.of(ledger.open(file, hasCluster), kept, node, Optional.empty());
+        } catch (LedgerException e) {
+            Books books = Books.of(ledger.unconnected(file), kept, node, Optional.of(ledger.migration(file)));
+            err.println(node + " is degraded: it keeps donations in its journal until its database is available. "
+                    + e.getMessage());
+            err.flush();
+            return books;
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.pando.cli.serve;
 
-import dev.pando.cli.ledger.OpenLedger;
 import dev.pando.cli.node.ClusterOptions;
 import dev.pando.cli.node.Given;
 import dev.pando.cli.node.HttpOptions;
@@ -15,17 +14,19 @@ import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.ProcessBody;
 import dev.pando.core.Restart;
+import dev.pando.core.Self;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
 import dev.pando.donations.DonationRouter;
 import dev.pando.donations.LedgerException;
 import dev.pando.donations.Workers;
+import dev.pando.donations.journal.Journal;
 import dev.pando.donations.service.DonationService;
-import dev.pando.donations.service.LedgerCheck;
 import dev.pando.donations.service.Notices;
 import dev.pando.donations.service.Role;
 import dev.pando.donations.service.ServiceConfig;
+import dev.pando.donations.service.ServiceHealth;
 import dev.pando.horde.Placement;
 import dev.pando.horde.Quorum;
 import dev.pando.observer.CallMeters;
@@ -42,11 +43,14 @@ import dev.pando.sql.DatabaseCluster;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /// Assembles a node that takes donations, and runs it until it gets a signal.
@@ -56,15 +60,42 @@ record ServiceNode(
         Node node,
         ServiceConfig config,
         Given<List<String>> corsOrigins,
-        OpenLedger open,
+        Books books,
         Optional<String> region,
         PrintWriter out) {
 
+    private static final Duration LEDGER_POLL_INTERVAL = Duration.ofMillis(250);
+
     /// Runs a node that shares nothing with others, and returns the exit code.
     int runAlone() {
+        return runAlone(List.of());
+    }
+
+    /// As [#runAlone()], but shuts down gracefully when the journal has reached the ledger.
+    ///
+    /// @return empty after that, or the exit code if the program is to end
+    OptionalInt runAloneUntilLedgerAnswers() {
+        Journal journal = books.journal().orElseThrow();
+        AtomicBoolean hasAnswered = new AtomicBoolean();
+        ProcessBody watch = () -> {
+            while (!journal.isLedgerInReach()) {
+                Self.sleep(LEDGER_POLL_INTERVAL);
+            }
+            out.println(node.name() + " has reached its database, and restarts to join the cluster");
+            out.flush();
+            hasAnswered.set(true);
+            Application.stop(node);
+        };
+        int exitCode = runAlone(List.of(ChildSpec.of("ledger-watch", watch).restart(Restart.TRANSIENT)));
+        return hasAnswered.get() && exitCode == Application.STOPPED ? OptionalInt.empty() : OptionalInt.of(exitCode);
+    }
+
+    private int runAlone(List<Supervisable> last) {
         Workers workers = Workers.local(node, Workers.idleTime());
         Notices notices = Notices.local(node, region);
-        List<Supervisable> children = List.of(workers.childSpec(), new DonationRouter(workers).childSpec(), notices);
+        List<Supervisable> children =
+                new ArrayList<>(List.of(workers.childSpec(), new DonationRouter(workers).childSpec(), notices));
+        children.addAll(last);
         // Connected to nobody: the console shows this node alone.
         Cluster cluster = Cluster.of(node, () -> {
             throw new IllegalStateException(node + " is in no cluster");
@@ -93,7 +124,7 @@ record ServiceNode(
             Placement placement,
             int expected) {
         Cluster cluster = topologies.cluster();
-        Workers workers = Workers.horde(cluster, placement);
+        Workers workers = Workers.regional(cluster, placement);
         Notices notices = Notices.of(cluster, region);
         Topics topics = Topics.of(cluster);
         // The last one stops first, so the node hands its workers over while it still has the cluster.
@@ -121,11 +152,8 @@ record ServiceNode(
             Cluster cluster,
             Console shown,
             int expected) {
-        // A node stops its workers while the ledger is unavailable.
-        HealthChecks health = workers.checkedBy(checks)
-                .check("donations.router", this::routerProblem)
-                .check("ledger", new LedgerCheck(open.ledger()))
-                .inhibit("ledger", "donations");
+        ServiceHealth own = new ServiceHealth(node);
+        HealthChecks health = own.addTo(checks.check("donations.router", this::routerProblem), workers);
         Probes probes = Probes.of(node, health);
         Tokens<dev.pando.observer.console.Role> tokens = consoleTokens(config);
         Metrics metrics = Metrics.create().tokens(tokens);
@@ -141,7 +169,8 @@ record ServiceNode(
                 corsOrigins.use(DonationService.of(node, config, notices, probes, others)::corsOrigins);
         health.bindTo(metrics.registry());
         service.bindTo(metrics.registry());
-        open.ledger().meters(node).bindTo(metrics.registry());
+        own.bindTo(metrics.registry());
+        books.open().ledger().meters(node).bindTo(metrics.registry());
         new CallMeters(node).bindTo(metrics.registry());
         ClusterOptions.start(node, Supervisor.of(Strategy.ONE_FOR_ONE, service, console, monitor));
         URI page = HttpOptions.page(new InetSocketAddress(config.address().getAddress(), service.port()));
@@ -151,15 +180,19 @@ record ServiceNode(
         all.add(sign(page.resolve("/")));
         return Application.of(node, Supervisor.of(Strategy.REST_FOR_ONE, all.toArray(Supervisable[]::new)))
                 .beforeStop(service::drain)
-                .afterStop(open::close)
+                .afterStop(books::close)
                 .run();
     }
 
     /// The last child, which prints that all children before it run.
     private ChildSpec sign(URI address) {
         ProcessBody sign = () -> {
-            out.println(node.name() + " takes donations on " + address + " and records them in " + open.place());
-            if (ledgerIsEmpty()) {
+            out.println(node.name() + " takes donations on " + address + " and records them in "
+                    + books.open().place());
+            books.journal()
+                    .ifPresent(journal -> out.println("its journal in "
+                            + journal.config().folder() + " has " + Journal.donations(journal.count()) + " pending"));
+            if (books.isConnected() && ledgerIsEmpty()) {
                 out.println("the ledger has no donations yet");
             }
             out.flush();
@@ -170,7 +203,7 @@ record ServiceNode(
     /// A mistyped folder or a volume that is not mounted gives a new ledger, which the operator should notice.
     private boolean ledgerIsEmpty() {
         try {
-            return open.ledger().totals().isEmpty();
+            return books.open().ledger().totals().isEmpty();
         } catch (LedgerException _) {
             // The readiness check reports an outage.
             return false;

@@ -45,9 +45,7 @@ final class ChangesApi {
     /// The same operations, of which each POST counts as a change unless it was refused.
     List<Operation> reporting(List<Operation> operations) {
         return operations.stream()
-                .map(one -> one.method().equals(Method.POST)
-                        ? new Operation(one.method(), one.path(), one.role(), one.bodyBytes(), reporting(one.handler()))
-                        : one)
+                .map(one -> one.method().equals(Method.POST) ? one.handledBy(reporting(one.handler())) : one)
                 .toList();
     }
 

@@ -1,8 +1,10 @@
 package dev.pando.donations.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.pando.donations.ClientKey;
 import dev.pando.donations.Donation;
 import dev.pando.donations.Donor;
+import dev.pando.donations.Submission;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -100,13 +102,8 @@ record DonationBody(Donor donor, Money amount, String region, String source, Opt
         }
     }
 
-    /// Whether this is what the ledger has, whenever it was sent. An erased donor could be anybody.
-    boolean isSameAs(Donation donation, String itsSource) {
-        return (donation.donor().equals(Donor.ERASED) || donor.equals(donation.donor()))
-                && amount.equals(donation.amount())
-                && region.equals(donation.region())
-                && source.equals(itsSource)
-                && time.map(given -> under(donation.id(), given).time().equals(donation.time()))
-                        .orElse(true);
+    /// @throws Problem if the region or the time is invalid
+    Submission submitted(ClientKey key, Instant now) {
+        return new Submission(Submission.Key.of(key), under(key.id(), now), source, time.isPresent(), now);
     }
 }

@@ -12,6 +12,7 @@ import dev.pando.core.Strategy;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
 import dev.pando.donations.Ledger;
+import dev.pando.donations.journal.Journal;
 import dev.pando.observer.http.PathHandler;
 import dev.pando.observer.http.Probes;
 import io.helidon.http.Method;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -44,7 +46,7 @@ import org.slf4j.LoggerFactory;
 /// ```
 ///
 /// After 200 or 201 the donation is in the ledger, once. After 4xx it is not. After 503, or no answer, the client sends
-/// it again with the same `Idempotency-Key`, to any node.
+/// it again with the same `Idempotency-Key`, to any node. Only the journals of `pando serve` lead to 202.
 public final class DonationService implements Supervisable {
 
     private static final Name NAME = new Name("donations.http");
@@ -53,6 +55,7 @@ public final class DonationService implements Supervisable {
     private final Node node;
     private final ServiceConfig config;
     private final List<Operation> operations;
+    private final Optional<Journal> journal;
     private final Imports imports;
     private final ChangeFeed feed;
     private final ChangesApi changes;
@@ -75,23 +78,34 @@ public final class DonationService implements Supervisable {
         this.changes = new ChangesApi(feed);
         this.meters = new RequestMeters(node);
         Ledger ledger = node.resources().get(Ledger.class);
+        this.journal = journalOf(node);
+        journal.ifPresent(open -> open.onChange(feed::changed));
         this.operations = Stream.of(
-                        changes.reporting(new DonationsApi(node, ledger, config.limits()).operations()),
-                        new LedgerApi(ledger).operations(),
+                        changes.reporting(new DonationsApi(node, ledger, journal, config.limits()).operations()),
+                        new LedgerApi(ledger, journal).operations(),
+                        new PendingApi(node, ledger, journal).operations(),
+                        changes.reporting(new ConflictsApi(ledger, node.host().clock()).operations()),
                         changes.reporting(new HistoryApi(ledger).operations()),
                         changes.reporting(new CorrectionsApi(ledger, config.limits()).operations()),
                         changes.operations(),
                         new ImportsApi(node, ledger, imports, feed, config.limits()).operations(),
                         new NoticesApi(node, notices, config.limits()).operations(),
-                        new MetaApi(probes).operations())
+                        new MetaApi(probes, () -> journal.flatMap(Journal::degradation)).operations())
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    static Optional<Journal> journalOf(Node node) {
+        return node.resources().has(Journal.class)
+                ? Optional.of(node.resources().get(Journal.class))
+                : Optional.empty();
     }
 
     private DonationService(DonationService service, Cors cors) {
         this.node = service.node;
         this.config = service.config;
         this.operations = service.operations;
+        this.journal = service.journal;
         this.imports = service.imports;
         this.feed = service.feed;
         this.changes = service.changes;
@@ -132,12 +146,11 @@ public final class DonationService implements Supervisable {
     /// To be started first, beside the supervisor of all that may fail, so that it answers while that starts and stops.
     @Override
     public ChildSpec childSpec() {
+        List<Supervisable> children = new ArrayList<>(journal.stream().toList());
+        children.add(imports.childSpec());
+        children.add(ChildSpec.of(NAME.value(), new Server(this)).name(NAME));
         return ChildSpec.of(
-                NAME.value() + ".all",
-                Supervisor.of(
-                        Strategy.ONE_FOR_ONE,
-                        imports.childSpec(),
-                        ChildSpec.of(NAME.value(), new Server(this)).name(NAME)));
+                NAME.value() + ".all", Supervisor.of(Strategy.ONE_FOR_ONE, children.toArray(Supervisable[]::new)));
     }
 
     /// The child that shares changes with the services of other nodes, so that their open pages show them at once.

@@ -3,21 +3,28 @@ package dev.pando.donations.service;
 import dev.pando.core.ExitException;
 import dev.pando.core.Node;
 import dev.pando.donations.ClientKey;
+import dev.pando.donations.Conflict;
+import dev.pando.donations.Conflicts;
 import dev.pando.donations.Donation;
 import dev.pando.donations.DonationRouter;
 import dev.pando.donations.Entry;
 import dev.pando.donations.Ledger;
 import dev.pando.donations.Receipt;
+import dev.pando.donations.Submission;
+import dev.pando.donations.Zakat;
+import dev.pando.donations.journal.Journal;
+import dev.pando.donations.journal.JournalException;
 import io.helidon.webserver.http.ServerRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.joda.money.Money;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Records donations.
+/// Records donations, or keeps them in the node's journal while the ledger is out of reach.
 final class DonationsApi {
 
     static final Duration RETRY_AFTER = Duration.ofSeconds(2);
@@ -29,13 +36,15 @@ final class DonationsApi {
 
     private final Node node;
     private final Ledger ledger;
+    private final Optional<Journal> journal;
     private final ServiceLimits limits;
 
     /// Whether the last donation was not recorded. Then the ledger and the workers are asked first, so that clients
     /// do not wait in vain.
     private volatile boolean isDoubtful;
 
-    DonationsApi(Node node, Ledger ledger, ServiceLimits limits) {
+    DonationsApi(Node node, Ledger ledger, Optional<Journal> journal, ServiceLimits limits) {
+        this.journal = journal;
         this.node = node;
         this.ledger = ledger;
         this.limits = limits;
@@ -45,49 +54,110 @@ final class DonationsApi {
         return List.of(Operation.post("/donations", Role.DONATE, limits.bodyBytes(), this::post));
     }
 
-    private Reply post(ServerRequest request) throws IOException {
+    private Reply post(ServerRequest request) throws IOException, InterruptedException {
         ClientKey key = IdempotencyKey.of(request);
-        DonationBody body = DonationBody.read(RequestBody.read(request, limits));
-        // The second id is needed only if another client has used the key before.
-        return record(body, key, key.id())
-                .or(() -> record(body, key, key.clientId()))
-                .orElseThrow(() -> unknownOutcome(key.id(), "it is not in the ledger any more"));
-    }
-
-    /// Empty if the id belongs to another client.
-    private Optional<Reply> record(DonationBody body, ClientKey key, String id) {
-        Donation donation = body.under(id, node.host().clock().now());
-        Receipt receipt = route(donation, body.source(), key);
-        return receipt.recorded()
-                ? Optional.of(reply(CREATED, donation, receipt.zakat(), body.source()))
-                : ledger.findDonation(key).map(existing -> repeated(body, existing));
-    }
-
-    private static Reply repeated(DonationBody body, Entry existing) {
-        if (!body.isSameAs(existing.donation(), existing.source())) {
-            throw Problem.of(
-                    Problem.CONFLICT,
-                    "another donation was recorded under this Idempotency-Key, and this one was not; give each donation"
-                            + " a key of its own");
+        Submission sent = DonationBody.read(RequestBody.read(request, limits))
+                .submitted(key, node.host().clock().now());
+        Optional<Submission> earlier =
+                journal.flatMap(open -> open.find(sent.key().hash()));
+        if (earlier.isPresent()) {
+            return pending(sent, earlier.get());
         }
-        return reply(OK, existing.donation(), existing.zakat(), existing.source());
+        return journal.isPresent() && journal.get().config().takesDonations()
+                ? recordOrKeep(sent, key, journal.get())
+                : record(sent, key, limits.request());
     }
 
-    private Receipt route(Donation donation, String source, ClientKey key) {
+    /// An attempt with an unknown outcome may still record the donation. The replay then finds it under its key.
+    private Reply recordOrKeep(Submission sent, ClientKey key, Journal open) throws InterruptedException {
+        Optional<String> refusal = open.refusal();
+        if (refusal.isPresent() ? !ledger.isCutOff() : open.isLedgerInReach()) {
+            try {
+                return record(sent, key, refusal.isPresent() ? limits.request() : Journal.LEDGER_TIMEOUT);
+            } catch (Problem e) {
+                if (e.status() != Problem.UNAVAILABLE) {
+                    throw e;
+                }
+                open.ledgerHasFailed();
+            }
+        }
+        try {
+            return pending(sent, open.add(sent));
+        } catch (JournalException e) {
+            throw Problem.later(
+                    Problem.UNAVAILABLE,
+                    "the ledger is unavailable, and " + e.getMessage()
+                            + "; send the donation again with the same Idempotency-Key, to any node",
+                    RETRY_AFTER);
+        }
+    }
+
+    private static Reply pending(Submission sent, Submission kept) {
+        if (!sent.repeats(kept)) {
+            throw reusedKey("is pending");
+        }
+        return PendingApi.accepted(kept, PendingApi.json(kept, "pending"));
+    }
+
+    private Reply record(Submission sent, ClientKey key, Duration within) throws InterruptedException {
+        // The second id is needed only if another client has used the key before.
+        for (String id : List.of(key.id(), key.clientId())) {
+            Donation donation = sent.under(id);
+            Receipt receipt = route(new DonationRouter.Route(donation, sent.source(), within), key);
+            if (receipt.recorded()) {
+                return reply(CREATED, donation, receipt.zakat(), sent.source());
+            }
+            Supplier<Optional<Reply>> lookUp = () -> ledger.findDonation(key).map(row -> repeated(sent, row));
+            Optional<Reply> repeated = journal.isEmpty()
+                    ? lookUp.get()
+                    : journal.get().tryToRead(lookUp).orElseThrow(Problem::noLedger);
+            if (repeated.isPresent()) {
+                return repeated.get();
+            }
+        }
+        throw unknownOutcome(key.id(), "it is not in the ledger any more");
+    }
+
+    /// A donation that is kept as a conflict gets no 422, on which its client would send it again under a new key.
+    private Reply repeated(Submission sent, Entry existing) {
+        if (sent.repeats(existing.donation(), existing.source())) {
+            return reply(OK, existing.donation(), existing.zakat(), existing.source());
+        }
+        Conflict conflict = new Conflicts(ledger)
+                .ofKey(sent.key().hash()).conflicts().stream()
+                        .filter(one -> one.state() != Conflict.State.DISMISSED && sent.repeats(one.submission()))
+                        .findFirst()
+                        .orElseThrow(() -> reusedKey("was recorded"));
+        Submission kept = conflict.submission();
+        return conflict.settlement()
+                .flatMap(Conflict.Settlement::donationId)
+                .map(id -> reply(OK, kept.under(id), Zakat.of(kept.donation().amount()), kept.source()))
+                .orElseGet(() -> PendingApi.accepted(
+                        kept, PendingApi.json(kept, "conflict").put("conflict", ConflictsApi.id(conflict))));
+    }
+
+    private static Problem reusedKey(String state) {
+        return Problem.of(
+                Problem.CONFLICT,
+                "another donation " + state + " under this Idempotency-Key, and this one was not recorded; give each"
+                        + " donation a key of its own");
+    }
+
+    private Receipt route(DonationRouter.Route route, ClientKey key) {
         if (node.whereis(DonationRouter.NAME).isEmpty()) {
             throw Problem.later(
                     Problem.UNAVAILABLE,
                     "this node does not record donations yet; send it again with the same Idempotency-Key, to any node",
                     RETRY_AFTER);
         }
-        if (isDoubtful && !(ledger.isAvailable() && hasWorkers())) {
+        // The shorter timeout is that of a journal, which has a circuit breaker of its own.
+        if (isDoubtful && route.within().equals(limits.request()) && !(ledger.isAvailable() && hasWorkers())) {
             // The ledger and the workers have logged that once.
             throw notKnown();
         }
-        var route = new DonationRouter.RouteKeyed(new DonationRouter.Route(donation, source, limits.request()), key);
+        var keyed = new DonationRouter.RouteKeyed(route, key);
         try {
-            return switch (node.call(
-                    DonationRouter.NAME, route, limits.request().plus(GRACE_PERIOD))) {
+            return switch (node.call(DonationRouter.NAME, keyed, route.within().plus(GRACE_PERIOD))) {
                 case Receipt receipt -> {
                     isDoubtful = false;
                     yield receipt;
@@ -95,7 +165,7 @@ final class DonationsApi {
                 case DonationRouter.Unrouted(String id, var reason) -> throw unknownOutcome(id, reason.describe());
             };
         } catch (ExitException e) {
-            throw unknownOutcome(donation.id(), e.reason().describe());
+            throw unknownOutcome(route.donation().id(), e.reason().describe());
         }
     }
 

@@ -100,7 +100,7 @@ final class Gate {
                 return Reply.of(Problem.of(Problem.INTERNAL, "the ledger refuses this; the service's log says why"));
             }
             log.warn("{} {} has to wait: {}", operation.method(), operation.path(), e.getMessage());
-            return Reply.of(Problem.later(Problem.UNAVAILABLE, "the ledger does not answer", DonationsApi.RETRY_AFTER));
+            return Reply.of(Problem.noLedger());
         } catch (ExitException e) {
             log.warn(
                     "{} {} has to wait: {}",
@@ -121,7 +121,8 @@ final class Gate {
 
     private Reply admitted(Operation operation, Role role, ServerRequest request) throws Exception {
         Tokens.Client<Role> client = tokens.areNeeded() ? client(request) : localClient(request);
-        if (!client.role().allows(role)) {
+        if (!client.role().allows(role)
+                && operation.otherRole().filter(client.role()::allows).isEmpty()) {
             throw Problem.of(
                     Problem.FORBIDDEN,
                     "this needs a token with the role " + role.name().toLowerCase(Locale.ROOT));

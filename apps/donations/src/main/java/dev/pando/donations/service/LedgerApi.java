@@ -14,9 +14,12 @@ import dev.pando.donations.Ledger;
 import dev.pando.donations.LedgerExport;
 import dev.pando.donations.PeriodTotal;
 import dev.pando.donations.PeriodTotals;
+import dev.pando.donations.Submission;
 import dev.pando.donations.TotalsQuery;
 import dev.pando.donations.TotalsQuery.By;
+import dev.pando.donations.Zakat;
 import dev.pando.donations.files.Accounts.Tally;
+import dev.pando.donations.journal.Journal;
 import io.helidon.webserver.http.ServerRequest;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -33,8 +36,10 @@ import org.joda.money.Money;
 final class LedgerApi {
 
     private final Ledger ledger;
+    private final Optional<Journal> journal;
 
-    LedgerApi(Ledger ledger) {
+    LedgerApi(Ledger ledger, Optional<Journal> journal) {
+        this.journal = journal;
         this.ledger = ledger;
     }
 
@@ -82,7 +87,7 @@ final class LedgerApi {
                 .toList();
     }
 
-    private Reply totals(ServerRequest request) {
+    private Reply totals(ServerRequest request) throws InterruptedException {
         Parameters given = Filters.of(request, "by");
         By by = switch (given.text("by").orElse("none")) {
             case "none" -> By.NONE;
@@ -90,16 +95,33 @@ final class LedgerApi {
             case "month" -> By.MONTH;
             default -> throw Problem.field("by", "is none of year, month and none");
         };
-        PeriodTotals totals = ledger.totals(new TotalsQuery(Filters.query(given), by, Filters.zone(given)));
+        var query = new TotalsQuery(Filters.query(given), by, Filters.zone(given));
+        return Reply.ok(journal.isPresent() ? withPending(query, journal.get()) : json(ledger.totals(query)));
+    }
+
+    /// Without the ledger its sums are left out, since empty ones would read as zero.
+    private ObjectNode withPending(TotalsQuery query, Journal open) throws InterruptedException {
+        // The journal first, so that a donation is not missed while it is being replayed.
+        List<PeriodTotal> pending = Submission.totals(open.oldest(Integer.MAX_VALUE), query);
+        Optional<PeriodTotals> recorded = open.config().takesDonations()
+                ? open.tryToRead(() -> ledger.totals(query))
+                : Optional.of(ledger.totals(query));
+        ObjectNode body = recorded.map(LedgerApi::json).orElseGet(Reply::object);
+        body.put("ledger", PendingApi.availability(recorded.isPresent()));
+        body.putArray("pending").addAll(pending.stream().map(LedgerApi::gross).toList());
+        return body;
+    }
+
+    private static ObjectNode json(PeriodTotals totals) {
         ObjectNode body = Reply.object();
         body.putArray("totals")
                 .addAll(totals.totals().stream().map(LedgerApi::json).toList());
         body.putArray("undated")
                 .addAll(totals.undated().stream().map(LedgerApi::json).toList());
-        return Reply.ok(body);
+        return body;
     }
 
-    private static ObjectNode json(PeriodTotal total) {
+    private static ObjectNode gross(PeriodTotal total) {
         ObjectNode json = Reply.object();
         total.period().ifPresent(period -> json.put("period", period));
         GroupTotal sums = total.sums();
@@ -108,9 +130,13 @@ final class LedgerApi {
                 .put("source", sums.source())
                 .put("donations", sums.donations())
                 .put("amount", text(sums.amount()))
-                .put("zakat", text(sums.zakat()))
+                .put("zakat", text(sums.zakat()));
+    }
+
+    private static ObjectNode json(PeriodTotal total) {
+        return gross(total)
                 .put("refunds", total.refunds())
-                .put("refunded", text(sums.refunded()))
+                .put("refunded", text(total.sums().refunded()))
                 .put("refundedZakat", text(total.refundedZakat()))
                 .put("net", text(total.net()))
                 .put("netZakat", text(total.netZakat()));
@@ -135,6 +161,10 @@ final class LedgerApi {
         ObjectNode sums = json.putObject("sums");
         tally.sums().forEach((currency, sum) -> sums.put(currency, text(sum)));
         return json;
+    }
+
+    static ObjectNode json(Submission submission) {
+        return json(submission.donation(), Zakat.of(submission.donation().amount()), submission.source());
     }
 
     /// A donation as all answers show it.

@@ -6,6 +6,7 @@ import io.helidon.webserver.http.ServerRequest;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Serves the probes, the OpenAPI document, and the name and role of the caller.
 final class MetaApi {
@@ -13,18 +14,26 @@ final class MetaApi {
     private static final int OK = 200;
 
     private final Probes probes;
+    private final Supplier<Optional<String>> degradation;
     private final Reply description = Reply.resource("openapi.json", Reply.JSON);
 
-    MetaApi(Probes probes) {
+    /// @param degradation what a node that is ready cannot do now
+    MetaApi(Probes probes, Supplier<Optional<String>> degradation) {
+        this.degradation = degradation;
         this.probes = probes;
     }
 
     List<Operation> operations() {
         return List.of(
                 Operation.open("/live", _ -> probe("alive", probes.notLive())),
-                Operation.open("/ready", _ -> probe("ready", probes.notReady())),
+                Operation.open("/ready", _ -> ready()),
                 Operation.open("/openapi.json", _ -> description),
                 Operation.get("/session", Role.READ, MetaApi::session));
+    }
+
+    private Reply ready() throws InterruptedException {
+        Optional<String> problem = probes.notReady();
+        return probe(degradation.get().map(why -> "ready, degraded: " + why).orElse("ready"), problem);
     }
 
     private static Reply probe(String good, Optional<String> problem) {

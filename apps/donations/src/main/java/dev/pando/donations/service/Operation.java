@@ -8,8 +8,10 @@ import java.util.Optional;
 ///
 /// @param path with a name in braces for each part that varies
 /// @param role whose token is needed; empty if anyone may ask, also while the node shuts down
+/// @param otherRole whose token does as well
 /// @param bodyBytes the largest body
-record Operation(Method method, String path, Optional<Role> role, long bodyBytes, Handler handler) {
+record Operation(
+        Method method, String path, Optional<Role> role, Optional<Role> otherRole, long bodyBytes, Handler handler) {
 
     /// Runs on a virtual thread of its own for each request, and may block.
     @FunctionalInterface
@@ -22,14 +24,22 @@ record Operation(Method method, String path, Optional<Role> role, long bodyBytes
     }
 
     static Operation open(String path, Handler handler) {
-        return new Operation(Method.GET, path, Optional.empty(), 0, handler);
+        return new Operation(Method.GET, path, Optional.empty(), Optional.empty(), 0, handler);
     }
 
     static Operation get(String path, Role role, Handler handler) {
-        return new Operation(Method.GET, path, Optional.of(role), 0, handler);
+        return new Operation(Method.GET, path, Optional.of(role), Optional.empty(), 0, handler);
     }
 
     static Operation post(String path, Role role, long bodyBytes, Handler handler) {
-        return new Operation(Method.POST, path, Optional.of(role), bodyBytes, handler);
+        return new Operation(Method.POST, path, Optional.of(role), Optional.empty(), bodyBytes, handler);
+    }
+
+    Operation alsoFor(Role other) {
+        return new Operation(method, path, role, Optional.of(other), bodyBytes, handler);
+    }
+
+    Operation handledBy(Handler other) {
+        return new Operation(method, path, role, otherRole, bodyBytes, other);
     }
 }

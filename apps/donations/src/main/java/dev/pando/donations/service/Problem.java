@@ -51,6 +51,10 @@ final class Problem extends RuntimeException {
         return new Problem(status, detail, Optional.empty(), Optional.of(retryAfter));
     }
 
+    static Problem noLedger() {
+        return later(UNAVAILABLE, "the ledger does not answer", DonationsApi.RETRY_AFTER);
+    }
+
     int status() {
         return status;
     }

@@ -12,9 +12,14 @@ import dev.pando.donations.DonationRouter;
 import dev.pando.donations.Ledger;
 import dev.pando.donations.LedgerConfig;
 import dev.pando.donations.Workers;
+import dev.pando.donations.journal.Journal;
+import dev.pando.donations.journal.JournalConfig;
+import dev.pando.observer.http.HealthChecks;
 import dev.pando.observer.http.PathHandler;
 import dev.pando.observer.http.Probes;
 import dev.pando.observer.http.Tokens;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -31,7 +36,6 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -48,6 +52,8 @@ final class TestService implements AutoCloseable {
     final Node node;
     final Pid tree;
     final DonationService service;
+    final HealthChecks health;
+    final MeterRegistry meters = new SimpleMeterRegistry();
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -59,16 +65,41 @@ final class TestService implements AutoCloseable {
             ServiceLimits limits,
             List<String> corsOrigins,
             SortedMap<String, PathHandler> others) {
-        this.config = config;
+        this(
+                config,
+                Node.start("donations", DonationProtocols.all(), Resources.of(migrated(config))),
+                tokens,
+                limits,
+                corsOrigins,
+                others);
+    }
+
+    private static Ledger migrated(LedgerConfig config) {
         Ledger.migrate(config);
-        ledger = Ledger.open(config);
-        node = Node.start("donations", DonationProtocols.all(), Resources.of(ledger));
+        return Ledger.open(config);
+    }
+
+    private TestService(
+            LedgerConfig config,
+            Node node,
+            Tokens<Role> tokens,
+            ServiceLimits limits,
+            List<String> corsOrigins,
+            SortedMap<String, PathHandler> others) {
+        this.config = config;
+        this.node = node;
+        ledger = node.resources().get(Ledger.class);
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        Probes probes = Probes.start(node, new TreeMap<>(Map.of("ledger", new LedgerCheck(ledger))));
+        Workers workers = Workers.local(node);
+        var own = new ServiceHealth(node);
+        own.bindTo(meters);
+        health = DonationService.journalOf(node).isPresent()
+                ? own.addTo(HealthChecks.of(node), workers)
+                : HealthChecks.of(node).check("ledger", new LedgerCheck(ledger));
+        Probes probes = Probes.of(node, health);
         Notices notices = Notices.local(node, Optional.of("eu-west"));
         service = DonationService.of(node, new ServiceConfig(address, tokens, limits), notices, probes, others)
                 .corsOrigins(corsOrigins);
-        Workers workers = Workers.local(node);
         tree = node.start(Supervisor.of(
                 Strategy.ONE_FOR_ONE,
                 service.childSpec(),
@@ -102,6 +133,16 @@ final class TestService implements AutoCloseable {
 
     static TestService start(LedgerConfig ledger, Tokens<Role> tokens, ServiceLimits limits) {
         return new TestService(ledger, tokens, limits, List.of(), new TreeMap<>());
+    }
+
+    /// A service with a journal. It starts whether or not the ledger answers.
+    static TestService start(String name, LedgerConfig config, JournalConfig kept, Tokens<Role> tokens) {
+        Ledger ledger = Ledger.unconnected(config);
+        Journal journal = Journal.open(kept, ledger, name, Optional.of(() -> {}));
+        Node node = Node.start(name, DonationProtocols.all(), Resources.of(ledger, journal));
+        ServiceLimits limits =
+                ServiceLimits.standard().request(Duration.ofSeconds(3)).perSecond(10_000);
+        return new TestService(config, node, tokens, limits, List.of(), new TreeMap<>());
     }
 
     /// An answer, whose body is JSON or empty.
@@ -190,6 +231,7 @@ final class TestService implements AutoCloseable {
     public void close() {
         client.close();
         node.close();
+        DonationService.journalOf(node).ifPresent(Journal::close);
         ledger.close();
     }
 }

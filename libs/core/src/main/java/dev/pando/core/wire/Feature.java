@@ -60,6 +60,9 @@ public enum Feature {
     /// The worker of a donation stores the client that an idempotency key belongs to.
     CLIENT_KEYS,
 
+    /// The node places and runs a worker of a donation whose id begins with the donation's region.
+    REGIONAL_WORKERS,
+
     /// The node hands one copy of a message to all its members of a group, or subscribers of a topic.
     FAN_OUT,
 
