@@ -29,6 +29,7 @@ import dev.pando.horde.internal.CastQueues;
 import dev.pando.horde.internal.Retry;
 import dev.pando.horde.internal.supervisor.ChildDirectory;
 import dev.pando.horde.internal.supervisor.ChildNames;
+import dev.pando.horde.internal.supervisor.Gateways;
 import dev.pando.horde.internal.supervisor.Server;
 import dev.pando.horde.internal.supervisor.StopReasons;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol;
@@ -72,6 +73,9 @@ import org.slf4j.LoggerFactory;
 /// of a child run only until the partition is detected. There is one exception: two nodes that both see the
 /// majority, but not each other, may start the same child. One copy stays when they reconnect.
 ///
+/// **With a [scope][SupervisorOptions#scope(String)]**, all this holds for each region, or other value of a label,
+/// on its own.
+///
 /// **Names.** A child that registers a name while it starts, in a [HordeRegistry] or a `GlobalRegistry`, gets the
 /// name back after a move, a failover or a partition. `register` waits while the holder has exited, is
 /// unreachable, or is another copy of the child. After 2 seconds it throws `NameConflict`, and the start fails.
@@ -102,6 +106,7 @@ public final class DistributedSupervisor implements Supervisable {
     private final SupervisorOptions options;
     private final Listeners listeners;
     private final ChildDirectory directory;
+    private final Gateways gateways;
     private final Succession succession = new Succession();
     private final Registry children = new Children();
     private final CastQueues.Active casts = new CastQueues.Active();
@@ -114,7 +119,18 @@ public final class DistributedSupervisor implements Supervisable {
         this.options = options;
         this.listeners = new Listeners(node);
         this.directory = new ChildDirectory(name, listeners);
+        this.gateways = new Gateways(cluster, name, options.scope().map(label -> scopeOf(cluster, name, label)));
         node.addProtocols(Protocols.of(SupervisorProtocol.class));
+    }
+
+    private static Scope scopeOf(Cluster cluster, String name, String label) {
+        String value = cluster.labels().get(label);
+        if (value == null) {
+            throw new IllegalArgumentException("supervisor '" + name + "' is scoped to the label '" + label + "', but "
+                    + cluster.node() + " has only the labels " + cluster.labels()
+                    + ": set it with ClusterConfig.label or --label " + label + "=VALUE");
+        }
+        return new Scope(label, value);
     }
 
     /// The margin is the delay before a failover. If it were shorter, the majority would take over children that
@@ -140,6 +156,8 @@ public final class DistributedSupervisor implements Supervisable {
     }
 
     /// Makes a supervisor with further options, see [SupervisorOptions].
+    ///
+    /// @throws IllegalArgumentException also if the supervisor is scoped to a label that this node lacks
     public static DistributedSupervisor of(Cluster cluster, String name, SupervisorOptions options) {
         return new DistributedSupervisor(cluster, name, options);
     }
@@ -174,7 +192,7 @@ public final class DistributedSupervisor implements Supervisable {
                         ChildSpec.of(
                                         "server",
                                         new Server(
-                                                cluster, server, options, directory, new ChildNames(node), succession))
+                                                cluster, server, options, directory, gateways, new ChildNames(node), succession))
                                 .name(server)
                                 .shutdown(Duration.ofSeconds(30)),
                         ChildSpec.of("drain", new Drain(this))
@@ -209,7 +227,27 @@ public final class DistributedSupervisor implements Supervisable {
             return new Start.AlreadyStarted(known.get());
         }
         requireSerializable(spec);
-        return switch (node.call(server, new SupervisorProtocol.Ensure(spec, timeout.toNanos()), timeout)) {
+        return ensure(server, spec, timeout);
+    }
+
+    /// As [#startOrGet(ChildSpec, Duration)], in the scope that has this value of the supervisor's label. For
+    /// another scope than its own, this node sends the spec to a node there, and keeps no record of the child.
+    ///
+    /// This makes one attempt. [Router#byScope] also retries, and saves the round trip for a child that it knows.
+    ///
+    /// @throws ExitException also with `NoProcess` if no node of the scope is reachable, with `NoConnection` if
+    ///     the asked node is lost, and with `NotAccepted` if this node has never seen a node with the value
+    /// @throws IllegalStateException if the supervisor has no scope
+    public Start startOrGetIn(String value, ChildSpec spec, Duration timeout) {
+        if (requireScope().value().equals(value)) {
+            return startOrGet(spec, timeout);
+        }
+        requireSerializable(spec);
+        return ensure(gateways.next(value), spec, timeout);
+    }
+
+    private Start ensure(Dest through, ChildSpec spec, Duration timeout) {
+        return switch (node.call(through, new SupervisorProtocol.Ensure(spec, timeout.toNanos()), timeout)) {
             case Ensured.Runs(Pid pid, boolean started) ->
                 started ? new Start.Started(pid) : new Start.AlreadyStarted(pid);
             case Ensured.NotStarted(ExitReason reason) -> throw new ExitException(reason);
@@ -303,7 +341,7 @@ public final class DistributedSupervisor implements Supervisable {
     private int redistribute(boolean dry, Duration timeout) {
         List<Dest> servers = new ArrayList<>();
         servers.add(server);
-        cluster.nodes().forEach(other -> servers.add(server.on(other)));
+        cluster.nodes().stream().filter(this::isInScope).forEach(other -> servers.add(server.on(other)));
         MultiReply<Integer> replies = node.multiCall(servers, new SupervisorProtocol.Redistribute(dry), timeout);
         replies.failures().values().forEach(reason -> {
             if (!(reason instanceof ExitReason.NoProcess)) {
@@ -311,6 +349,13 @@ public final class DistributedSupervisor implements Supervisable {
             }
         });
         return replies.replies().values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    private boolean isInScope(NodeName other) {
+        return scope().map(own -> cluster.labels(other)
+                        .filter(labels -> own.value().equals(labels.get(own.label())))
+                        .isPresent())
+                .orElse(true);
     }
 
     /// Hands the children of this node over to other nodes, and accepts no more until [#undrain] or a restart of
@@ -401,7 +446,7 @@ public final class DistributedSupervisor implements Supervisable {
         return new Via(children, id);
     }
 
-    /// All children in the cluster, as this node knows them.
+    /// All children in the cluster or scope, as this node knows them.
     public List<Child> children() {
         return directory.children();
     }
@@ -414,6 +459,20 @@ public final class DistributedSupervisor implements Supervisable {
     /// The name that this supervisor has on all nodes.
     public String name() {
         return directory.supervisor();
+    }
+
+    /// The scope of this node, if the supervisor has one.
+    public Optional<Scope> scope() {
+        return gateways.scope();
+    }
+
+    Scope requireScope() {
+        return scope().orElseThrow(() -> new IllegalStateException(
+                "supervisor '" + name() + "' has no scope: give it one with SupervisorOptions.scope"));
+    }
+
+    Gateways gateways() {
+        return gateways;
     }
 
     /// The quorum that the children need, if any.

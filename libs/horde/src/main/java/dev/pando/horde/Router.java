@@ -43,18 +43,21 @@ import java.util.function.Predicate;
 public final class Router<K> {
 
     private final Node node;
-    private final BiFunction<K, Duration, Pid> startOrGet;
+    /// Makes the function that finds a key's process for each attempt of one request.
+    private final Function<K, Function<Duration, Pid>> lookup;
+
     private final Retry retry;
     private final CastQueues<K> casts;
 
-    private Router(Node node, BiFunction<K, Duration, Pid> startOrGet, Retry retry, CastQueues<K> casts) {
+    private Router(Node node, Function<K, Function<Duration, Pid>> lookup, Retry retry, CastQueues<K> casts) {
         this.casts = casts;
         this.node = node;
-        this.startOrGet = startOrGet;
+        this.lookup = lookup;
         this.retry = retry;
     }
 
-    /// A router to the children of a supervisor. One attempt takes at most 5 seconds.
+    /// A router to the children of a supervisor. One attempt takes at most 5 seconds. If the supervisor has a
+    /// scope, these are the children in this node's scope.
     ///
     /// @param specOf makes the spec of a key's child. Equal keys must have equal ids, and different keys
     ///     different ones.
@@ -62,8 +65,36 @@ public final class Router<K> {
         Node node = supervisor.node();
         return new Router<>(
                 node,
-                (key, within) ->
+                key -> within ->
                         supervisor.startOrGet(specOf.apply(key), within).pid(),
+                Retry.on(node),
+                new CastQueues<>(node, supervisor.casts()));
+    }
+
+    /// A router to the children of a [scoped][SupervisorOptions#scope(String)] supervisor, in all its scopes.
+    ///
+    /// ```java
+    /// Router<String> carts = Router.byScope(
+    ///         regional, key -> key.substring(0, key.indexOf('/')), key -> ChildSpec.of(key, new Counter()));
+    /// int sum = carts.call("eu/ada", new Counter.Next(), Duration.ofSeconds(10));
+    /// ```
+    ///
+    /// For a key of another scope, **the spec, the request and the answer cross the border**. The first request
+    /// takes two round trips. Later ones take one, for the 10,000 keys that the router used last.
+    ///
+    /// While no node of a key's scope is reachable, the router retries, and a call fails with `NoProcess` at its
+    /// timeout. The child never starts in another scope. If this node has never seen a node of the scope, a call
+    /// or cast fails at once with `NotAccepted`, except in the supervisor's first 5 seconds.
+    ///
+    /// @param scopeOf gives the label's value for a key. It must be the same on all nodes and at all times.
+    /// @param specOf as for [#byKey]
+    /// @throws IllegalStateException if the supervisor has no scope
+    public static <K> Router<K> byScope(
+            DistributedSupervisor supervisor, Function<K, String> scopeOf, Function<K, ChildSpec> specOf) {
+        Node node = supervisor.node();
+        return new Router<>(
+                node,
+                new ScopedLookup<>(supervisor, scopeOf, specOf)::forRequest,
                 Retry.on(node),
                 new CastQueues<>(node, supervisor.casts()));
     }
@@ -73,17 +104,17 @@ public final class Router<K> {
     /// @param startOrGet returns the process of a key within the given time. If it throws an [ExitException], the
     ///     router retries for the same reasons as for a call.
     public static <K> Router<K> to(Node node, BiFunction<K, Duration, Pid> startOrGet) {
-        return new Router<>(node, startOrGet, Retry.on(node), new CastQueues<>(node, new CastQueues.Active()));
+        return new Router<>(node, key -> within -> startOrGet.apply(key, within), Retry.on(node), new CastQueues<>(node, new CastQueues.Active()));
     }
 
     /// Sets the timeout of one attempt. After it, the router retries.
     public Router<K> attempt(Duration attempt) {
-        return new Router<>(node, startOrGet, retry.each(attempt), casts);
+        return new Router<>(node, lookup, retry.each(attempt), casts);
     }
 
     /// Also retries after these reasons. Use it for workers that can fail although the request is valid.
     public Router<K> alsoAfter(Predicate<ExitReason> reasons) {
-        return new Router<>(node, startOrGet, retry.alsoAfter(reasons), casts);
+        return new Router<>(node, lookup, retry.alsoAfter(reasons), casts);
     }
 
     /// Sends a request to the process of a key, and waits for its answer.
@@ -112,7 +143,7 @@ public final class Router<K> {
     private <R> R call(Ref id, AnswerRetention retention, K key, Call<R> request, Duration timeout) {
         Objects.requireNonNull(request, "the request is null");
         Duration left = casts.flush(key, timeout);
-        return retry.call(id, retention, within -> startOrGet.apply(key, within), request, left);
+        return retry.call(id, retention, lookup.apply(key), request, left);
     }
 
     /// As [#call], without waiting. Concurrent requests arrive in any order.
@@ -160,6 +191,7 @@ public final class Router<K> {
     public void cast(K key, Cast message) {
         var _ = node.encode(message);
         Ref id = node.newRef();
-        casts.add(key, message, retry, () -> retry.cast(id, within -> startOrGet.apply(key, within), message));
+        Function<Duration, Pid> worker = lookup.apply(key);
+        casts.add(key, message, retry, () -> retry.cast(id, worker, message));
     }
 }

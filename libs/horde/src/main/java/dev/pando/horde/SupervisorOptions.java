@@ -2,6 +2,7 @@ package dev.pando.horde;
 
 import dev.pando.core.BackOff;
 import java.time.Duration;
+import java.util.Optional;
 
 /// Configures a [DistributedSupervisor]. All nodes have to use the same options, except for `passivateAfter`.
 ///
@@ -23,6 +24,7 @@ import java.time.Duration;
 /// @param drain how long a stopping node hands over its children before it stops the rest; 0 to hand over none
 /// @param passivateAfter how long a child may be idle before it is passivated; 0 for never. Each node decides that
 ///     for its own children, so nodes may differ here.
+/// @param scope the label that divides the supervisor, see [#scope(String)]; empty for one that spans the cluster
 public record SupervisorOptions(
         Placement placement,
         TakeOvers takeOvers,
@@ -32,7 +34,8 @@ public record SupervisorOptions(
         Redistribution redistribution,
         Duration handOver,
         Duration drain,
-        Duration passivateAfter) {
+        Duration passivateAfter,
+        Optional<String> scope) {
 
     public SupervisorOptions {
         if (restarts < 0) {
@@ -46,9 +49,26 @@ public record SupervisorOptions(
         if (passivateAfter.isNegative()) {
             throw new IllegalArgumentException("passivateAfter is " + passivateAfter + ": give 0 or a time above it");
         }
+        if (scope.filter(String::isBlank).isPresent()) {
+            throw new IllegalArgumentException("the scope is blank: give the name of a label, such as \"region\"");
+        }
     }
 
-    /// Options without passivation.
+    /// Options without a scope.
+    public SupervisorOptions(
+            Placement placement,
+            TakeOvers takeOvers,
+            int restarts,
+            Duration period,
+            BackOff backOff,
+            Redistribution redistribution,
+            Duration handOver,
+            Duration drain,
+            Duration passivateAfter) {
+        this(placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter, Optional.empty());
+    }
+
+    /// Options without passivation and without a scope.
     public SupervisorOptions(
             Placement placement,
             TakeOvers takeOvers,
@@ -84,13 +104,13 @@ public record SupervisorOptions(
 
     public SupervisorOptions takeOvers(TakeOvers takeOvers) {
         return new SupervisorOptions(
-                placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter);
+                placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter, scope);
     }
 
     /// Pauses a child when it has crashed more than `restarts` times within the period, see [DistributedSupervisor].
     public SupervisorOptions intensity(int restarts, Duration period) {
         return new SupervisorOptions(
-                placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter);
+                placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter, scope);
     }
 
     /// Lets a failed child wait before it is started again: `min` after the first failure, and longer after each
@@ -105,22 +125,23 @@ public record SupervisorOptions(
                 redistribution,
                 handOver,
                 drain,
-                passivateAfter);
+                passivateAfter,
+                scope);
     }
 
     public SupervisorOptions redistribution(Redistribution redistribution) {
         return new SupervisorOptions(
-                placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter);
+                placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter, scope);
     }
 
     public SupervisorOptions handOver(Duration handOver) {
         return new SupervisorOptions(
-                placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter);
+                placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter, scope);
     }
 
     public SupervisorOptions drain(Duration drain) {
         return new SupervisorOptions(
-                placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter);
+                placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter, scope);
     }
 
     /// Passivates a child that has been idle for this long, or at most a quarter longer. The child ends, and all
@@ -151,6 +172,32 @@ public record SupervisorOptions(
     /// children end, switch passivation on once all nodes have a later release.
     public SupervisorOptions passivateAfter(Duration passivateAfter) {
         return new SupervisorOptions(
-                placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter);
+                placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter, scope);
+    }
+
+    /// Divides the supervisor by a label of the nodes: those with the same value form a supervisor of their own.
+    ///
+    /// ```java
+    /// SupervisorOptions options = SupervisorOptions.of(Placement.consistentHash()).scope("region");
+    /// DistributedSupervisor carts = DistributedSupervisor.of(cluster, "carts", options);
+    /// ```
+    ///
+    /// Records, failover, hand-over and quorum stay within a scope. The supervisor sends no id, spec or state of a
+    /// child to another scope, and a partition between scopes starts no second copy. While all nodes of a scope are
+    /// down, its children run nowhere, and their records are lost.
+    ///
+    /// Each scope has its own ids, and the methods of [DistributedSupervisor] see only the scope of their node.
+    /// [Router#byScope] reaches the children of all scopes. The voters of a [Quorum] must be in the scope, so each
+    /// scope names its own.
+    ///
+    /// All nodes must use the same label. While a node runs the supervisor with another label or with none, the
+    /// supervisor that started later refuses to start children, with `Overloaded`. No child is handed over between
+    /// the two.
+    ///
+    /// @param label see [dev.pando.cluster.ClusterConfig#label(String, String)]. Each node that runs the supervisor
+    ///     must have it.
+    public SupervisorOptions scope(String label) {
+        return new SupervisorOptions(
+                placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter, Optional.of(label));
     }
 }

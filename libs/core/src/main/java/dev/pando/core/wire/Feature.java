@@ -70,7 +70,10 @@ public enum Feature {
     PRESENCE,
 
     /// The node reads the answer to a `Call<Void>`.
-    VOID_ANSWERS;
+    VOID_ANSWERS,
+
+    /// The node knows that a distributed supervisor can be scoped to a label.
+    SCOPES;
 
     private static final Set<Feature> ALL = Collections.unmodifiableSet(EnumSet.allOf(Feature.class));
 

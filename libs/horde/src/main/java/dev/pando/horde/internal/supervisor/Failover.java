@@ -1,6 +1,7 @@
 package dev.pando.horde.internal.supervisor;
 
 import dev.pando.core.ChildSpec;
+import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
@@ -30,6 +31,7 @@ final class Failover {
     private final Placer placer;
     private final LocalChildren children;
     private final Guard guard;
+    private final OtherScopes otherScopes;
     /// The failovers that wait for the voters' confirmation. Present only if the supervisor has a quorum.
     private final Optional<PendingTakeOvers> takeOvers;
     /// The ownerless children that no node is going to take over, each with the time when that was first noticed.
@@ -43,6 +45,7 @@ final class Failover {
             Placer placer,
             LocalChildren children,
             Guard guard,
+            OtherScopes otherScopes,
             Optional<PendingTakeOvers> takeOvers) {
         this.node = node;
         this.records = records;
@@ -51,6 +54,7 @@ final class Failover {
         this.placer = placer;
         this.children = children;
         this.guard = guard;
+        this.otherScopes = otherScopes;
         this.takeOvers = takeOvers;
     }
 
@@ -76,8 +80,13 @@ final class Failover {
         return guard.refusal().isEmpty();
     }
 
+    /// The reason why this node claims no children while the nodes disagree about the scope; see [OtherScopes].
+    Optional<ExitReason> scopeMismatch() {
+        return otherScopes.refusal();
+    }
+
     private boolean mayClaim(Optional<Entry> lost) {
-        return hasQuorum() && lost.map(guard::mayTakeOver).orElse(true);
+        return hasQuorum() && scopeMismatch().isEmpty() && lost.map(guard::mayTakeOver).orElse(true);
     }
 
     /// Starts a child that this node has claimed from a lost node. With a quorum, waits until a majority of the

@@ -14,6 +14,7 @@ import dev.pando.core.Self;
 import dev.pando.core.Token;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
+import dev.pando.horde.Scope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,8 +31,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The supervisor's servers on other nodes. Each is sent all records first, and then batches of changes.
-/// Confined to the server's process.
+/// The supervisor's servers on the other nodes of its scope. Each is sent all records first, and then batches of
+/// changes. Confined to the server's process.
 final class Peers {
 
     private static final int CHUNK = 500;
@@ -39,6 +40,7 @@ final class Peers {
 
     private final Node node;
     private final Name name;
+    private final Optional<Scope> scope;
     private final Replica replica;
     private final boolean listsAllChildren;
     private final long since;
@@ -59,20 +61,36 @@ final class Peers {
 
     /// @param listsAllChildren whether the first update to a new peer also lists the children of other nodes
     /// @param envelope wraps a message in the server's protocol
-    Peers(Cluster cluster, Name name, Replica replica, boolean listsAllChildren, Function<Sync, Cast> envelope) {
+    Peers(Cluster cluster, Name name, Optional<Scope> scope, Replica replica, boolean listsAllChildren, Function<Sync, Cast> envelope) {
         this.node = cluster.node();
         this.name = name;
+        this.scope = scope;
         this.replica = replica;
         this.listsAllChildren = listsAllChildren;
         this.envelope = envelope;
         this.since = node.hybridClock().nextAfter(node.hybridClock().highest());
         this.ours = node.resources().types();
         this.awaitedUntilNanos = node.host().clock().nanos() + SYNC_TIMEOUT.toNanos();
-        this.peerServers = new Namesakes<>(cluster, name, this::introduction);
+        this.peerServers = new Namesakes<>(cluster, name, this::introduction, other -> scope.isEmpty() || node.understands(other, Feature.SCOPES));
     }
 
     private Cast introduction() {
-        return envelope.apply(new Sync.Introduction(Self.pid(), since, ours, leaving));
+        return envelope.apply(new Sync.Introduction(Self.pid(), since, ours, leaving, scope));
+    }
+
+    /// Whether an introduction comes from a peer, as opposed to one of the [OtherScopes].
+    boolean sharesScope(Sync.Introduction introduction) {
+        return introduction.scope().equals(scope);
+    }
+
+    /// Introduces this server to one that is no peer.
+    void introduceTo(Pid server) {
+        Self.cast(server, introduction());
+    }
+
+    /// Whether another server started before this one. The two come to opposite answers.
+    boolean isOlder(Sync.Introduction other) {
+        return other.since() == since ? other.server().node().compareTo(node.name()) < 0 : other.since() < since;
     }
 
     /// Notifies the peers that this node is draining and accepts no more children.
@@ -122,8 +140,12 @@ final class Peers {
     }
 
     /// Introduces this server to all nodes; called once, at its start.
-    void start() {
-        peerServers.start().forEach(other -> awaited.put(other, Self.monitor(name.on(other))));
+    ///
+    /// @return the connected nodes
+    List<NodeName> start() {
+        List<NodeName> connected = peerServers.start();
+        connected.forEach(other -> awaited.put(other, Self.monitor(name.on(other))));
+        return connected;
     }
 
     /// Whether the initial sync is over: each server that was running before this one has sent all its records, or
@@ -141,8 +163,13 @@ final class Peers {
     /// Notes that a peer has sent all its records.
     void told(Pid server) {
         if (knows(server)) {
-            Optional.ofNullable(awaited.remove(server.node())).ifPresent(Self::demonitor);
+            expectNothingFrom(server.node());
         }
+    }
+
+    /// Ends the wait for a node's records.
+    void expectNothingFrom(NodeName other) {
+        Optional.ofNullable(awaited.remove(other)).ifPresent(Self::demonitor);
     }
 
     void nodeUp(NodeUp up) {

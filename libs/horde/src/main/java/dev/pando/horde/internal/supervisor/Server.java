@@ -28,6 +28,7 @@ public record Server(
         Name name,
         SupervisorOptions options,
         ChildDirectory directory,
+        Gateways gateways,
         ChildNames names,
         Succession succession)
         implements GenServer<SupervisorProtocol, SupervisorState>, HandOver.NameArbiter {
@@ -40,7 +41,7 @@ public record Server(
     @Override
     public SupervisorState init() {
         return succession.begin(() -> {
-            SupervisorState state = new SupervisorState(cluster, name, options, directory, names);
+            SupervisorState state = new SupervisorState(cluster, name, options, directory, gateways, names);
             state.start();
             return state;
         });

@@ -70,6 +70,8 @@ final class StartRouter {
             // Other nodes have only reported that the child exists. Its owner knows where it runs, or that it has
             // ended.
             passToOwner(known.get(), requester, hops);
+        } else if (failover.scopeMismatch().isPresent()) {
+            pending.refuse(requester, spec.id(), failover.scopeMismatch().orElseThrow());
         } else if (peers.isInformed() || !requester.equals(Self.pid())) {
             // A supervisor that has just started may not know the owner of a child yet, so callers on its node
             // wait.

@@ -58,6 +58,7 @@ final class SupervisorState implements Moves.Context {
     private final ChildNames names;
     private final Replica replica = new Replica();
     private final Peers peers;
+    private final OtherScopes otherScopes;
     private final RecordStore records;
     private final GroupedLog eventLog;
     private final Placer placer;
@@ -77,13 +78,14 @@ final class SupervisorState implements Moves.Context {
     private final GracefulShutdown shutdown;
 
     SupervisorState(
-            Cluster cluster, Name server, SupervisorOptions options, ChildDirectory directory, ChildNames names) {
+            Cluster cluster, Name server, SupervisorOptions options, ChildDirectory directory, Gateways gateways, ChildNames names) {
         this.node = cluster.node();
         this.directory = directory;
         this.names = names;
         String supervisor = directory.supervisor();
         Optional<Quorum> quorum = options.placement().required();
-        this.peers = new Peers(cluster, server, replica, quorum.isPresent(), SupervisorProtocol.Synced::new);
+        this.peers = new Peers(cluster, server, gateways.scope(), replica, quorum.isPresent(), SupervisorProtocol.Synced::new);
+        this.otherScopes = new OtherScopes(node, server, supervisor, quorum, peers, gateways);
         this.guard = quorum.isPresent() ? new QuorumGuard(quorum.get(), node, peers, replica) : Guard.NONE;
         this.records = new RecordStore(node, replica, peers, directory, guard.isVoter());
         this.eventLog = new GroupedLog(
@@ -107,6 +109,7 @@ final class SupervisorState implements Moves.Context {
                 placer,
                 children,
                 guard,
+                otherScopes,
                 quorum.map(needed -> new PendingTakeOvers(node.name(), needed, this::askToConfirm)));
         this.router = new StartRouter(node.name(), records, peers, placer, pending, children, failover);
         this.shutdown = new GracefulShutdown(node, supervisor, records, peers, children, moves, merges, losers);
@@ -123,7 +126,7 @@ final class SupervisorState implements Moves.Context {
     void start() {
         Self.trapExits(true);
         directory.clear();
-        peers.start();
+        otherScopes.start(peers.start());
         Self.sendAfter(TICK, new SupervisorProtocol.Tick());
     }
 
@@ -413,7 +416,10 @@ final class SupervisorState implements Moves.Context {
 
     private void met(Sync.Introduction introduction) {
         peers.lost(introduction).ifPresent(this::lost);
-        if (peers.met(introduction)) {
+        if (!peers.sharesScope(introduction)) {
+            otherScopes.met(introduction);
+            settleAll();
+        } else if (peers.met(introduction)) {
             rebalancer.membersChanged();
             guard.met(introduction.server());
             settleAll();
@@ -541,6 +547,7 @@ final class SupervisorState implements Moves.Context {
     }
 
     void down(Down down) {
+        otherScopes.down(down);
         peers.lost(down).ifPresent(server -> {
             lost(server);
             if (!(down.reason() instanceof ExitReason.NoConnection)) {

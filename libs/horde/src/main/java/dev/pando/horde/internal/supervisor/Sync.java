@@ -4,21 +4,25 @@ import dev.pando.core.Pid;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Requires;
 import dev.pando.core.wire.WireName;
+import dev.pando.horde.Scope;
 import java.util.List;
+import java.util.Optional;
 
 /// The messages with which the servers of one supervisor replicate their records.
 sealed interface Sync {
 
     Pid server();
 
-    /// The first message between two servers. The receiver introduces itself as well, and sends all its records.
+    /// The first message between two servers. The receiver introduces itself as well, and sends all its records
+    /// if both have the same scope.
     ///
     /// @param since the timestamp of the server's start. Older claims of its node belong to an earlier server, and
     ///     have ended
     /// @param resources the types of resources of the node
     /// @param leaving whether the node is draining and accepts no more children
+    /// @param scope empty without a scope, and from release 0.2 or earlier
     @WireName("dev.pando.horde.Sync$Introduction")
-    record Introduction(Pid server, long since, List<String> resources, boolean leaving) implements Sync {}
+    record Introduction(Pid server, long since, List<String> resources, boolean leaving, Optional<Scope> scope) implements Sync {}
 
     /// The sender's node is draining and accepts no more children.
     @WireName("dev.pando.horde.Sync$Leaving")

@@ -37,6 +37,10 @@
 /// - [ConsistentHash], [BoundedLoad], [RandomPlacement], [LabelPlacement], [QuorumPlacement]: what
 ///   [dev.pando.horde.Placement] offers
 ///
+/// Scopes:
+/// - [OtherScopes]: the servers that are no peers, and whether this one may start children beside them
+/// - [Gateways]: where callers on a node find a server in another scope
+///
 /// Quorum:
 /// - [Guard], [QuorumGuard]: whether this node may run children, and take others over
 /// - [QuorumDetector], [FailureReports]: which voters this node sees, and which owners the voters cannot reach
