@@ -206,7 +206,8 @@ public final class DistributedSupervisor implements Supervisable {
     /// placement chooses. If that node is lost meanwhile, another one takes its place. Waits at most 5 seconds.
     ///
     /// When this returns, [#lookup] on this node finds the child, and the loss of a single node does not lose it:
-    /// two nodes have its record, unless this one is alone.
+    /// two nodes have its record, unless this one is alone. If the child's region has nodes in several zones, the
+    /// two are in different zones.
     ///
     /// If the child is being passivated, this waits for its end and returns a successor. Other nodes learn of a
     /// passivation some milliseconds late, and any process can end just after this returns: use [Router] for

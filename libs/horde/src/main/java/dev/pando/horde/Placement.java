@@ -6,6 +6,7 @@ import dev.pando.horde.internal.supervisor.ConsistentHash;
 import dev.pando.horde.internal.supervisor.LabelPlacement;
 import dev.pando.horde.internal.supervisor.QuorumPlacement;
 import dev.pando.horde.internal.supervisor.RandomPlacement;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -104,5 +105,35 @@ public interface Placement {
     /// As the shorter overload, but computes the label's value from the child's id.
     default Placement preferring(String label, Function<String, String> valueOfId) {
         return new LabelPlacement(this, label, valueOfId, LabelPlacement.Otherwise.ANYWHERE);
+    }
+
+    /// Prefers the values of a label in this order, and waits before it falls back to the next one. After the last
+    /// value, all nodes are used; add [#only(String, String)] with another label to limit them.
+    ///
+    /// ```java
+    /// Placement placement = Placement.consistentHash()
+    ///         .preferring("region", List.of("eu-west", "eu-central"), Duration.ofSeconds(30));
+    /// ```
+    ///
+    /// A value is skipped once it has had no node for `delay`. Until then its children run nowhere, and their
+    /// callers wait. So a partition that heals in time starts no second copy in another region. Each node counts
+    /// the delay from when it saw the value's last node fail or drain, or else from the start of its supervisor.
+    ///
+    /// A planned move does not wait: the last node of a region hands its children over at once when it shuts down
+    /// gracefully. Children return to a better value only with [Redistribution]. A placement of your own that
+    /// delegates to this one gets no delay, so call this method last.
+    ///
+    /// @throws IllegalArgumentException if there are no values, or the delay is negative
+    default Placement preferring(String label, List<String> values, Duration delay) {
+        List<String> order = List.copyOf(values);
+        if (order.isEmpty()) {
+            throw new IllegalArgumentException("no value of the label '" + label + "' is preferred: give at least one");
+        }
+        return preferring(label, _ -> order, delay);
+    }
+
+    /// As [#preferring(String, List, Duration)], but computes the order from the child's id.
+    default Placement preferring(String label, Function<String, List<String>> valuesOfId, Duration delay) {
+        return new LabelPlacement(this, label, valuesOfId, delay, LabelPlacement.Otherwise.ANYWHERE);
     }
 }

@@ -4,18 +4,33 @@ import dev.pando.core.NodeName;
 import dev.pando.horde.Candidate;
 import dev.pando.horde.Placement;
 import dev.pando.horde.Quorum;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// A placement among the nodes with a label.
-public record LabelPlacement(Placement among, String label, Function<String, String> valueOfId, Otherwise otherwise)
-        implements Placement {
+/// A placement among the nodes that have the first of some values of a label.
+///
+/// @param delay how long a value must have had no node before the next one is tried
+public record LabelPlacement(
+        Placement among, String label, Function<String, List<String>> valuesOfId, Duration delay, Otherwise otherwise)
+        implements DelayedPlacement {
 
-    /// Where a child runs while no node has the label.
+    /// Where a child runs while no node has any of the values.
     public enum Otherwise {
         NOWHERE,
         ANYWHERE
+    }
+
+    public LabelPlacement {
+        if (delay.isNegative()) {
+            throw new IllegalArgumentException("the delay is " + delay + ": give 0 or a time above it");
+        }
+    }
+
+    /// For one value, without a delay.
+    public LabelPlacement(Placement among, String label, Function<String, String> valueOfId, Otherwise otherwise) {
+        this(among, label, id -> List.of(valueOfId.apply(id)), Duration.ZERO, otherwise);
     }
 
     @Override
@@ -29,15 +44,21 @@ public record LabelPlacement(Placement among, String label, Function<String, Str
     }
 
     @Override
-    public Optional<NodeName> place(String id, long draw, List<Candidate> candidates) {
-        String value = valueOfId.apply(id);
-        List<Candidate> labelled = candidates.stream()
-                .filter(candidate -> candidate.is(label, value))
-                .toList();
-        if (!labelled.isEmpty()) {
-            return among.place(id, draw, labelled);
+    public Optional<NodeName> place(String id, long draw, List<Candidate> candidates, Absence absence) {
+        for (String value : valuesOfId.apply(id)) {
+            List<Candidate> labelled = candidates.stream()
+                    .filter(candidate -> candidate.is(label, value))
+                    .toList();
+            if (!labelled.isEmpty()) {
+                return DelayedPlacement.ask(among, id, draw, labelled, absence);
+            }
+            if (absence.of(label, value).compareTo(delay) < 0) {
+                return Optional.empty();
+            }
         }
-        return otherwise == Otherwise.ANYWHERE ? among.place(id, draw, candidates) : Optional.empty();
+        return otherwise == Otherwise.ANYWHERE
+                ? DelayedPlacement.ask(among, id, draw, candidates, absence)
+                : Optional.empty();
     }
 
     @Override

@@ -163,12 +163,11 @@ final class LocalChildren {
     }
 
     /// Starts a new child. A second node must know the child's record before callers get the pid, so that the
-    /// child survives the loss of this node. A remote requester's node serves as that second node; for a local
-    /// requester, a peer is asked.
+    /// child survives the loss of this node. See [RecordStore#whenKnown(Entry, Pid, Runnable)].
     void startNew(Payload key, Pid requester) {
         Entry claimed = records.get(key).orElseThrow();
         Token claim = claimed.claim().token();
-        records.whenKnown(claimed, requester.equals(Self.pid()), () -> reveal(key, claim));
+        records.whenKnown(claimed, requester, () -> reveal(key, claim));
         launch(key);
     }
 

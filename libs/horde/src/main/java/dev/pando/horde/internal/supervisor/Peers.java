@@ -14,6 +14,7 @@ import dev.pando.core.Self;
 import dev.pando.core.Token;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
+import dev.pando.horde.ChildState;
 import dev.pando.horde.Scope;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,6 +49,10 @@ final class Peers {
     private final List<String> ours;
     private final Function<Sync, Cast> envelope;
     private final Namesakes<Sync.Introduction> peerServers;
+    private final PeerLabels labels;
+    /// The claims whose children the peers must not see running yet; see [#withhold].
+    private final Set<Token> withheld = new HashSet<>();
+
     private final Set<Payload> changed = new LinkedHashSet<>();
     private final Map<Tombstone.Grave, Tombstone> removed = new LinkedHashMap<>();
     /// Caches the results of [#with] until a node joins or leaves.
@@ -68,6 +73,7 @@ final class Peers {
         this.replica = replica;
         this.listsAllChildren = listsAllChildren;
         this.envelope = envelope;
+        this.labels = new PeerLabels(cluster);
         this.since = node.hybridClock().nextAfter(node.hybridClock().highest());
         this.ours = node.resources().types();
         this.awaitedUntilNanos = node.host().clock().nanos() + SYNC_TIMEOUT.toNanos();
@@ -96,6 +102,7 @@ final class Peers {
     /// Notifies the peers that this node is draining and accepts no more children.
     void leave() {
         leaving = true;
+        labels.departed(node.name());
         able.clear();
         servers().forEach(server -> Self.cast(server, envelope.apply(new Sync.Leaving(Self.pid()))));
     }
@@ -104,6 +111,7 @@ final class Peers {
     void leaves(Pid server) {
         if (knows(server)) {
             left.add(server);
+            labels.departed(server.node());
             able.clear();
         }
     }
@@ -185,6 +193,7 @@ final class Peers {
             return false;
         }
         able.clear();
+        labels.met(server);
         if (introduction.leaving()) {
             left.add(server);
         }
@@ -205,7 +214,10 @@ final class Peers {
     }
 
     private Pid forget(Namesakes.Namesake<Sync.Introduction> lost) {
-        left.remove(lost.server());
+        if (!left.remove(lost.server())) {
+            labels.departed(lost.server().node());
+        }
+        labels.forget(lost.server());
         able.clear();
         return lost.server();
     }
@@ -213,6 +225,10 @@ final class Peers {
     /// Whether a server is the current one of its node. Updates from any other are stale.
     boolean knows(Pid server) {
         return peerServers.knows(server);
+    }
+
+    PeerLabels labels() {
+        return labels;
     }
 
     int count() {
@@ -295,6 +311,28 @@ final class Peers {
         removed.put(tombstone.grave(), tombstone);
     }
 
+    /// Reports a child as starting until [#release]. A peer that saw it running would answer its callers, and the
+    /// loss of a zone could take both that peer and this node.
+    void withhold(Token claim) {
+        withheld.add(claim);
+    }
+
+    boolean isWithheld(Token claim) {
+        return withheld.contains(claim);
+    }
+
+    /// @return whether the child was withheld, and so must be sent again
+    boolean release(Token claim) {
+        return withheld.remove(claim);
+    }
+
+    /// The lower version lets the real record replace this one.
+    private Entry visible(Entry entry) {
+        return entry.serves() && isWithheld(entry.claim().token())
+                ? entry.changed(entry.version() - 1, ChildState.STARTING, entry.pid())
+                : entry;
+    }
+
     /// Sends the pending changes to the peers.
     void flush() {
         List<Entry> entries = changed.stream()
@@ -332,7 +370,7 @@ final class Peers {
         tombstones.forEach(tombstone ->
                 byKey.computeIfAbsent(tombstone.key(), Piece::of).tombstones().add(tombstone));
         entries.forEach(
-                entry -> byKey.computeIfAbsent(entry.key(), Piece::of).entries().add(entry));
+                entry -> byKey.computeIfAbsent(entry.key(), Piece::of).entries().add(visible(entry)));
         peerServers.tell(servers, List.copyOf(byKey.values()), CHUNK, this::message);
     }
 

@@ -8,6 +8,7 @@ import dev.pando.core.wire.Payload;
 import dev.pando.horde.Candidate;
 import dev.pando.horde.SupervisorOptions;
 import dev.pando.horde.internal.GroupedLog;
+import dev.pando.horde.internal.supervisor.DelayedPlacement.Absence;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -35,9 +36,10 @@ final class Placer {
         this.eventLog = eventLog;
     }
 
-    /// The node for a child; empty if placement chooses none, or fails.
+    /// The node for a child; empty if placement chooses none, or fails. Only this method observes the delay of
+    /// a [DelayedPlacement]. The others serve planned moves, which start no second copy.
     Optional<NodeName> place(ChildSpec spec) {
-        return place(spec, candidates(spec));
+        return place(spec, candidates(spec), peers.labels()::absence);
     }
 
     /// Whether placement would choose this node if it were the only one.
@@ -45,7 +47,7 @@ final class Placer {
         List<Candidate> here = candidates(spec).stream()
                 .filter(candidate -> candidate.node().equals(node.name()))
                 .toList();
-        return place(spec, here).isPresent();
+        return place(spec, here, Absence.FOREVER).isPresent();
     }
 
     /// The node for a child, if that is not this one.
@@ -55,7 +57,7 @@ final class Placer {
         List<Candidate> others = candidates(spec).stream()
                 .filter(candidate -> !without.contains(candidate.node()))
                 .toList();
-        return place(spec, others).filter(chosen -> !chosen.equals(node.name()));
+        return place(spec, others, Absence.FOREVER).filter(chosen -> !chosen.equals(node.name()));
     }
 
     /// Whether placement would now choose another node for a child that runs here.
@@ -89,10 +91,10 @@ final class Placer {
     }
 
     /// Calls the placement. An exception must not end the server, which would also end all children of this node.
-    private Optional<NodeName> place(ChildSpec spec, List<Candidate> candidates) {
+    private Optional<NodeName> place(ChildSpec spec, List<Candidate> candidates, Absence absence) {
         try {
             long draw = replica.draw(new Payload(spec.id()));
-            return candidates.isEmpty() ? Optional.empty() : options.placement().place(spec.id(), draw, candidates);
+            return candidates.isEmpty() ? Optional.empty() : DelayedPlacement.ask(options.placement(), spec.id(), draw, candidates, absence);
         } catch (RuntimeException e) {
             eventLog.add(Level.WARN, "finds no node for", spec.id(), "the placement has failed: " + e);
             return Optional.empty();

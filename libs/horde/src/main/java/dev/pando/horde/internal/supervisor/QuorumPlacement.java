@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// A placement that applies only while this node sees a majority of the voters.
-public record QuorumPlacement(Placement among, Quorum quorum) implements Placement {
+public record QuorumPlacement(Placement among, Quorum quorum) implements DelayedPlacement {
 
     @Override
     public Optional<NodeName> place(String id, List<Candidate> candidates) {
@@ -16,8 +16,8 @@ public record QuorumPlacement(Placement among, Quorum quorum) implements Placeme
     }
 
     @Override
-    public Optional<NodeName> place(String id, long draw, List<Candidate> candidates) {
-        return among.place(id, draw, candidates);
+    public Optional<NodeName> place(String id, long draw, List<Candidate> candidates, Absence absence) {
+        return DelayedPlacement.ask(among, id, draw, candidates, absence);
     }
 
     @Override

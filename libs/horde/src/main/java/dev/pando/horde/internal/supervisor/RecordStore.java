@@ -85,9 +85,12 @@ final class RecordStore {
     }
 
     /// Whether a server may learn that a child runs. The local server must wait until another node has confirmed
-    /// the record, because it would answer its callers.
+    /// the record, because it would answer its callers. So must a peer in this zone, if another zone is to confirm it.
     boolean mayKnow(Pid server, Entry running) {
-        return !server.equals(Self.pid()) || !acks.isPending(running.claim().token());
+        Token claim = running.claim().token();
+        return server.equals(Self.pid())
+                ? !acks.isPending(claim)
+                : !(peers.isWithheld(claim) && peers.labels().isInZone(server));
     }
 
     /// Whether another node's copy of a child has lost to that of this node, and has not ended yet.
@@ -282,12 +285,20 @@ final class RecordStore {
     /// Runs an action once another node has confirmed a child that this node has claimed; at once if there is no
     /// other node.
     ///
-    /// @param isAsked whether to request the confirmation. If not, the requesting node is about to receive the
-    ///     record and will confirm it.
-    void whenKnown(Entry claimed, boolean isAsked, Runnable known) {
+    /// @param requester the server that asked for the child. If it is a witness, no other is asked: it is about to
+    ///     receive the record and will confirm it.
+    void whenKnown(Entry claimed, Pid requester, Runnable known) {
         Token claim = claimed.claim().token();
-        acks.expect(claim, peers.update(List.of(claimed), List.of()), known);
-        if (isAsked) {
+        if (peers.labels().excludesZone()) {
+            peers.withhold(claim);
+        }
+        acks.expect(claim, peers.update(List.of(claimed), List.of()), () -> {
+            if (peers.release(claim)) {
+                publish(claimed.key());
+            }
+            known.run();
+        });
+        if (!peers.labels().witnesses().contains(requester)) {
             acks.ask(claim);
         }
     }
@@ -319,6 +330,7 @@ final class RecordStore {
 
     private void forgetAck(Entry entry) {
         acks.drop(entry.claim().token());
+        peers.release(entry.claim().token());
     }
 
     /// Requests all missing confirmations again. Called when a node is lost.

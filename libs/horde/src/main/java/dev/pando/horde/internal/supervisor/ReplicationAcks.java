@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 /// Decisions that wait for a confirmation from another node. Callers get their answer only then, so the loss of
 /// this node cannot undo a decision that they rely on. Confined to the server's process.
 ///
-/// One confirmation is enough. If a peer does not answer, the next [#askOverdue] asks another one. Without peers
-/// a decision does not wait.
+/// One confirmation is enough. It is requested from a witness, see [PeerLabels]. If that does not answer, the next
+/// [#askOverdue] asks another one. Without peers a decision does not wait.
 final class ReplicationAcks {
 
     /// The logger keeps its released name, because users may have configured its level.
@@ -58,7 +58,7 @@ final class ReplicationAcks {
         if (decision == null) {
             return;
         }
-        List<Pid> servers = peers.servers();
+        List<Pid> servers = peers.labels().witnesses();
         Pid server = servers.get(Math.floorMod(Long.hashCode(of.stamp()) + decision.asked++, servers.size()));
         try {
             Self.cast(server, new SupervisorProtocol.Replicate(of, decision.update));

@@ -16,6 +16,7 @@
 /// - [ChildDirectory]: where callers on a node look children up
 /// - [Peers], [Sync]: the supervisor's servers on other nodes, and the replication messages
 /// - [ReplicationAcks]: holds back answers until a second node has confirmed a decision
+/// - [PeerLabels]: chooses the witnesses, the peers that are asked for that confirmation
 ///
 /// The life of a child:
 /// - [StartRouter], [PendingStarts], [ForwardedRequests]: route a request for a child to its node
@@ -36,6 +37,7 @@
 /// - [Placer]: asks the user's placement and hooks
 /// - [ConsistentHash], [BoundedLoad], [RandomPlacement], [LabelPlacement], [QuorumPlacement]: what
 ///   [dev.pando.horde.Placement] offers
+/// - [DelayedPlacement]: passes a placement the time for which nodes have been missing
 ///
 /// Scopes:
 /// - [OtherScopes]: the servers that are no peers, and whether this one may start children beside them

@@ -1,0 +1,103 @@
+package dev.pando.horde.internal.supervisor;
+
+import dev.pando.cluster.Cluster;
+import dev.pando.cluster.Distance;
+import dev.pando.cluster.Location;
+import dev.pando.core.NodeName;
+import dev.pando.core.Pid;
+import dev.pando.horde.Scope;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// What the labels of the peers decide: which peers are witnesses, and for how long a label's value has had no
+/// node. It keeps its own copy of the labels, because the cluster forgets them when a session ends. Confined to the
+/// server's process.
+final class PeerLabels {
+
+    /// Another zone survives the loss of this one. Another region does too, but each start would wait for it.
+    private static final List<Distance> WITNESS_ORDER =
+            List.of(Distance.SAME_REGION, Distance.SAME_ZONE, Distance.OTHER_REGION);
+
+    private record Peer(Pid server, SortedMap<String, String> labels, Distance distance) {}
+
+    private final Cluster cluster;
+    private final long startedNanos;
+    private final Map<NodeName, Peer> peers = new TreeMap<>();
+    /// When a node with each label last stopped taking children.
+    private final Map<Scope, Long> departedNanos = new HashMap<>();
+
+    private List<Pid> witnesses = List.of();
+    private boolean excludesZone;
+
+    PeerLabels(Cluster cluster) {
+        this.cluster = cluster;
+        this.startedNanos = now();
+    }
+
+    void met(Pid server) {
+        SortedMap<String, String> labels = cluster.labels(server.node()).orElseGet(Collections::emptySortedMap);
+        peers.put(server.node(), new Peer(server, labels, cluster.location().distanceTo(Location.of(labels))));
+        chooseWitnesses();
+    }
+
+    void forget(Pid server) {
+        peers.remove(server.node());
+        chooseWitnesses();
+    }
+
+    // ---- witnesses
+
+    private void chooseWitnesses() {
+        witnesses = WITNESS_ORDER.stream()
+                .map(distance -> at(distance).toList())
+                .filter(servers -> !servers.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+        excludesZone = at(Distance.SAME_ZONE).anyMatch(server -> !witnesses.contains(server));
+    }
+
+    private Stream<Pid> at(Distance distance) {
+        return peers.values().stream()
+                .filter(peer -> peer.distance() == distance)
+                .map(Peer::server);
+    }
+
+    /// The peers that are asked to confirm a decision, in order of their names. Without labels, these are all.
+    List<Pid> witnesses() {
+        return witnesses;
+    }
+
+    /// Whether this node's zone has peers that are no witnesses.
+    boolean excludesZone() {
+        return excludesZone;
+    }
+
+    boolean isInZone(Pid server) {
+        Peer peer = peers.get(server.node());
+        return peer != null && peer.distance() == Distance.SAME_ZONE;
+    }
+
+    // ---- absence
+
+    /// Notes that a node, this one or a peer, takes no more children.
+    void departed(NodeName node) {
+        Peer peer = peers.get(node);
+        (peer == null ? cluster.labels() : peer.labels())
+                .forEach((label, value) -> departedNanos.put(new Scope(label, value), now()));
+    }
+
+    /// How long ago the last node with a label departed; the age of this server if none has.
+    Duration absence(String label, String value) {
+        return Duration.ofNanos(now() - departedNanos.getOrDefault(new Scope(label, value), startedNanos));
+    }
+
+    private long now() {
+        return cluster.node().host().clock().nanos();
+    }
+}
