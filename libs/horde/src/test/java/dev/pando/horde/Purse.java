@@ -26,6 +26,9 @@ record Purse(String id) implements GenServer<Purse.Message, List<Integer>>, Hand
     /// Answered with how many there are now.
     record Put(int coin) implements Message, Call<Integer> {}
 
+    /// As [Put], without an answer.
+    record Drop(int coin) implements Message, Cast {}
+
     record Look() implements Message, Call<Coins> {}
 
     /// Waits at the gate.
@@ -64,6 +67,7 @@ record Purse(String id) implements GenServer<Purse.Message, List<Integer>>, Hand
     public Step<List<Integer>> handle(Message message, List<Integer> coins) throws InterruptedException {
         return switch (message) {
             case Put put -> reply(put, coins.size() + 1, with(coins, put.coin()));
+            case Drop(int coin) -> Step.noReply(with(coins, coin));
             case Look look -> reply(look, new Coins(coins), coins);
             case Spend _ -> stop(ExitReason.normal(), coins);
             case Dawdle _ -> {
