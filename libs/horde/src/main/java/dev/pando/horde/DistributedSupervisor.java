@@ -192,7 +192,13 @@ public final class DistributedSupervisor implements Supervisable {
                         ChildSpec.of(
                                         "server",
                                         new Server(
-                                                cluster, server, options, directory, gateways, new ChildNames(node), succession))
+                                                cluster,
+                                                server,
+                                                options,
+                                                directory,
+                                                gateways,
+                                                new ChildNames(node),
+                                                succession))
                                 .name(server)
                                 .shutdown(Duration.ofSeconds(30)),
                         ChildSpec.of("drain", new Drain(this))

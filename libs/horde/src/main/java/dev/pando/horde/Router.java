@@ -104,7 +104,11 @@ public final class Router<K> {
     /// @param startOrGet returns the process of a key within the given time. If it throws an [ExitException], the
     ///     router retries for the same reasons as for a call.
     public static <K> Router<K> to(Node node, BiFunction<K, Duration, Pid> startOrGet) {
-        return new Router<>(node, key -> within -> startOrGet.apply(key, within), Retry.on(node), new CastQueues<>(node, new CastQueues.Active()));
+        return new Router<>(
+                node,
+                key -> within -> startOrGet.apply(key, within),
+                Retry.on(node),
+                new CastQueues<>(node, new CastQueues.Active()));
     }
 
     /// Sets the timeout of one attempt. After it, the router retries.

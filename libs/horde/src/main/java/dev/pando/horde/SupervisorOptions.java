@@ -65,7 +65,17 @@ public record SupervisorOptions(
             Duration handOver,
             Duration drain,
             Duration passivateAfter) {
-        this(placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter, Optional.empty());
+        this(
+                placement,
+                takeOvers,
+                restarts,
+                period,
+                backOff,
+                redistribution,
+                handOver,
+                drain,
+                passivateAfter,
+                Optional.empty());
     }
 
     /// Options without passivation and without a scope.
@@ -104,13 +114,31 @@ public record SupervisorOptions(
 
     public SupervisorOptions takeOvers(TakeOvers takeOvers) {
         return new SupervisorOptions(
-                placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter, scope);
+                placement,
+                takeOvers,
+                restarts,
+                period,
+                backOff,
+                redistribution,
+                handOver,
+                drain,
+                passivateAfter,
+                scope);
     }
 
     /// Pauses a child when it has crashed more than `restarts` times within the period, see [DistributedSupervisor].
     public SupervisorOptions intensity(int restarts, Duration period) {
         return new SupervisorOptions(
-                placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter, scope);
+                placement,
+                takeOvers,
+                restarts,
+                period,
+                backOff,
+                redistribution,
+                handOver,
+                drain,
+                passivateAfter,
+                scope);
     }
 
     /// Lets a failed child wait before it is started again: `min` after the first failure, and longer after each
@@ -131,17 +159,44 @@ public record SupervisorOptions(
 
     public SupervisorOptions redistribution(Redistribution redistribution) {
         return new SupervisorOptions(
-                placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter, scope);
+                placement,
+                takeOvers,
+                restarts,
+                period,
+                backOff,
+                redistribution,
+                handOver,
+                drain,
+                passivateAfter,
+                scope);
     }
 
     public SupervisorOptions handOver(Duration handOver) {
         return new SupervisorOptions(
-                placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter, scope);
+                placement,
+                takeOvers,
+                restarts,
+                period,
+                backOff,
+                redistribution,
+                handOver,
+                drain,
+                passivateAfter,
+                scope);
     }
 
     public SupervisorOptions drain(Duration drain) {
         return new SupervisorOptions(
-                placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter, scope);
+                placement,
+                takeOvers,
+                restarts,
+                period,
+                backOff,
+                redistribution,
+                handOver,
+                drain,
+                passivateAfter,
+                scope);
     }
 
     /// Passivates a child that has been idle for this long, or at most a quarter longer. The child ends, and all
@@ -172,7 +227,16 @@ public record SupervisorOptions(
     /// children end, switch passivation on once all nodes have a later release.
     public SupervisorOptions passivateAfter(Duration passivateAfter) {
         return new SupervisorOptions(
-                placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter, scope);
+                placement,
+                takeOvers,
+                restarts,
+                period,
+                backOff,
+                redistribution,
+                handOver,
+                drain,
+                passivateAfter,
+                scope);
     }
 
     /// Divides the supervisor by a label of the nodes: those with the same value form a supervisor of their own.
@@ -198,6 +262,15 @@ public record SupervisorOptions(
     ///     must have it.
     public SupervisorOptions scope(String label) {
         return new SupervisorOptions(
-                placement, takeOvers, restarts, period, backOff, redistribution, handOver, drain, passivateAfter, Optional.of(label));
+                placement,
+                takeOvers,
+                restarts,
+                period,
+                backOff,
+                redistribution,
+                handOver,
+                drain,
+                passivateAfter,
+                Optional.of(label));
     }
 }

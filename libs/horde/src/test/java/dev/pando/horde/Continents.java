@@ -20,7 +20,8 @@ import java.util.function.Function;
 /// Simulated nodes in several regions that supervise [Purse]s. An id begins with its region, as in `eu/ada`.
 final class Continents implements AutoCloseable {
 
-    static final SupervisorOptions SCOPED = SupervisorOptions.of(Placement.consistentHash()).scope("region");
+    static final SupervisorOptions SCOPED =
+            SupervisorOptions.of(Placement.consistentHash()).scope("region");
     static final SupervisorOptions UNSCOPED =
             SupervisorOptions.of(Placement.consistentHash().only("region", Continents::regionOf));
     static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -108,7 +109,8 @@ final class Continents implements AutoCloseable {
     }
 
     List<Integer> coins(String node, String id) {
-        return call(node, () -> router(node).call(id, new Purse.Look(), TIMEOUT)).all();
+        return call(node, () -> router(node).call(id, new Purse.Look(), TIMEOUT))
+                .all();
     }
 
     /// The virtual time that the steps take.

@@ -56,7 +56,7 @@ class FallbackTest {
             world.nodes.runFor(DELAY);
             world.nodes.partitionRegion("eu");
             world.nodes.runFor(DETECTION);
-            assertThatThrownBy(() -> world.put("n3", "ada", 2)).hasMessageContaining("no answer");
+            assertThatThrownBy(() -> world.put("n3", "ada", 2)).hasMessageContaining("Timeout");
             world.nodes.heal();
 
             assertThat(world.coins("n3", "ada")).containsExactly(1);
@@ -70,7 +70,7 @@ class FallbackTest {
                 .preferring("region", List.of("af", "us"), DELAY)
                 .preferring("disk", "ssd");
         try (Continents world = world(wrapped)) {
-            assertThatThrownBy(() -> world.start("n1", "ada")).hasMessageContaining("no answer");
+            assertThatThrownBy(() -> world.start("n1", "ada")).hasMessageContaining("Timeout");
             world.nodes.runFor(DELAY);
 
             assertThat(world.region(world.start("n1", "ada"))).isEqualTo("us");

@@ -28,7 +28,8 @@ class NearbyWitnessTest {
             for (int i = 0; i < CHILDREN; i++) {
                 String id = "eu/" + i;
                 assertThat(world.time(() -> world.start("n1", id))).isLessThan(ROUND_TRIP);
-                assertThat(world.time(() -> world.call("n1", () -> world.on("n1").terminate(id, SECOND))))
+                assertThat(world.time(
+                                () -> world.call("n1", () -> world.on("n1").terminate(id, SECOND))))
                         .isLessThan(ROUND_TRIP);
             }
         }

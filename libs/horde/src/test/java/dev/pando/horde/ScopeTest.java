@@ -99,7 +99,7 @@ class ScopeTest {
 
             assertThat(world.put("n3", "eu/ada", 1)).isOne();
             assertThat(world.put("n2", "us/bob", 1)).isOne();
-            assertThatThrownBy(() -> world.start("n1", "eu/eve")).hasMessageContaining("too few voters");
+            assertThatThrownBy(() -> world.start("n1", "eu/eve")).hasMessageContaining("NoQuorum");
         }
     }
 
@@ -162,12 +162,11 @@ class ScopeTest {
             DistributedSupervisor scoped = DistributedSupervisor.of(simulation.join(current), "purses", SCOPED);
             DistributedSupervisor unscoped =
                     DistributedSupervisor.of(simulation.join(earlier, withoutScopes), "purses", UNSCOPED);
-            List<DistributedSupervisor> order =
-                    switch (when) {
-                        case "before" -> List.of(unscoped, scoped);
-                        case "after" -> List.of(scoped, unscoped);
-                        default -> List.of(scoped);
-                    };
+            List<DistributedSupervisor> order = switch (when) {
+                case "before" -> List.of(unscoped, scoped);
+                case "after" -> List.of(scoped, unscoped);
+                default -> List.of(scoped);
+            };
             for (DistributedSupervisor next : order) {
                 simulation.runFor(SECOND);
                 simulation.call(
@@ -186,7 +185,8 @@ class ScopeTest {
                 simulation.runFor(Duration.ofSeconds(10));
             }
             Pid child = simulation.call(
-                    current, () -> scoped.startOrGet(Purse.spec("eu/ada"), SECOND).pid());
+                    current,
+                    () -> scoped.startOrGet(Purse.spec("eu/ada"), SECOND).pid());
             assertThat(child.node()).isEqualTo(current.name());
         }
     }

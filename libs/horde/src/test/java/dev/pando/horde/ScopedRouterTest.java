@@ -60,7 +60,8 @@ class ScopedRouterTest {
 
     private void moveAway(String id) {
         Pid child = world.start("n1", id);
-        NodeName other = world.node(child.node().name().equals("n1") ? "n3" : "n1").name();
+        NodeName other =
+                world.node(child.node().name().equals("n1") ? "n3" : "n1").name();
         assertThat(world.call("n1", () -> world.on("n1").move(id, other, TIMEOUT)))
                 .isTrue();
     }
@@ -124,7 +125,8 @@ class ScopedRouterTest {
         Duration waited = world.time(() -> assertThatThrownBy(() -> world.put("n2", "mars/ada", 1))
                 .hasMessageContainingAll("unknown region 'mars'", "[eu, us]"));
         assertThat(waited).isLessThan(ROUND_TRIP);
-        assertThatThrownBy(() -> world.nodes.run(world.node("n2"), () -> world.router("n2").cast("mars/ada", cast)))
+        assertThatThrownBy(() -> world.nodes.run(
+                        world.node("n2"), () -> world.router("n2").cast("mars/ada", cast)))
                 .hasMessageContaining("unknown region 'mars'");
     }
 

@@ -86,7 +86,9 @@ final class Failover {
     }
 
     private boolean mayClaim(Optional<Entry> lost) {
-        return hasQuorum() && scopeMismatch().isEmpty() && lost.map(guard::mayTakeOver).orElse(true);
+        return hasQuorum()
+                && scopeMismatch().isEmpty()
+                && lost.map(guard::mayTakeOver).orElse(true);
     }
 
     /// Starts a child that this node has claimed from a lost node. With a quorum, waits until a majority of the

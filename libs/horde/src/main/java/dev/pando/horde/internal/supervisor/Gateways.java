@@ -66,8 +66,8 @@ public final class Gateways {
         List<Pid> servers = byValue.getOrDefault(value, List.of());
         if (servers.isEmpty()) {
             requireKnown(value);
-            throw new ExitException(new ExitReason.NoProcess("of supervisor '" + supervisor + "' on a node with "
-                    + label() + "=" + value + " that " + cluster.node() + " can reach"));
+            throw new ExitException(new ExitReason.NoProcess(
+                    "supervisor '" + supervisor + "' on a reachable node with " + label() + "=" + value));
         }
         return servers.get(Math.floorMod(turn.getAndIncrement(), servers.size()));
     }

@@ -23,12 +23,12 @@ import org.slf4j.LoggerFactory;
 /// The servers of this supervisor that are no peers, because their scope differs. They exchange introductions with
 /// this server, and nothing else. Confined to the server's process.
 ///
-/// **Problem.** A server with another value of the same label has other children, and is only a gateway to them. But
-/// a server with another label, or with none, is *incompatible*: it may run the same children as this one, and
+/// **Problem.** A server with another value of the same label has other children, and is only a gateway to them.
+/// But a server with another label, or with none, is *incompatible*: it may run the same children as this one, and
 /// neither would notice. That is the state of a cluster during a rolling upgrade that adds or removes a scope.
 ///
-/// **Approach.** Of two incompatible servers, the younger one starts no children. A server of release 0.2 or earlier
-/// does not know that rule, so it counts as the older one.
+/// **Approach.** Of two incompatible servers, the younger one starts no children. A server of release 0.2 or
+/// earlier does not know that rule, so it counts as the older one.
 ///
 /// **Invariant.** Of the servers that are connected to each other, all that start children have the same label.
 final class OtherScopes {

@@ -66,7 +66,13 @@ final class Peers {
 
     /// @param listsAllChildren whether the first update to a new peer also lists the children of other nodes
     /// @param envelope wraps a message in the server's protocol
-    Peers(Cluster cluster, Name name, Optional<Scope> scope, Replica replica, boolean listsAllChildren, Function<Sync, Cast> envelope) {
+    Peers(
+            Cluster cluster,
+            Name name,
+            Optional<Scope> scope,
+            Replica replica,
+            boolean listsAllChildren,
+            Function<Sync, Cast> envelope) {
         this.node = cluster.node();
         this.name = name;
         this.scope = scope;
@@ -77,7 +83,8 @@ final class Peers {
         this.since = node.hybridClock().nextAfter(node.hybridClock().highest());
         this.ours = node.resources().types();
         this.awaitedUntilNanos = node.host().clock().nanos() + SYNC_TIMEOUT.toNanos();
-        this.peerServers = new Namesakes<>(cluster, name, this::introduction, other -> scope.isEmpty() || node.understands(other, Feature.SCOPES));
+        this.peerServers = new Namesakes<>(
+                cluster, name, this::introduction, other -> scope.isEmpty() || node.understands(other, Feature.SCOPES));
     }
 
     private Cast introduction() {

@@ -94,7 +94,9 @@ final class Placer {
     private Optional<NodeName> place(ChildSpec spec, List<Candidate> candidates, Absence absence) {
         try {
             long draw = replica.draw(new Payload(spec.id()));
-            return candidates.isEmpty() ? Optional.empty() : DelayedPlacement.ask(options.placement(), spec.id(), draw, candidates, absence);
+            return candidates.isEmpty()
+                    ? Optional.empty()
+                    : DelayedPlacement.ask(options.placement(), spec.id(), draw, candidates, absence);
         } catch (RuntimeException e) {
             eventLog.add(Level.WARN, "finds no node for", spec.id(), "the placement has failed: " + e);
             return Optional.empty();

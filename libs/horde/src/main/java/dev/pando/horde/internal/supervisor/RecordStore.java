@@ -85,7 +85,8 @@ final class RecordStore {
     }
 
     /// Whether a server may learn that a child runs. The local server must wait until another node has confirmed
-    /// the record, because it would answer its callers. So must a peer in this zone, if another zone is to confirm it.
+    /// the record, because it would answer its callers. So must a peer in this zone, if another zone is to confirm
+    /// it.
     boolean mayKnow(Pid server, Entry running) {
         Token claim = running.claim().token();
         return server.equals(Self.pid())

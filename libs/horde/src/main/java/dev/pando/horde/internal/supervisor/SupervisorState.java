@@ -78,13 +78,19 @@ final class SupervisorState implements Moves.Context {
     private final GracefulShutdown shutdown;
 
     SupervisorState(
-            Cluster cluster, Name server, SupervisorOptions options, ChildDirectory directory, Gateways gateways, ChildNames names) {
+            Cluster cluster,
+            Name server,
+            SupervisorOptions options,
+            ChildDirectory directory,
+            Gateways gateways,
+            ChildNames names) {
         this.node = cluster.node();
         this.directory = directory;
         this.names = names;
         String supervisor = directory.supervisor();
         Optional<Quorum> quorum = options.placement().required();
-        this.peers = new Peers(cluster, server, gateways.scope(), replica, quorum.isPresent(), SupervisorProtocol.Synced::new);
+        this.peers = new Peers(
+                cluster, server, gateways.scope(), replica, quorum.isPresent(), SupervisorProtocol.Synced::new);
         this.otherScopes = new OtherScopes(node, server, supervisor, quorum, peers, gateways);
         this.guard = quorum.isPresent() ? new QuorumGuard(quorum.get(), node, peers, replica) : Guard.NONE;
         this.records = new RecordStore(node, replica, peers, directory, guard.isVoter());

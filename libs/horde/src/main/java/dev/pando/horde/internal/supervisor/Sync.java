@@ -22,7 +22,8 @@ sealed interface Sync {
     /// @param leaving whether the node is draining and accepts no more children
     /// @param scope empty without a scope, and from release 0.2 or earlier
     @WireName("dev.pando.horde.Sync$Introduction")
-    record Introduction(Pid server, long since, List<String> resources, boolean leaving, Optional<Scope> scope) implements Sync {}
+    record Introduction(Pid server, long since, List<String> resources, boolean leaving, Optional<Scope> scope)
+            implements Sync {}
 
     /// The sender's node is draining and accepts no more children.
     @WireName("dev.pando.horde.Sync$Leaving")
