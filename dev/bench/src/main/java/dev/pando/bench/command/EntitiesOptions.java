@@ -8,6 +8,8 @@ import dev.pando.cli.UsageException;
 import dev.pando.postgres.PostgresServer;
 import dev.pando.testkit.FreePorts;
 import dev.pando.testkit.TemporaryFolder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -103,8 +105,18 @@ final class EntitiesOptions extends BenchCommand.Format {
                         folder.path(),
                         FreePorts.take(1).getFirst(),
                         "max_connections=" + CONNECTIONS_PER_NODE * nodes)) {
+            // A signal ends the JVM without leaving this block.
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server)));
             server.start();
             return work.with(server.url(PostgresServer.USER) + "?user=" + PostgresServer.USER);
+        }
+    }
+
+    private static void stop(PostgresServer server) {
+        try {
+            server.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }
