@@ -11,21 +11,23 @@ public final class NodeJvm {
     ///
     /// @param process what its log calls it
     public static List<String> command(String process, String logLevel, String... arguments) {
-        return java(
-                List.of(
-                        "-Xmx256m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-Djdk.serialFilter=!*",
-                        "--add-opens",
-                        "java.base/java.lang=ALL-UNNAMED",
-                        "--enable-native-access=ALL-UNNAMED",
-                        "-Dstderr.encoding=UTF-8",
-                        "-Dstdout.encoding=UTF-8",
-                        "-Dpando.process=" + process,
-                        "-Dpando.log=" + logLevel),
-                Main.class.getName(),
-                List.of(arguments));
+        List<String> flags = new ArrayList<>(flags(process, logLevel));
+        flags.addAll(List.of("--add-opens", "java.base/java.lang=ALL-UNNAMED"));
+        return java(flags, Main.class.getName(), List.of(arguments));
+    }
+
+    /// The flags of a node that runs on the JDK's scheduler and uses the JDK's blocking sockets.
+    public static List<String> flags(String process, String logLevel) {
+        return List.of(
+                "-Xmx256m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Djdk.serialFilter=!*",
+                "--enable-native-access=ALL-UNNAMED",
+                "-Dstderr.encoding=UTF-8",
+                "-Dstdout.encoding=UTF-8",
+                "-Dpando.process=" + process,
+                "-Dpando.log=" + logLevel);
     }
 
     /// The command line of any program on the class path.

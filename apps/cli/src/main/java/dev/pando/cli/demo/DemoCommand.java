@@ -1,5 +1,7 @@
 package dev.pando.cli.demo;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
@@ -7,6 +9,7 @@ import dev.pando.cli.Subcommand;
 import dev.pando.cli.UsageException;
 import dev.pando.donations.LedgerException;
 import dev.pando.donations.SampleDonations;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Files;
@@ -14,12 +17,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
@@ -31,14 +36,26 @@ import picocli.CommandLine.Spec;
         description = {
             "Processes donations on several nodes of this machine, kills one of them half-way, and shows that nothing"
                     + " was lost and nothing recorded twice.",
-            "Exits with 0 when that is so, with 1 when it is not, with 2 when something given cannot be used, with 3"
-                    + " when no node is left to process the rest."
+            "With --split, three donation centres go on through a network partition instead.",
+            "Exits with 0 when each donation was recorded once, with 1 when not, with 2 when something given cannot be"
+                    + " used, with 3 when no node is left to process the rest."
         })
 public final class DemoCommand implements Subcommand, Callable<Integer> {
 
     private static final int NODES = 3;
     private static final int NODES_MAX = 9;
     private static final int UNAVAILABLE = 3;
+    private static final int INTERRUPTED = 130;
+    private static final Set<String> SPLIT_OPTIONS = Set.of("--split", "--keep", "--json", "--verbose", "--live");
+
+    @Option(
+            names = "--split",
+            description = "Three centres take donations, lose each other and the ledger, go on, and reconcile their"
+                    + " books. Combines with --keep, --json and --verbose only.")
+    boolean split;
+
+    @Option(names = "--live", hidden = true, description = "Draws the live view of --split also into a pipe.")
+    boolean live;
 
     @Option(
             names = "--profile",
@@ -108,6 +125,51 @@ public final class DemoCommand implements Subcommand, Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        return split ? runSplit() : runFailover();
+    }
+
+    private int runSplit() throws IOException {
+        for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
+            if (!SPLIT_OPTIONS.contains(option.longestName())) {
+                throw new UsageException(
+                        option.longestName() + ": does not apply to --split, which takes --keep, --json and --verbose");
+            }
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter err = spec.commandLine().getErr();
+        boolean draws = !json && !verbose && (live || LiveView.isSupported());
+        SplitView view = draws ? new LiveView(out) : new PlainView(json ? err : out);
+        try (SplitDemo demo = new SplitDemo(view, verbose)) {
+            SplitReport report = demo.run();
+            if (json) {
+                out.println(json(report));
+            } else {
+                report.print(out);
+            }
+            out.flush();
+            if (keep) {
+                err.println("the centres go on until Ctrl-C; see the treasurer's page at " + demo.page());
+                err.flush();
+                new CountDownLatch(1).await();
+            }
+            return report.faults().isEmpty() ? 0 : 1;
+        } catch (SplitDemo.FailedException e) {
+            err.println("pando: " + e.getMessage());
+            return 1;
+        } catch (InterruptedException _) {
+            return INTERRUPTED;
+        }
+    }
+
+    private static String json(Object report) throws JsonProcessingException {
+        return new ObjectMapper()
+                .registerModule(new Jdk8Module())
+                .enable(SerializationFeature.INDENT_OUTPUT)
+                .enable(JsonGenerator.Feature.WRITE_BIGDECIMAL_AS_PLAIN)
+                .writeValueAsString(report);
+    }
+
+    private int runFailover() throws IOException, InterruptedException {
         int size = size();
         requireLedger();
         PrintWriter out = spec.commandLine().getOut();
@@ -138,11 +200,7 @@ public final class DemoCommand implements Subcommand, Callable<Integer> {
                     imports.sourceName(),
                     resume ? OptionalLong.empty() : OptionalLong.of(donations.expected() / 2));
             if (json) {
-                ObjectMapper mapper = new ObjectMapper()
-                        .registerModule(new Jdk8Module())
-                        .enable(SerializationFeature.INDENT_OUTPUT)
-                        .enable(com.fasterxml.jackson.core.JsonGenerator.Feature.WRITE_BIGDECIMAL_AS_PLAIN);
-                out.println(mapper.writeValueAsString(report));
+                out.println(json(report));
             } else {
                 DemoText.print(report, out);
             }

@@ -78,15 +78,15 @@ final class DemoText {
                 grouped(total.zakat()));
     }
 
-    private static String grouped(BigDecimal amount) {
+    static String grouped(BigDecimal amount) {
         NumberFormat format = NumberFormat.getInstance(Locale.ROOT);
         format.setMinimumFractionDigits(amount.scale());
         format.setMaximumFractionDigits(amount.scale());
         return format.format(amount);
     }
 
-    @SuppressWarnings("AnnotateFormatMethod") // private, and each caller passes a literal
-    private static void line(PrintWriter out, String format, Object... values) {
+    @SuppressWarnings("AnnotateFormatMethod") // each caller passes a literal
+    static void line(PrintWriter out, String format, Object... values) {
         out.println(String.format(Locale.ROOT, format, values).stripTrailing());
     }
 

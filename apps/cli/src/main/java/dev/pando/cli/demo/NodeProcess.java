@@ -43,6 +43,11 @@ final class NodeProcess implements AutoCloseable {
         return new NodeProcess(NodeName.of(settings.name()), settings.http(), process);
     }
 
+    /// Starts a node that needs no settings, and has no line that says when it is ready.
+    static NodeProcess start(NodeName name, int http, ProcessBuilder command) throws IOException {
+        return new NodeProcess(name, http, command.start());
+    }
+
     NodeName name() {
         return name;
     }

@@ -236,6 +236,7 @@ class DemoIT {
         assertOneLine(pando("demo", "--nodes", "1"), "--nodes");
         assertOneLine(pando("demo", "--profile", "manual", "--nodes", "2"), "--nodes");
         assertOneLine(pando("demo", "--resume"), "--ledger");
+        assertOneLine(pando("demo", "--split", "--nodes", "5"), "--nodes: does not apply to --split");
         assertOneLine(pando("demo", "--ledger", file.toString()), "--ledger");
         assertOneLine(
                 pando("demo", "--resume", "--ledger", folder.resolve("none").toString()), "none");
