@@ -59,6 +59,9 @@ final class ChaosCommandTest {
         horde --inject skip-update          | --inject: 'skip-update' is none of [tell-twice, keep-loser,
         global --inject tell-twice          | --inject: 'tell-twice' is none of [forget-log, ignore-lease,
         donations --plant forget-log        | --inject: 'forget-log' is none of [answer-early, commit-late,
+        donations --inject lose-journal     | --inject: lose-journal needs --split
+        donations --only kill,isolate       | --only: isolate needs --split
+        donations --split --quorum          | --quorum: a node with voters puts nothing into its journal
         """)
     void aFaultOrBugThatTheScenarioLacksIsAUsageError(String arguments, String message) {
         Invocation run = Invocation.chaos(arguments);

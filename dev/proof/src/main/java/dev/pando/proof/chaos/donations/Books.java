@@ -3,6 +3,8 @@ package dev.pando.proof.chaos.donations;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.pando.cli.Json;
+import dev.pando.proof.chaos.donations.ClientLine.Conflict;
+import dev.pando.proof.chaos.donations.ClientLine.Pending;
 import dev.pando.proof.chaos.donations.ClientLine.Total;
 import dev.pando.proof.chaos.donations.ClientLine.Totals;
 import dev.pando.proof.chaos.donations.ClientLine.Tried;
@@ -15,9 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -26,9 +26,8 @@ import java.util.stream.Stream;
 /// The clients' requests and responses, to be compared with the ledger. Thread-safe.
 final class Books {
 
-    private static final int CREATED = 201;
-    private static final int TOO_MANY = 429;
-    private static final int UNAVAILABLE = 503;
+    static final int CREATED = 201;
+
     private static final ObjectMapper MAPPER = Json.mapper();
 
     private final int count;
@@ -38,9 +37,21 @@ final class Books {
     private final BitSet settled = new BitSet();
     private final Map<Integer, Long> taken = new HashMap<>();
     private final Map<Integer, Totals> totals = new TreeMap<>();
+    private final Map<Integer, Pending> journals = new HashMap<>();
+    private final List<Row> conflicts = new ArrayList<>();
 
-    /// A row of the ledger.
-    record Row(String donor, String currency, BigDecimal amount) {}
+    /// A row of the ledger, or a conflict.
+    record Row(String donor, String currency, BigDecimal amount) {
+
+        boolean has(Gift gift, Errand errand) {
+            return currency.equals(gift.currency())
+                    && amount.compareTo(errand == Errand.REUSE ? gift.sent(errand) : gift.amount()) == 0;
+        }
+
+        String text() {
+            return Gift.text(currency, amount);
+        }
+    }
 
     /// Something that is not as the service promises.
     ///
@@ -54,9 +65,9 @@ final class Books {
 
     /// How the clients' books, the answers and the ledger can disagree.
     enum Wrong implements Choice {
-        /// Was answered with 200 or 201, and is not in the ledger.
+        /// Was answered with 200 or 201 and is not in the ledger, or with 202 and is not a conflict either.
         LOST,
-        /// Is in the ledger more than once.
+        /// Is in the ledger, or among the conflicts, more than once.
         DOUBLED,
         /// Is in the ledger with another amount than was sent.
         ALTERED,
@@ -75,29 +86,33 @@ final class Books {
         /// Was to be sent again, and the answer did not say when.
         VAGUE,
         /// A node's totals are not the sum of what was recorded.
-        MISCOUNTED
+        MISCOUNTED,
+        /// Is listed as a conflict, though no other content has its key.
+        FALSE_CONFLICT,
+        /// Has its donor's name in the ledger after an erasure.
+        NOT_ERASED
     }
 
     /// How many requests ended in which way.
     ///
     /// @param known the donation was there already
+    /// @param journaled the answer was 202
     /// @param later the answer was 429 or 5xx
-    record Tally(long created, long known, long refused, long later, long unanswered) {
+    record Tally(long created, long known, long journaled, long refused, long later, long unanswered) {
 
         static Tally of(Stream<Tried> tries) {
-            long[] counts = new long[5];
-            tries.forEach(tried -> counts[column(tried)]++);
-            return new Tally(counts[0], counts[1], counts[2], counts[3], counts[4]);
+            List<Tried> all = tries.toList();
+            return new Tally(
+                    count(all, tried -> tried.status() == CREATED),
+                    count(all, tried -> tried.isRecorded() && tried.status() != CREATED),
+                    count(all, Tried::isJournaled),
+                    count(all, Tried::isRefused),
+                    count(all, tried -> tried.isAnswered() && !tried.isFinal()),
+                    count(all, tried -> !tried.isAnswered()));
         }
 
-        private static int column(Tried tried) {
-            if (!tried.isAnswered()) {
-                return 4;
-            }
-            if (tried.isRefused()) {
-                return 2;
-            }
-            return tried.isGood() ? tried.status() == CREATED ? 0 : 1 : 3;
+        private static long count(List<Tried> all, Predicate<Tried> condition) {
+            return all.stream().filter(condition).count();
         }
     }
 
@@ -117,6 +132,8 @@ final class Books {
             switch (MAPPER.readValue(line, ClientLine.class)) {
                 case Tried tried -> note(tried);
                 case Totals told -> note(told);
+                case Pending sample -> note(sample);
+                case Conflict conflict -> note(conflict);
             }
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("the clients printed an unreadable line: " + line, e);
@@ -136,6 +153,15 @@ final class Books {
 
     synchronized void note(Totals told) {
         totals.put(told.node(), told);
+    }
+
+    synchronized void note(Pending sample) {
+        notifyAll();
+        journals.put(sample.node(), sample);
+    }
+
+    synchronized void note(Conflict conflict) {
+        conflicts.add(conflict.donation());
     }
 
     /// How many donations have had a final answer.
@@ -173,7 +199,11 @@ final class Books {
 
     /// The requests for donations that were sent in a span of time.
     synchronized Tally tally(long from, long to) {
-        return Tally.of(gives().filter(tried -> tried.sent() - from >= 0 && tried.sent() - to < 0));
+        return Tally.of(gives().filter(tried -> isWithin(tried, from, to)));
+    }
+
+    private static boolean isWithin(Tried tried, long from, long to) {
+        return tried.sent() - from >= 0 && tried.sent() - to < 0;
     }
 
     synchronized Tally tally() {
@@ -184,7 +214,7 @@ final class Books {
         return tries.values().stream().flatMap(List::stream).filter(tried -> tried.errand() == Errand.GIVE);
     }
 
-    /// How long each donation took from the first request until it was recorded, in nanoseconds.
+    /// How long each donation took from the first request until a node had taken it, in nanoseconds.
     synchronized List<Long> waits() {
         return tries.values().stream()
                 .flatMap(all -> all.stream()
@@ -197,12 +227,7 @@ final class Books {
 
     /// The expected totals of the ledger, by currency.
     synchronized Map<String, Total> expected() {
-        Map<String, Total> expected = new TreeMap<>();
-        tries.keySet().stream()
-                .filter(number -> has(number, Errand.GIVE, Tried::isGood))
-                .map(gifts::apply)
-                .forEach(gift -> expected.merge(gift.currency(), new Total(1, gift.amount()), Total::plus));
-        return expected;
+        return audit().expected();
     }
 
     /// Describes all requests for one donation.
@@ -221,119 +246,54 @@ final class Books {
                 .toList();
     }
 
-    private boolean has(int number, Errand errand, Predicate<Tried> holds) {
-        return tries.getOrDefault(number, List.of()).stream()
-                .anyMatch(tried -> tried.errand() == errand && holds.test(tried));
+    // ---- journals
+
+    /// Waits for a sample of a node's journal that was taken since a moment and meets a condition.
+    synchronized Optional<Pending> awaitJournal(int node, long since, Predicate<Pending> condition, Duration timeout)
+            throws InterruptedException {
+        long until = System.nanoTime() + timeout.toNanos();
+        while (true) {
+            Optional<Pending> sample = Optional.ofNullable(journals.get(node))
+                    .filter(last -> last.sent() - since >= 0)
+                    .filter(condition);
+            long left = until - System.nanoTime();
+            if (sample.isPresent() || left <= 0) {
+                return sample;
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, left);
+        }
+    }
+
+    /// The requests for donations that a node has got in a span of time.
+    synchronized List<Tried> sentTo(int node, long from, long to) {
+        return gives().filter(tried -> tried.node() == node && isWithin(tried, from, to))
+                .toList();
+    }
+
+    /// All requests about a donation, in the order of their ends.
+    synchronized List<Tried> tries(int number) {
+        return List.copyOf(tries.getOrDefault(number, List.of()));
+    }
+
+    Gift gift(int number) {
+        return gifts.apply(number);
+    }
+
+    synchronized int conflicts() {
+        return conflicts.size();
     }
 
     // ---- the checks
 
-    /// Compares the books with all rows of the ledger, and with the totals that the nodes reported.
+    /// Compares the books with all rows of the ledger, and with the totals and conflicts that the nodes reported.
     synchronized List<Finding> compare(List<Row> ledger) {
-        List<Finding> findings = new ArrayList<>();
-        Map<Integer, List<Row>> rows = new TreeMap<>();
-        for (Row row : ledger) {
-            OptionalInt number = Gift.numberOf(row.donor());
-            if (number.isPresent()) {
-                rows.computeIfAbsent(number.getAsInt(), _ -> new ArrayList<>(1)).add(row);
-            } else {
-                findings.add(new Finding(Wrong.INTRUDED, 0, "a donation is in the ledger that no client has sent"));
-            }
-        }
-        TreeSet<Integer> numbers = new TreeSet<>(rows.keySet());
-        for (int number = 1; number <= count; number++) {
-            numbers.add(number);
-        }
-        for (int number : numbers) {
-            answers(number, findings);
-            rows(number, rows.getOrDefault(number, List.of()), findings);
-        }
-        totals(findings);
+        Audit audit = audit();
+        List<Finding> findings = audit.donations(count, ledger);
+        findings.addAll(audit.totals(nodes, totals));
         return findings;
     }
 
-    private void answers(int number, List<Finding> findings) {
-        List<Tried> all = tries.getOrDefault(number, List.of());
-        all.forEach(tried -> answer(tried, findings));
-        long created = all.stream()
-                .filter(tried -> tried.errand() == Errand.GIVE && tried.status() == CREATED)
-                .count();
-        if (created > 1) {
-            findings.add(new Finding(Wrong.CREATED_TWICE, number, "was answered with 201 " + created + " times"));
-        }
-        for (Errand errand : Errand.values()) {
-            boolean asked = errand == Errand.GIVE || has(number, errand, _ -> true);
-            if (asked && number <= count && !has(number, errand, Tried::isFinal)) {
-                findings.add(new Finding(Wrong.UNSETTLED, number, "had no final answer (" + errand + ")"));
-            }
-        }
-    }
-
-    private void answer(Tried tried, List<Finding> findings) {
-        Gift gift = gifts.apply(tried.number());
-        boolean isToBeRefused = tried.errand() == Errand.REUSE || gift.kind() == Gift.Kind.INVALID;
-        String answer = "was answered with " + tried.status() + " on node" + tried.node();
-        if (tried.isRefused() && !isToBeRefused) {
-            findings.add(new Finding(Wrong.REFUSED, gift.number(), answer + " (" + tried.errand() + ")"));
-        } else if (tried.isGood() && isToBeRefused) {
-            findings.add(new Finding(Wrong.ADMITTED, gift.number(), answer + ", and had to be refused"));
-        } else if (tried.isGood() && !tried.shown().equals(Optional.of(gift.text()))) {
-            findings.add(new Finding(
-                    Wrong.MISREPORTED,
-                    gift.number(),
-                    answer + " and " + tried.shown().orElse("no amount") + " instead of " + gift.text()));
-        } else if ((tried.status() == UNAVAILABLE || tried.status() == TOO_MANY) && !tried.retryAfter()) {
-            findings.add(new Finding(Wrong.VAGUE, gift.number(), answer + " without Retry-After"));
-        }
-    }
-
-    private void rows(int number, List<Row> rows, List<Finding> findings) {
-        boolean isSent = has(number, Errand.GIVE, _ -> true);
-        boolean isTaken = has(number, Errand.GIVE, Tried::isGood);
-        if (isTaken && rows.isEmpty()) {
-            findings.add(new Finding(Wrong.LOST, number, "was answered as recorded, and is not in the ledger"));
-        }
-        if (rows.size() > 1) {
-            findings.add(new Finding(Wrong.DOUBLED, number, "is in the ledger " + rows.size() + " times"));
-        }
-        if (!rows.isEmpty() && !isSent) {
-            findings.add(new Finding(Wrong.INTRUDED, number, "is in the ledger, and no client has sent it"));
-        } else if (!rows.isEmpty() && !isTaken && has(number, Errand.GIVE, Tried::isRefused)) {
-            findings.add(new Finding(Wrong.INTRUDED, number, "was refused, and is in the ledger"));
-        } else {
-            Gift gift = gifts.apply(number);
-            rows.stream()
-                    .filter(row -> !row.currency().equals(gift.currency())
-                            || row.amount().compareTo(gift.amount()) != 0)
-                    .findFirst()
-                    .ifPresent(row -> findings.add(new Finding(
-                            Wrong.ALTERED,
-                            number,
-                            "is in the ledger with " + Gift.text(row.currency(), row.amount()) + " instead of "
-                                    + gift.text())));
-        }
-    }
-
-    private void totals(List<Finding> findings) {
-        for (int node = 1; node <= nodes; node++) {
-            if (!totals.containsKey(node)) {
-                findings.add(new Finding(Wrong.UNSETTLED, 0, "node" + node + " did not tell its totals"));
-            }
-        }
-        Map<String, Total> expected = expected();
-        totals.values().forEach(told -> {
-            TreeSet<String> currencies = new TreeSet<>(expected.keySet());
-            currencies.addAll(told.totals().keySet());
-            for (String currency : currencies) {
-                Total total = told.totals().getOrDefault(currency, Total.NONE);
-                Total right = expected.getOrDefault(currency, Total.NONE);
-                if (!total.isSameAs(right)) {
-                    findings.add(new Finding(
-                            Wrong.MISCOUNTED,
-                            0,
-                            "node" + told.node() + " reports " + total + " " + currency + " instead of " + right));
-                }
-            }
-        });
+    private Audit audit() {
+        return new Audit(gifts, tries, conflicts);
     }
 }

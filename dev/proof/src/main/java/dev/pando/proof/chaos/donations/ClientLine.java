@@ -31,6 +31,7 @@ sealed interface ClientLine {
             long ended)
             implements ClientLine {
 
+        private static final int ACCEPTED = 202;
         private static final int TOO_MANY = 429;
         private static final int CLIENT_ERROR = 400;
         private static final int SERVER_ERROR = 500;
@@ -41,6 +42,19 @@ sealed interface ClientLine {
 
         boolean isGood() {
             return isAnswered() && status < CLIENT_ERROR;
+        }
+
+        /// Whether the node has promised only its journal.
+        boolean isJournaled() {
+            return status == ACCEPTED;
+        }
+
+        boolean isRecorded() {
+            return isGood() && !isJournaled();
+        }
+
+        boolean isServerError() {
+            return status >= SERVER_ERROR;
         }
 
         boolean isRefused() {
@@ -57,6 +71,15 @@ sealed interface ClientLine {
     ///
     /// @param totals by currency
     record Totals(int node, Map<String, Total> totals) implements ClientLine {}
+
+    /// A sample of a node's journal.
+    ///
+    /// @param oldest the number of its oldest donation; 0 if there is none
+    /// @param sent when the client has asked
+    record Pending(int node, int count, int oldest, long sent) implements ClientLine {}
+
+    /// A donation that the service lists as a conflict after the last replay.
+    record Conflict(Books.Row donation) implements ClientLine {}
 
     record Total(long donations, BigDecimal amount) {
 

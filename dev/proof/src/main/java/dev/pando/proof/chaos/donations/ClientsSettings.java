@@ -9,5 +9,15 @@ import java.util.List;
 /// @param perSecond how many donations all clients begin to send in a second, at most
 /// @param givers the tokens of clients that may donate
 /// @param reader the token of one that may read
+/// @param admin the token of one that may erase
+/// @param journals whether the nodes have journals
 record ClientsSettings(
-        List<String> nodes, long seed, int count, int perSecond, List<String> givers, String reader, InjectedBug bug) {}
+        List<String> nodes,
+        long seed,
+        int count,
+        int perSecond,
+        List<String> givers,
+        String reader,
+        String admin,
+        boolean journals,
+        InjectedBug bug) {}

@@ -15,8 +15,10 @@ final class DonationsFaults {
 
     private final Site site;
     private final Books books;
+    private final SplitFaults splits;
 
-    DonationsFaults(Site site, Books books) {
+    DonationsFaults(Site site, Books books, SplitFaults splits) {
+        this.splits = splits;
         this.site = site;
         this.books = books;
     }
@@ -36,6 +38,9 @@ final class DonationsFaults {
                 cut(victim, site.nodes().stream().filter(node -> node != victim).toList(), cycle.cut());
             case CUT_LEDGER -> cut(victim, List.of(site.database()), cycle.cut());
             case CUT_CLIENTS -> cut(victim, List.of(site.clients()), cycle.cut());
+            case SPLIT, SPLIT_REFUSED -> splits.split(cycle, site.nodes());
+            case ISOLATE, ISOLATE_REFUSED -> splits.split(cycle, List.of(victim));
+            case KILL_REPLAY -> splits.killInReplay(cycle);
         };
     }
 

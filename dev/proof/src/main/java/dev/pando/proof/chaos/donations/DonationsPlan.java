@@ -32,8 +32,8 @@ final class DonationsPlan {
         /// For people.
         String what() {
             return switch (fault) {
-                case KILL, STOP, CUT, CUT_LEDGER, CUT_CLIENTS -> fault.id() + " " + victim;
                 case ROLL, KILL_LEDGER, STOP_LEDGER -> fault.id();
+                default -> fault.id() + " " + victim;
             };
         }
     }

@@ -1,9 +1,11 @@
 package dev.pando.proof.chaos.donations;
 
+import dev.pando.cli.UsageException;
 import dev.pando.proof.chaos.donations.Books.Finding;
 import dev.pando.proof.chaos.donations.Books.Row;
 import dev.pando.proof.chaos.testbed.Choice;
 import dev.pando.proof.chaos.testbed.InjectedBug;
+import dev.pando.proof.chaos.testbed.Network;
 import dev.pando.proof.chaos.testbed.Outcome;
 import dev.pando.proof.chaos.testbed.Plan;
 import dev.pando.proof.chaos.testbed.Program;
@@ -15,8 +17,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -36,14 +40,23 @@ public final class DonationsScenario extends Scenario {
     /// For how many wrong donations all requests are printed.
     private static final int TOLD = 5;
 
-    @Option(names = "--count", paramLabel = "N", description = "How many donations. Default: ${DEFAULT-VALUE}.")
-    private int count = 100_000;
+    @Option(
+            names = "--split",
+            description = "Split centres: nodes have journals and regions, lose each other and the database, and are"
+                    + " killed meanwhile.")
+    private boolean split;
+
+    @Option(
+            names = "--count",
+            paramLabel = "N",
+            description = "How many donations. Default: 100000; with --split 30000.")
+    private @Nullable Integer givenCount;
 
     @Option(
             names = "--per-second",
             paramLabel = "N",
-            description = "How many donations are sent in a second, at most. Default: ${DEFAULT-VALUE}.")
-    private int perSecond = 500;
+            description = "How many donations are sent in a second, at most. Default: 500; with --split 160.")
+    private @Nullable Integer givenPerSecond;
 
     @Option(names = "--nodes", paramLabel = "N", description = "How many nodes, 3 to 5. Default: ${DEFAULT-VALUE}.")
     private int nodes = Plan.NODES_MIN;
@@ -55,10 +68,13 @@ public final class DonationsScenario extends Scenario {
             names = "--only",
             paramLabel = "FAULT",
             split = ",",
-            description = "Only these: kill, stop, roll, cut, cut-ledger, cut-clients, kill-ledger, stop-ledger.")
+            description = "Only these: kill, stop, roll, cut, cut-ledger, cut-clients, kill-ledger, stop-ledger;"
+                    + " with --split also split, split-refused, isolate, isolate-refused, kill-replay.")
     private List<String> only = new ArrayList<>();
 
     private List<DonationsFault> kinds = List.of();
+    private int count;
+    private int perSecond;
 
     /// @param took until all programs ran again and reached each other
     /// @param again from then until each node had accepted a donation; empty if one did not in time
@@ -67,21 +83,46 @@ public final class DonationsScenario extends Scenario {
 
     @Override
     protected void validate() {
+        count = Objects.requireNonNullElse(givenCount, split ? 30_000 : 100_000);
+        perSecond = Objects.requireNonNullElse(givenPerSecond, split ? 160 : 500);
         between("--count", count, 1, 10_000_000);
         between("--per-second", perSecond, 1, 3_000);
         between("--nodes", nodes, Plan.NODES_MIN, Plan.NODES_MAX);
-        kinds = Choice.select("--only", only, List.of(DonationsFault.values()));
+        List<DonationsFault> standard = split ? DonationsFault.WITH_JOURNALS : DonationsFault.WITHOUT_JOURNALS;
+        kinds = only.isEmpty() ? standard : Choice.select("--only", only, List.of(DonationsFault.values()));
+        if (split && quorum) {
+            throw new UsageException("--quorum: a node with voters puts nothing into its journal; omit it or --split");
+        }
+        for (DonationsFault kind : kinds) {
+            if (!split && !standard.contains(kind)) {
+                throw new UsageException("--only: " + kind.id() + " needs --split");
+            }
+        }
+        if (!split && bug() == InjectedBug.LOSE_JOURNAL) {
+            throw new UsageException("--inject: " + bug().id() + " needs --split");
+        }
+    }
+
+    @Override
+    protected Optional<String> obstacle() {
+        return super.obstacle()
+                .or(() -> kinds.stream()
+                        .filter(kind -> kind.refuses() && !Network.canRefuse())
+                        .findFirst()
+                        .map(kind -> "needs the command 'iptables' for " + kind.id()
+                                + " (Debian: apt-get install iptables); or choose other faults with --only"));
     }
 
     /// Sends all donations. Ends early when a node accepts none any more.
     @Override
     protected void run(Report report) throws IOException, InterruptedException {
-        Site site = own(new Site(nodes, quorum, bug() == InjectedBug.COMMIT_LATE, logLevel()));
+        Site site = own(new Site(nodes, quorum, split, bug(), logLevel()));
         Books books = new Books(count, nodes, number -> Gift.of(seed(), number));
-        DonationsFaults injector = new DonationsFaults(site, books);
+        SplitFaults splits = new SplitFaults(site, books);
+        DonationsFaults injector = new DonationsFaults(site, books, splits);
         site.open();
         long begun = System.nanoTime();
-        site.startClients(seed(), count, perSecond, bug(), books::note);
+        site.startClients(seed(), count, perSecond, books::note);
         injector.awaitWork(site.nodes(), begun).ifPresent(why -> {
             throw new IllegalStateException(why + ", even without a fault");
         });
@@ -90,9 +131,12 @@ public final class DonationsScenario extends Scenario {
         List<Outcome<Figures>> cycles = new ArrayList<>();
         boolean works = true;
         while (works && !books.isSettled()) {
-            cycles.add(cycle(plan.next(), site, injector, books));
+            cycles.add(cycle(plan.next(), site, injector, splits, books));
             cycles.getLast().faults().forEach(fault -> progress("  " + fault));
             works = cycles.getLast().figures().again().isPresent();
+        }
+        if (works) {
+            site.order(new ClientOrder.Finish());
         }
         if (works && !site.program(site.clients()).awaitEnd(FINISH_TIMEOUT)) {
             report.violations(List.of("the clients do not finish within " + FINISH_TIMEOUT.toMinutes() + " minutes"));
@@ -111,9 +155,12 @@ public final class DonationsScenario extends Scenario {
         }
         printStories(findings, books, begun);
         summarize(cycles, books, findings, report.put("recorded", rows.size()));
+        if (split) {
+            splits.summarize(report);
+        }
     }
 
-    /// `wrong` counts violations by kind. `delay` runs from the first request of a donation until it was recorded.
+    /// `wrong` counts violations by kind. `delay` runs from the first request of a donation until a node took it.
     static void summarize(List<Outcome<Figures>> cycles, Books books, List<Finding> findings, Report report) {
         Map<String, Long> wrong = new TreeMap<>();
         findings.forEach(finding -> wrong.merge(finding.wrong().id(), 1L, Long::sum));
@@ -128,7 +175,8 @@ public final class DonationsScenario extends Scenario {
                 .violations(findings.stream().map(Finding::toString).toList());
     }
 
-    private Outcome<Figures> cycle(DonationsPlan.Cycle cycle, Site site, DonationsFaults injector, Books books)
+    private Outcome<Figures> cycle(
+            DonationsPlan.Cycle cycle, Site site, DonationsFaults injector, SplitFaults splits, Books books)
             throws InterruptedException {
         Thread.sleep(TIME_BEFORE_FAULT);
         progress("fault %d: %s, after %,d of %,d donations"
@@ -145,6 +193,9 @@ public final class DonationsScenario extends Scenario {
         Optional<String> idle = injector.awaitWork(site.nodes(), healed);
         long ended = System.nanoTime();
         idle.ifPresent(violations::add);
+        if (split) {
+            violations.addAll(splits.awaitDrain(healed));
+        }
         violations.addAll(site.failures());
         Optional<Double> again = idle.isEmpty() ? Optional.of(Times.millis(ended - healed)) : Optional.empty();
         Figures figures = new Figures(Times.millis(healed - begun), again, books.tally(begun, ended));

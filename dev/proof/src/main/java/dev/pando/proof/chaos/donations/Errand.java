@@ -9,7 +9,11 @@ enum Errand {
     /// Have another one recorded under the same key.
     REUSE,
     /// Read the donation.
-    READ;
+    READ,
+    /// Ask the node that has answered 202 for the status.
+    STATUS,
+    /// Erase the donor's name.
+    ERASE;
 
     /// For people.
     @Override

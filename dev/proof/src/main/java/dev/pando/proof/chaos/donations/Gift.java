@@ -18,11 +18,14 @@ record Gift(int number, Kind kind, String currency, BigDecimal amount) {
         AGAIN,
         /// Sends it twice at the same time.
         TWICE,
-        /// Sends another amount under its key afterwards, which must be refused.
+        /// Sends another amount under its key afterwards, which must be refused or become a conflict.
         REUSED,
         /// Sends it with more decimals than its currency has, which must be refused.
         INVALID
     }
+
+    /// Those of the donations, and of the nodes with `--split`.
+    static final List<String> REGIONS = List.of("us-east", "eu-west", "ap-southeast");
 
     /// With two decimals, none, and three.
     private static final List<String> CURRENCIES = List.of("EUR", "USD", "JPY", "KWD");
@@ -50,6 +53,10 @@ record Gift(int number, Kind kind, String currency, BigDecimal amount) {
         return "Donor " + number;
     }
 
+    String region() {
+        return REGIONS.get(number % REGIONS.size());
+    }
+
     /// The number of the donation that has this donor, if there can be one.
     static OptionalInt numberOf(String donor) {
         Matcher ours = DONOR.matcher(donor);
@@ -69,6 +76,10 @@ record Gift(int number, Kind kind, String currency, BigDecimal amount) {
     /// As it is written in the books.
     String text() {
         return text(currency, amount);
+    }
+
+    String text(Errand errand) {
+        return text(currency, sent(errand));
     }
 
     static String text(String currency, BigDecimal amount) {

@@ -58,7 +58,7 @@ final class ServiceClient {
                 .put("donor", gift.donor())
                 .put("amount", gift.sent(errand).toPlainString())
                 .put("currency", gift.currency())
-                .put("region", "chaos")
+                .put("region", gift.region())
                 .toString();
         String key = "gift-" + gift.number() + (bug == InjectedBug.FORGET_KEY ? "-" + UUID.randomUUID() : "");
         HttpRequest request = request(node, "/donations", token)
@@ -77,6 +77,14 @@ final class ServiceClient {
                     Optional.empty());
         }
         return send(request);
+    }
+
+    Answer erase(String node, String token, Gift gift) throws InterruptedException {
+        String body = mapper.createObjectNode().put("donor", gift.donor()).toString();
+        return send(request(node, "/erasures", token)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build());
     }
 
     Answer get(String node, String token, String path) throws InterruptedException {

@@ -8,6 +8,7 @@ import dev.pando.proof.chaos.testbed.Network;
 import dev.pando.proof.chaos.testbed.Program;
 import dev.pando.testkit.TemporaryFolder;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,8 +20,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// The programs of a run, each in a network namespace of its own: the nodes, which run `pando serve`, their database,
-/// and the clients.
+/// The programs of a run, each in a network namespace of its own: the nodes, which run `pando serve`, their
+/// database, and the clients.
 final class Site implements AutoCloseable {
 
     private static final int HTTP_PORT = 8080;
@@ -30,7 +31,8 @@ final class Site implements AutoCloseable {
 
     private final int nodes;
     private final boolean quorum;
-    private final boolean losesCommits;
+    private final boolean journals;
+    private final InjectedBug bug;
     private final String logLevel;
     private final Network network;
     private final TemporaryFolder folder;
@@ -38,15 +40,17 @@ final class Site implements AutoCloseable {
     private final List<String> givers =
             IntStream.range(0, GIVERS).mapToObj(_ -> Cookie.random().secret()).toList();
     private final String reader = Cookie.random().secret();
+    private final String admin = Cookie.random().secret();
     /// By their numbers in the network.
     private final Map<Integer, Program> programs = new ConcurrentSkipListMap<>();
 
     /// @param quorum whether a node needs a majority of all nodes to take donations
-    /// @param losesCommits whether the database has lost its last commits when it restarts
-    Site(int nodes, boolean quorum, boolean losesCommits, String logLevel) throws IOException {
+    /// @param journals whether each node has a journal and a region
+    Site(int nodes, boolean quorum, boolean journals, InjectedBug bug, String logLevel) throws IOException {
         this.nodes = nodes;
         this.quorum = quorum;
-        this.losesCommits = losesCommits;
+        this.journals = journals;
+        this.bug = bug;
         this.logLevel = logLevel;
         this.network = new Network(nodes + 2);
         this.folder = TemporaryFolder.create("chaos");
@@ -70,14 +74,12 @@ final class Site implements AutoCloseable {
     }
 
     /// Makes the network and the database, and starts the nodes.
-    ///
     void open() throws IOException {
-
         network.open();
         network.addAll();
         write("cookie", Cookie.random().secret());
         write("password", ledger.password());
-        List<String> tokens = new ArrayList<>(List.of("read reports " + reader));
+        List<String> tokens = new ArrayList<>(List.of("read reports " + reader, "admin office " + admin));
         for (int i = 0; i < GIVERS; i++) {
             tokens.add("donate client" + i + " " + givers.get(i));
         }
@@ -109,8 +111,11 @@ final class Site implements AutoCloseable {
 
     private void launch(int number) {
         boolean isLedger = number == database();
-        if (isLedger && losesCommits && programs.containsKey(number)) {
+        if (isLedger && bug == InjectedBug.COMMIT_LATE && programs.containsKey(number)) {
             ledger.loseLastCommits();
+        }
+        if (!isLedger && bug == InjectedBug.LOSE_JOURNAL) {
+            removeJournal(number);
         }
         launch(
                 number,
@@ -119,6 +124,18 @@ final class Site implements AutoCloseable {
                 isLedger ? LedgerDatabase.SIGN : "takes donations on",
                 _ -> {},
                 logLevel.equals("OFF"));
+    }
+
+    private static String journal(int node) {
+        return "journal" + node;
+    }
+
+    private void removeJournal(int node) {
+        try {
+            folder.remove(journal(node));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void launch(
@@ -150,6 +167,10 @@ final class Site implements AutoCloseable {
                     1,
                     "--voters=" + nodes().stream().map(voter -> "node" + voter).collect(Collectors.joining(",")));
         }
+        if (journals) {
+            String region = Gift.REGIONS.get((node - 1) % Gift.REGIONS.size());
+            options.addAll(1, List.of("--journal=" + file(journal(node)), "--label=region=" + region));
+        }
         nodes().stream()
                 .filter(other -> other != node)
                 .forEach(other -> options.add(Network.address(other) + ":" + CLUSTER_PORT));
@@ -157,7 +178,7 @@ final class Site implements AutoCloseable {
     }
 
     /// Starts the clients' process.
-    void startClients(long seed, int count, int perSecond, InjectedBug bug, Consumer<String> lines) throws IOException {
+    void startClients(long seed, int count, int perSecond, Consumer<String> lines) throws IOException {
         launch(
                 clients(),
                 "the clients' process",
@@ -170,8 +191,16 @@ final class Site implements AutoCloseable {
                 .toList();
         program(clients())
                 .send(Json.mapper()
-                        .writeValueAsString(
-                                new ClientsSettings(addresses, seed, count, perSecond, givers, reader, bug)));
+                        .writeValueAsString(new ClientsSettings(
+                                addresses, seed, count, perSecond, givers, reader, admin, journals, bug)));
+    }
+
+    void order(ClientOrder order) {
+        try {
+            program(clients()).send(Json.mapper().writeValueAsString(order));
+        } catch (IOException e) {
+            throw new UncheckedIOException("the clients' process has ended", e);
+        }
     }
 
     Program program(int number) {

@@ -48,7 +48,9 @@ public enum InjectedBug implements Choice {
     /// The database says that it has committed what is not in its file yet.
     COMMIT_LATE("donations", "durable"),
     /// The nodes ignore idempotency keys.
-    FORGET_KEY("donations", "entities");
+    FORGET_KEY("donations", "entities"),
+    /// A killed node has lost its journal when it restarts.
+    LOSE_JOURNAL("donations");
 
     private static final int AFFECTED_NODE = 2;
 

@@ -147,6 +147,32 @@ public final class Network implements AutoCloseable {
         direct(ways, way -> hardware(way.to()));
     }
 
+    /// Answers each TCP segment in these directions with a reset, so that connections fail at once. Needs
+    /// `iptables`.
+    public void refuse(List<PlannedFault.Way> ways) {
+        filter(ways, "-A");
+    }
+
+    /// Ends [#refuse].
+    public void admit(List<PlannedFault.Way> ways) {
+        filter(ways, "-D");
+    }
+
+    /// Whether [#refuse] has the program that it needs.
+    public static boolean canRefuse() {
+        return SystemCommand.attempt("iptables", "-V").isDone();
+    }
+
+    private void filter(List<PlannedFault.Way> ways, String action) {
+        for (PlannedFault.Way way : ways) {
+            List<String> words = new ArrayList<>(List.of("iptables", action, "INPUT", "-s", address(way.from())));
+            // The resets of the opposite direction must pass.
+            words.addAll(List.of("-p", "tcp", "!", "--tcp-flags", "RST", "RST"));
+            words.addAll(List.of("-j", "REJECT", "--reject-with", "tcp-reset"));
+            SystemCommand.attempt("", inside(way.to(), words)).mustSucceed();
+        }
+    }
+
     private void direct(List<PlannedFault.Way> ways, Function<PlannedFault.Way, String> where) {
         Map<Integer, List<String>> lines = new LinkedHashMap<>();
         for (PlannedFault.Way way : ways) {

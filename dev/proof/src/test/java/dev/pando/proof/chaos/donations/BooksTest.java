@@ -229,8 +229,8 @@ final class BooksTest {
         answered(2, Errand.GIVE, 400, "");
         answered(1, Errand.READ, 200, GOOD);
 
-        assertThat(books.tally()).isEqualTo(new Tally(1, 1, 1, 3, 1));
-        assertThat(books.tally(from, from + 2)).isEqualTo(new Tally(1, 1, 0, 0, 0));
+        assertThat(books.tally()).isEqualTo(new Tally(1, 1, 0, 1, 3, 1));
+        assertThat(books.tally(from, from + 2)).isEqualTo(new Tally(1, 1, 0, 0, 0, 0));
     }
 
     @Test

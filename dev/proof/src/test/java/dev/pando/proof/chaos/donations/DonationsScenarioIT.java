@@ -34,8 +34,23 @@ final class DonationsScenarioIT {
         assertThat(report.at("/requests/unanswered").asInt()).isPositive();
     }
 
+    @Test
+    void splitCentresGoOnAndLoseNothingWhenOneIsKilled() throws IOException {
+        JsonNode report =
+                donations("--split --per-second 40 --only split,isolate").passed();
+
+        assertThat(report.at("/requests/journaled").asInt()).isPositive();
+        assertThat(report.at("/journals/kills").asInt()).isPositive();
+        assertThat(report.at("/journals/erasures").asInt()).isPositive();
+    }
+
     @ParameterizedTest
-    @CsvSource({"answer-early, kill, lost", "commit-late, kill-ledger, lost", "forget-key, kill, doubled"})
+    @CsvSource(textBlock = """
+        answer-early, kill,            lost
+        commit-late,  kill-ledger,     lost
+        forget-key,   kill,            doubled
+        lose-journal, isolate --split, lost
+        """)
     void anInjectedBugIsFound(String bug, String kind, String found) throws IOException {
         Invocation outcome = donations("--per-second 50 --only " + kind + " --inject " + bug);
 
