@@ -118,6 +118,9 @@ function connect() {
     // EventSource reconnects by itself, except after an error status such as a proxy's 502.
     if (events.readyState === EventSource.CLOSED) setTimeout(connect, RETRY_DELAY_MS);
   };
+  // A page in the back/forward cache would keep its connection, and so stay present.
+  window.onpagehide = () => events.close();
+  window.onpageshow = (event) => event.persisted && connect();
 }
 
 if (user?.trim() && user.length <= $("#enter input").maxLength) {

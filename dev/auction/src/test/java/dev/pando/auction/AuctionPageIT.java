@@ -59,6 +59,9 @@ class AuctionPageIT {
 
             bob.driver().get("about:blank");
             seesVisitors(sam, "Ada", "Sam");
+            bob.driver().navigate().back();
+            seesVisitors(sam, BOB, "Ada", "Sam");
+            bob.driver().get("about:blank");
             assertThat(site.logged(" ERROR ")).isEmpty();
             site.kill(1);
             seesVisitors(sam, "Sam");

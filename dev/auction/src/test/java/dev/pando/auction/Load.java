@@ -22,7 +22,7 @@ final class Load implements AutoCloseable {
     static final long FUNDS = 1_000_000;
 
     private static final int BIDDERS = 8;
-    private static final Duration BID_INTERVAL = Duration.ofMillis(50);
+    private static final Duration BID_INTERVAL = Duration.ofMillis(100);
     private static final Duration TRADE_DURATION = Duration.ofSeconds(3);
 
     /// @param number counts the accepted bids of its auction from 1
