@@ -2,6 +2,7 @@ package dev.pando.cluster;
 
 import dev.pando.cluster.internal.jgroups.JGroupsEngine;
 import dev.pando.cluster.internal.jgroups.JGroupsVersion;
+import dev.pando.cluster.internal.sessions.FailureTimeouts;
 import dev.pando.cluster.internal.sessions.Sessions;
 import dev.pando.cluster.spi.Engine;
 import dev.pando.cluster.spi.Firewall;
@@ -61,10 +62,10 @@ public final class Cluster implements Supervisable {
             SortedMap<String, String> labels,
             Set<Feature> features,
             int messageBytesMax,
-            Duration failureTimeout) {
+            FailureTimeouts timeouts) {
         this.node = node;
-        this.sessions = new Sessions(node, labels, features, messageBytesMax, failureTimeout);
-        this.failureTimeout = failureTimeout;
+        this.sessions = new Sessions(node, labels, features, messageBytesMax, timeouts);
+        this.failureTimeout = timeouts.regional();
         this.engines = engines;
         this.bindAttempts = bindAttempts;
         this.name = name;
@@ -89,7 +90,7 @@ public final class Cluster implements Supervisable {
                 config.labels(),
                 Feature.all(),
                 config.messageBytesMax(),
-                config.failureTimeout());
+                config.failureTimeouts());
     }
 
     /// A cluster over JGroups whose nodes register in a directory. Applications use `DatabaseCluster`.
@@ -110,7 +111,7 @@ public final class Cluster implements Supervisable {
                 config.labels(),
                 Feature.all(),
                 config.messageBytesMax(),
-                config.failureTimeout());
+                config.failureTimeouts());
     }
 
     /// A cluster over another engine; each start of the child takes a new one.
@@ -127,8 +128,20 @@ public final class Cluster implements Supervisable {
     /// given features, like a node of an earlier release.
     public static Cluster of(
             Node node, Supplier<Engine> engines, SortedMap<String, String> labels, Set<Feature> features) {
-        return new Cluster(
-                node, "", engines, 1, labels, features, ClusterConfig.MESSAGE_BYTES_MAX, ClusterConfig.FAILURE_TIMEOUT);
+        return of(node, engines, labels, features, ClusterConfig.CROSS_REGION_FAILURE_TIMEOUT);
+    }
+
+    /// As [#of(Node, Supplier, SortedMap, Set)], with another [ClusterConfig#crossRegionFailureTimeout(Duration)].
+    ///
+    /// @hidden
+    public static Cluster of(
+            Node node,
+            Supplier<Engine> engines,
+            SortedMap<String, String> labels,
+            Set<Feature> features,
+            Duration crossRegionFailureTimeout) {
+        var timeouts = new FailureTimeouts(ClusterConfig.FAILURE_TIMEOUT, crossRegionFailureTimeout);
+        return new Cluster(node, "", engines, 1, labels, features, ClusterConfig.MESSAGE_BYTES_MAX, timeouts);
     }
 
     /// A JGroups engine behind a firewall, for tests of partitions; pass it to [#of(Node, Supplier)]. You may
@@ -166,6 +179,13 @@ public final class Cluster implements Supervisable {
     /// [Engine] does not know that engine's timeout, and returns the default.
     public Duration failureTimeout() {
         return failureTimeout;
+    }
+
+    /// The failure timeout of the current or last session with a node: the longer of the timeouts that the two
+    /// sides apply to each other. For a node that this one has not met, it is the longest that this node is
+    /// configured to apply. See [ClusterConfig#crossRegionFailureTimeout(Duration)].
+    public Duration failureTimeout(NodeName with) {
+        return sessions.failureTimeout(with);
     }
 
     /// The size of the largest message that this node sends, see [ClusterConfig#messageBytesMax].
@@ -304,6 +324,18 @@ public final class Cluster implements Supervisable {
         return to.equals(node.name())
                 ? Optional.of(Distance.SAME_NODE)
                 : location(to).map(location()::distanceTo);
+    }
+
+    /// The time that a small message takes to a node and back; zero for this node. Never blocks.
+    ///
+    /// It is the minimum of the last three measurements, and excludes the time in this node's send queue. A session
+    /// measures when it begins, and then every 5 seconds. With more than 5 peers the interval grows, so that a
+    /// node sends one probe a second. Beyond 16 peers, the first measurements take turns as well. A longer
+    /// failure timeout stretches the interval in proportion.
+    ///
+    /// @return empty if the node is not connected, runs release 0.2 or older, or has not answered a probe yet
+    public Optional<Duration> roundTrip(NodeName to) {
+        return to.equals(node.name()) ? Optional.of(Duration.ZERO) : sessions.roundTrip(to);
     }
 
     /// Waits until this many nodes, including this one, are connected.

@@ -2,6 +2,7 @@ package dev.pando.cluster;
 
 import dev.pando.cluster.internal.jgroups.EngineConfig;
 import dev.pando.cluster.internal.jgroups.Timeouts;
+import dev.pando.cluster.internal.sessions.FailureTimeouts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -33,6 +34,8 @@ import java.util.function.Consumer;
 /// @param cookies the shared secret, which may change while the node runs. When this and `cookie` are empty, the node
 ///     uses the user's own cookie file, `~/.pando/cookie`
 /// @param failureTimeout how long a node may be silent before this one suspects it, see [#failureTimeout(Duration)]
+/// @param crossRegionFailureTimeout the same for a node of another region, see
+///     [#crossRegionFailureTimeout(Duration)]
 public record ClusterConfig(
         String cluster,
         String host,
@@ -44,13 +47,17 @@ public record ClusterConfig(
         SortedMap<String, String> labels,
         int messageBytesMax,
         Optional<Cookies> cookies,
-        Duration failureTimeout) {
+        Duration failureTimeout,
+        Duration crossRegionFailureTimeout) {
 
     /// 16 MiB.
     public static final int MESSAGE_BYTES_MAX = 16 << 20;
 
     /// 5 seconds.
     public static final Duration FAILURE_TIMEOUT = Timeouts.STANDARD.failure();
+
+    /// 15 seconds.
+    public static final Duration CROSS_REGION_FAILURE_TIMEOUT = Duration.ofSeconds(15);
 
     private static final Duration FAILURE_TIMEOUT_MAX = Duration.ofMinutes(1);
     private static final int PORT = 7800;
@@ -72,10 +79,36 @@ public record ClusterConfig(
             throw new IllegalArgumentException(
                     "messageBytesMax: " + messageBytesMax + " is not between 1 KiB and 24 MiB");
         }
-        if (failureTimeout.compareTo(FAILURE_TIMEOUT) < 0 || failureTimeout.compareTo(FAILURE_TIMEOUT_MAX) > 0) {
-            throw new IllegalArgumentException(
-                    "failureTimeout: " + failureTimeout.toMillis() + " ms is not between 5 and 60 seconds");
-        }
+        requireInRange("failureTimeout", failureTimeout);
+        requireInRange("crossRegionFailureTimeout", crossRegionFailureTimeout);
+    }
+
+    /// With the default [#crossRegionFailureTimeout].
+    public ClusterConfig(
+            String cluster,
+            String host,
+            int port,
+            List<String> hosts,
+            Optional<Cookie> cookie,
+            Optional<Tls> tls,
+            boolean insecure,
+            SortedMap<String, String> labels,
+            int messageBytesMax,
+            Optional<Cookies> cookies,
+            Duration failureTimeout) {
+        this(
+                cluster,
+                host,
+                port,
+                hosts,
+                cookie,
+                tls,
+                insecure,
+                labels,
+                messageBytesMax,
+                cookies,
+                failureTimeout,
+                CROSS_REGION_FAILURE_TIMEOUT);
     }
 
     /// With the default [#failureTimeout].
@@ -105,6 +138,13 @@ public record ClusterConfig(
             SortedMap<String, String> labels,
             int messageBytesMax) {
         this(cluster, host, port, hosts, cookie, tls, insecure, labels, messageBytesMax, Optional.empty());
+    }
+
+    private static void requireInRange(String option, Duration timeout) {
+        if (timeout.compareTo(FAILURE_TIMEOUT) < 0 || timeout.compareTo(FAILURE_TIMEOUT_MAX) > 0) {
+            throw new IllegalArgumentException(
+                    option + ": " + timeout.toMillis() + " ms is not between 5 and 60 seconds");
+        }
     }
 
     /// A cluster of this machine's nodes, listening on 127.0.0.1:7800, with the user's cookie.
@@ -176,6 +216,19 @@ public record ClusterConfig(
         return with(draft -> draft.failureTimeout = failureTimeout);
     }
 
+    /// Sets how long a node of another region may be silent before this one suspects it: 5 to 60 seconds, 15 by
+    /// default. It is never shorter than [#failureTimeout(Duration)].
+    ///
+    /// It applies between two nodes whose `region` labels differ, and both use the longer of their two values. A
+    /// crash that closes the sockets is still detected at once. See `docs/guide/regions.md`.
+    public ClusterConfig crossRegionFailureTimeout(Duration crossRegionFailureTimeout) {
+        return with(draft -> draft.crossRegionFailureTimeout = crossRegionFailureTimeout);
+    }
+
+    FailureTimeouts failureTimeouts() {
+        return new FailureTimeouts(failureTimeout, crossRegionFailureTimeout);
+    }
+
     private ClusterConfig with(Consumer<Draft> change) {
         Draft draft = new Draft(this);
         change.accept(draft);
@@ -215,7 +268,7 @@ public record ClusterConfig(
                 tls.map(Tls::context),
                 own.token(),
                 own::refresh,
-                new Timeouts(failureTimeout));
+                new Timeouts(failureTimeout, failureTimeouts().longest(Location.of(labels))));
     }
 
     /// The cookies that the node presents and accepts.
@@ -274,6 +327,7 @@ public record ClusterConfig(
         int messageBytesMax;
         Optional<Cookies> cookies;
         Duration failureTimeout;
+        Duration crossRegionFailureTimeout;
 
         Draft(ClusterConfig from) {
             cluster = from.cluster;
@@ -287,6 +341,7 @@ public record ClusterConfig(
             messageBytesMax = from.messageBytesMax;
             cookies = from.cookies;
             failureTimeout = from.failureTimeout;
+            crossRegionFailureTimeout = from.crossRegionFailureTimeout;
         }
 
         ClusterConfig build() {
@@ -301,7 +356,8 @@ public record ClusterConfig(
                     labels,
                     messageBytesMax,
                     cookies,
-                    failureTimeout);
+                    failureTimeout,
+                    crossRegionFailureTimeout);
         }
     }
 }

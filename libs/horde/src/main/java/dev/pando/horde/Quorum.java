@@ -25,7 +25,7 @@ import java.util.TreeSet;
 /// only shorten this time.
 ///
 /// Nodes with a longer [ClusterConfig#failureTimeout(Duration)] detect a partition later, and need
-/// [#forFailureTimeout].
+/// [#forFailureTimeout]. For a node of another region the margin grows by itself, to 24 seconds by default.
 ///
 /// @param voters in order of their names
 /// @param margin how long a node must be missing before others take over its children

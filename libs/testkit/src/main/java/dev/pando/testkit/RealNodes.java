@@ -10,6 +10,7 @@ import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Protocols;
 import dev.pando.core.Resources;
+import dev.pando.core.wire.Feature;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
@@ -106,7 +107,7 @@ final class RealNodes<A> extends TestCluster<A> {
 
     private final long seed;
     private final RandomStreams random;
-    private final RandomGenerator jitter;
+    private final RegionLinks links;
     private final Cookie cookie = Cookie.random();
     private final List<Integer> ports;
     private final Map<String, Run> runs = new ConcurrentHashMap<>();
@@ -123,7 +124,7 @@ final class RealNodes<A> extends TestCluster<A> {
         super(setup, setup.regions());
         this.seed = seed;
         this.random = new RandomStreams(seed);
-        this.jitter = random.stream("jitter");
+        this.links = new RegionLinks(regions(), random);
         this.ports = new CopyOnWriteArrayList<>(FreePorts.take(count));
     }
 
@@ -170,20 +171,29 @@ final class RealNodes<A> extends TestCluster<A> {
             throw new IllegalArgumentException(node + " is none of these nodes");
         }
         String name = node.name().name();
-        ClusterConfig config = ClusterConfig.of("test")
-                .cookie(cookie)
-                .hosts(ports.stream().map(port -> "127.0.0.1:" + port).toList())
-                .listen("127.0.0.1", ports.get(index(name)));
+        ClusterConfig config = config(name);
         Supplier<Engine> engines = () -> {
             Engine engine = Cluster.engine(config, firewall(run, name));
             run.engines.add(engine);
             return engine;
         };
-        return Cluster.of(node, engines, regions().labels(name));
+        return Cluster.of(node, engines, config.labels(), Feature.all(), config.crossRegionFailureTimeout());
+    }
+
+    private ClusterConfig config(String name) {
+        ClusterConfig config = ClusterConfig.of("test")
+                .cookie(cookie)
+                .hosts(ports.stream().map(port -> "127.0.0.1:" + port).toList())
+                .listen("127.0.0.1", ports.get(index(name)))
+                .crossRegionFailureTimeout(regions().crossRegionFailureTimeout());
+        for (Map.Entry<String, String> label : regions().labels(name).entrySet()) {
+            config = config.label(label.getKey(), label.getValue());
+        }
+        return config;
     }
 
     private Firewall firewall(Run run, String to) {
-        Map<Integer, Optional<Latency>> latencies = new ConcurrentHashMap<>();
+        Map<Integer, Optional<RegionLinks.Link>> byPort = new ConcurrentHashMap<>();
         return new Firewall() {
             @Override
             public boolean admits(InetSocketAddress sender) {
@@ -192,18 +202,11 @@ final class RealNodes<A> extends TestCluster<A> {
 
             @Override
             public Duration delay(InetSocketAddress sender) {
-                return latencies
-                        .computeIfAbsent(sender.getPort(), port -> regions().latency(name(ports.indexOf(port)), to))
-                        .map(RealNodes.this::draw)
+                return byPort.computeIfAbsent(sender.getPort(), port -> links.between(name(ports.indexOf(port)), to))
+                        .map(link -> Duration.ofNanos(link.delayNanos(System.nanoTime() - begunNanos)))
                         .orElse(Duration.ZERO);
             }
         };
-    }
-
-    private Duration draw(Latency latency) {
-        synchronized (jitter) {
-            return Duration.ofNanos(latency.drawNanos(jitter));
-        }
     }
 
     private static int index(String name) {

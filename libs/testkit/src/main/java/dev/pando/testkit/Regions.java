@@ -1,5 +1,6 @@
 package dev.pando.testkit;
 
+import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.Location;
 import java.time.Duration;
 import java.util.Collections;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,26 +32,33 @@ public final class Regions {
     private static final int DEFAULT_ZONES = 3;
     private static final int ZONES_MAX = 26;
     private static final Pattern NUMBERED_NODE = Pattern.compile("n([1-9][0-9]{0,8})");
-    private static final Regions NONE = new Regions(List.of(), DEFAULT_ZONES, Map.of(), Map.of(), Duration.ZERO);
+    private static final Regions NONE = new Regions(List.of());
 
     private final List<String> names;
-    private final int zones;
     /// The labels that were set for single nodes.
-    private final Map<String, SortedMap<String, String>> labels;
-    private final Map<Set<String>, Duration> roundTrips;
-    private final Duration jitter;
+    private final Map<String, SortedMap<String, String>> labels = new HashMap<>();
+    private final Map<Set<String>, Duration> roundTrips = new HashMap<>();
+    private int zones = DEFAULT_ZONES;
+    private Duration jitter = Duration.ZERO;
+    private Optional<Spikes> spikes = Optional.empty();
+    private Duration crossRegionFailureTimeout = ClusterConfig.CROSS_REGION_FAILURE_TIMEOUT;
 
-    private Regions(
-            List<String> names,
-            int zones,
-            Map<String, SortedMap<String, String>> labels,
-            Map<Set<String>, Duration> roundTrips,
-            Duration jitter) {
+    record Spikes(Duration interval, Duration max) {}
+
+    private Regions(List<String> names) {
         this.names = names;
-        this.zones = zones;
-        this.labels = labels;
-        this.roundTrips = roundTrips;
-        this.jitter = jitter;
+    }
+
+    private Regions with(Consumer<Regions> change) {
+        Regions copy = new Regions(names);
+        copy.labels.putAll(labels);
+        copy.roundTrips.putAll(roundTrips);
+        copy.zones = zones;
+        copy.jitter = jitter;
+        copy.spikes = spikes;
+        copy.crossRegionFailureTimeout = crossRegionFailureTimeout;
+        change.accept(copy);
+        return copy;
     }
 
     /// No regions: nodes have only the labels that you add with [#label].
@@ -63,7 +72,7 @@ public final class Regions {
         if (all.isEmpty() || all.stream().anyMatch(String::isBlank) || new LinkedHashSet<>(all).size() < all.size()) {
             throw new IllegalArgumentException("regions: " + all + "; give at least one name, and each only once");
         }
-        return new Regions(all, DEFAULT_ZONES, Map.of(), Map.of(), Duration.ZERO);
+        return new Regions(all);
     }
 
     /// The regions `eu`, `us` and `ap`, with 10 ms of jitter. Round trips take 80 ms between `eu` and `us`, 150 ms
@@ -81,7 +90,7 @@ public final class Regions {
         if (count < 1 || count > ZONES_MAX) {
             throw new IllegalArgumentException("zones: " + count + " is not between 1 and " + ZONES_MAX);
         }
-        return new Regions(names, count, labels, roundTrips, jitter);
+        return with(copy -> copy.zones = count);
     }
 
     /// Sets the round-trip time between two regions, 100 ms by default. Each direction takes half of it.
@@ -89,14 +98,32 @@ public final class Regions {
         if (known(one).equals(known(other))) {
             throw new IllegalArgumentException("roundTrip: " + one + " is given twice; name two different regions");
         }
-        Map<Set<String>, Duration> changed = new HashMap<>(roundTrips);
-        changed.put(Set.of(one, other), notNegative("roundTrip", time));
-        return new Regions(names, zones, labels, changed, jitter);
+        return with(copy -> copy.roundTrips.put(Set.of(one, other), notNegative("roundTrip", time)));
     }
 
     /// Delays each frame between regions by a further random time, from zero to this maximum.
     public Regions jitter(Duration max) {
-        return new Regions(names, zones, labels, roundTrips, notNegative("jitter", max));
+        return with(copy -> copy.jitter = notNegative("jitter", max));
+    }
+
+    /// Adds latency spikes: each link between two regions delivers nothing for a random time, from zero to a
+    /// maximum, as when packets are lost or a route changes. The frames arrive afterwards. A spike that outlasts
+    /// the failure timeout acts as a partition.
+    ///
+    /// @param interval the average time between two spikes of a link
+    public Regions spikes(Duration interval, Duration max) {
+        if (!interval.isPositive() || !max.isPositive()) {
+            throw new IllegalArgumentException(
+                    "spikes: an interval of " + interval + " and a maximum of " + max + "; both must be positive");
+        }
+        return with(copy -> copy.spikes = Optional.of(new Spikes(interval, max)));
+    }
+
+    /// Sets the [ClusterConfig#crossRegionFailureTimeout(Duration)] of all nodes.
+    public Regions crossRegionFailureTimeout(Duration timeout) {
+        Duration valid =
+                ClusterConfig.of("test").crossRegionFailureTimeout(timeout).crossRegionFailureTimeout();
+        return with(copy -> copy.crossRegionFailureTimeout = valid);
     }
 
     /// Puts a node of any name into a region and zone, regardless of the rotation.
@@ -108,9 +135,7 @@ public final class Regions {
     public Regions label(String node, String key, String value) {
         SortedMap<String, String> own = new TreeMap<>(labels.getOrDefault(node, Collections.emptySortedMap()));
         own.put(key, key.equals(Location.REGION) ? known(value) : value);
-        Map<String, SortedMap<String, String>> changed = new HashMap<>(labels);
-        changed.put(node, own);
-        return new Regions(names, zones, changed, roundTrips, jitter);
+        return with(copy -> copy.labels.put(node, own));
     }
 
     /// The labels of a node.
@@ -132,15 +157,20 @@ public final class Regions {
         return Location.of(labels(node));
     }
 
-    /// The latency from one node to another; empty inside a region, and for a node without a region.
-    Optional<Latency> latency(String from, String to) {
-        Optional<String> one = location(from).region();
-        Optional<String> other = location(to).region();
-        if (one.isEmpty() || other.isEmpty() || one.equals(other)) {
-            return Optional.empty();
-        }
-        Duration roundTrip = roundTrips.getOrDefault(Set.of(one.get(), other.get()), DEFAULT_ROUND_TRIP);
-        return Optional.of(new Latency(roundTrip.dividedBy(2), jitter));
+    Duration roundTrip(String one, String other) {
+        return roundTrips.getOrDefault(Set.of(one, other), DEFAULT_ROUND_TRIP);
+    }
+
+    Duration jitter() {
+        return jitter;
+    }
+
+    Optional<Spikes> spikes() {
+        return spikes;
+    }
+
+    Duration crossRegionFailureTimeout() {
+        return crossRegionFailureTimeout;
     }
 
     private String known(String region) {

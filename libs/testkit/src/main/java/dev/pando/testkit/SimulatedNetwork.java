@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 /// addition, a member may be suspected falsely, a view may repeat as after a merge, and the oldest member may
 /// crash when only half of the others have its view.
 ///
+/// A member of another region has a longer failure timeout. A partition, a pause or a latency spike must outlast
+/// that timeout before the member is dropped.
+///
 /// Members find each other by themselves, unless discovery is required. Then each finds only the members that it
 /// seeks and their groups, and forgets those that leave its view.
 ///
@@ -67,6 +70,7 @@ final class SimulatedNetwork {
     }
 
     private final Kernel kernel;
+    private final RandomStreams streams;
     private final RandomGenerator random;
     /// Oldest first.
     private final List<Port> joined = new ArrayList<>();
@@ -77,7 +81,11 @@ final class SimulatedNetwork {
     /// Which machines know each other, if discovery is required.
     private final Set<Way> acquaintances = new LinkedHashSet<>();
     private final List<Simulation.Tap> taps = new ArrayList<>();
-    private Regions regions = Regions.none();
+    /// Since when each paused machine has stood still.
+    private final Map<Machine, Long> pausedNanos = new LinkedHashMap<>();
+    /// The links between regions whose latency spikes are on the agenda.
+    private final Set<RegionLinks.Link> watched = new LinkedHashSet<>();
+    private RegionLinks regionLinks;
     private boolean discoveryRequired;
     private int numbers;
 
@@ -97,8 +105,9 @@ final class SimulatedNetwork {
     private static final class Link {
         private final Deque<Parcel> onTheWay = new ArrayDeque<>();
         /// Null inside a region.
-        private final @Nullable Latency latency;
+        private final RegionLinks.@Nullable Link latency;
         private boolean cut;
+        private long cutNanos;
         private long slowedNanos;
         private long losesUntilNanos;
         private long stallsUntilNanos;
@@ -106,7 +115,7 @@ final class SimulatedNetwork {
         private long lastNanos;
         private boolean moving;
 
-        Link(@Nullable Latency latency) {
+        Link(RegionLinks.@Nullable Link latency) {
             this.latency = latency;
         }
 
@@ -127,23 +136,25 @@ final class SimulatedNetwork {
         }
     }
 
-    SimulatedNetwork(Kernel kernel, RandomGenerator random) {
+    SimulatedNetwork(Kernel kernel, RandomStreams streams) {
         this.kernel = kernel;
-        this.random = random;
+        this.streams = streams;
+        this.random = streams.stream("network");
+        this.regionLinks = new RegionLinks(Regions.none(), streams);
     }
 
     void regions(Regions regions) {
         if (!links.isEmpty() || numbers > 0) {
-            if (!regions.equals(this.regions)) {
+            if (!regions.equals(regions())) {
                 throw new IllegalStateException("the network is in use already; set the regions before a node joins");
             }
             return;
         }
-        this.regions = regions;
+        regionLinks = new RegionLinks(regions, streams);
     }
 
     Regions regions() {
-        return regions;
+        return regionLinks.regions();
     }
 
     void tap(Simulation.Tap tap) {
@@ -225,7 +236,9 @@ final class SimulatedNetwork {
     void cut(Collection<String> from, Collection<String> to) {
         for (String a : from) {
             for (String b : to) {
-                link(a, b).cut = true;
+                Link link = link(a, b);
+                link.cutNanos = link.cut ? link.cutNanos : kernel.nanos();
+                link.cut = true;
             }
         }
         changed(Change.SILENT);
@@ -317,11 +330,13 @@ final class SimulatedNetwork {
     }
 
     /// The machine has stopped or goes on; the others notice when they do not hear of it for long.
-    void stopped() {
+    void stopped(Machine machine) {
+        pausedNanos.putIfAbsent(machine, kernel.nanos());
         changed(Change.SILENT);
     }
 
-    void goesOn() {
+    void goesOn(Machine machine) {
+        pausedNanos.remove(machine);
         changed(Change.HEARD);
     }
 
@@ -337,7 +352,31 @@ final class SimulatedNetwork {
     private void changed(Change change) {
         for (Port port : joined) {
             notices(port, change);
+            if (change == Change.SILENT) {
+                new LinkedHashSet<>(port.timeouts.values()).forEach(timeout -> noticesSilence(port, timeout));
+            }
         }
+    }
+
+    private void noticesSilence(Port port, Duration timeout) {
+        Duration latest = timeout.plus(Change.SILENT.max).minus(Change.SILENT.min);
+        kernel.at(kernel.nanos() + between(timeout, latest), () -> port.lookAround(heardBy(port)));
+    }
+
+    /// Lets the members detect each spike of a link that may outlast a failure timeout, and its end.
+    private void watch(RegionLinks.Link link) {
+        link.spike(kernel.nanos()).ifPresent(spike -> {
+            boolean detectable = spike.untilNanos() - spike.fromNanos() >= Change.SILENT.min.toNanos();
+            if (detectable) {
+                kernel.at(Math.max(kernel.nanos(), spike.fromNanos()), () -> changed(Change.SILENT));
+            }
+            kernel.at(spike.untilNanos(), () -> {
+                if (detectable) {
+                    changed(Change.HEARD);
+                }
+                watch(link);
+            });
+        });
     }
 
     private void notices(Port port, Change change) {
@@ -354,7 +393,19 @@ final class SimulatedNetwork {
 
     private boolean isHeard(Port other, Port by) {
         Way way = new Way(other.id.machine(), by.id.machine());
-        return other.machine.isRunning() && !link(way.from(), way.to()).cut && !suspicions.contains(way);
+        Link link = link(way.from(), way.to());
+        Duration extended = by.timeouts.get(other.id);
+        if (suspicions.contains(way) || (extended == null && (link.cut || !other.machine.isRunning()))) {
+            return false;
+        }
+        return silentNanos(other, link) < (extended == null ? Change.SILENT.min : extended).toNanos();
+    }
+
+    /// For how long a partition, a pause or a latency spike has kept a member's frames off a link.
+    private long silentNanos(Port member, Link link) {
+        long now = kernel.nanos();
+        long since = Math.min(link.cut ? link.cutNanos : now, pausedNanos.getOrDefault(member.machine, now));
+        return Math.max(now - since, link.latency == null ? 0 : link.latency.silentNanos(now));
     }
 
     private boolean isKnown(Port other, Port to) {
@@ -364,8 +415,11 @@ final class SimulatedNetwork {
     // ---- frames
 
     private Link link(String from, String to) {
-        return links.computeIfAbsent(
-                new Way(from, to), _ -> new Link(regions.latency(from, to).orElse(null)));
+        return links.computeIfAbsent(new Way(from, to), _ -> {
+            Optional<RegionLinks.Link> latency = regionLinks.between(from, to);
+            latency.filter(watched::add).ifPresent(this::watch);
+            return new Link(latency.orElse(null));
+        });
     }
 
     private void send(Port from, Port to, byte[] frame) {
@@ -377,7 +431,7 @@ final class SimulatedNetwork {
         }
         long due = kernel.nanos() + link.slowedNanos + between(DELAY_MIN, DELAY_MAX);
         if (link.latency != null) {
-            due += link.latency.drawNanos(random);
+            due += link.latency.delayNanos(kernel.nanos());
         }
         link.lastNanos = Math.max(link.lastNanos + 1, due);
         link.onTheWay.add(new Parcel(from, to, frame.clone(), link.lastNanos));
@@ -421,6 +475,8 @@ final class SimulatedNetwork {
         private final Set<Thread> waiting = new LinkedHashSet<>();
         /// Whose heartbeats it has missed because that one had given it up.
         private final Set<Member> givenUp = new HashSet<>();
+        /// The members in its view that have a longer failure timeout.
+        private final Map<Member, Duration> timeouts = new LinkedHashMap<>();
         private boolean left;
 
         Port(Id id, Machine machine) {
@@ -492,7 +548,8 @@ final class SimulatedNetwork {
                 changed(Change.SILENT);
             }
             left.forEach(member -> kernel.at(
-                    kernel.nanos() + Change.SILENT.min.toNanos(),
+                    kernel.nanos()
+                            + timeouts.getOrDefault(member, Change.SILENT.min).toNanos(),
                     () -> port(((Id) member).machine()).ifPresent(other -> other.missesHeartbeatsOf(this))));
             for (Port other : joined) {
                 if (now.contains(other.id) && other.givenUp.remove(id)) {
@@ -500,6 +557,7 @@ final class SimulatedNetwork {
                 }
             }
             view = heard;
+            timeouts.keySet().retainAll(now);
             wakeSenders();
             kernel.trace()
                     .add(
@@ -540,6 +598,14 @@ final class SimulatedNetwork {
         @Override
         public Member self() {
             return id;
+        }
+
+        @Override
+        public void failureTimeout(Member member, Duration timeout) {
+            if (view.contains(member) && timeouts.put(member, timeout) == null) {
+                // The member may have fallen silent since it sent its greeting.
+                noticesSilence(this, timeout);
+            }
         }
 
         @Override

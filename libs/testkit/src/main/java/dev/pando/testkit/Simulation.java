@@ -71,7 +71,7 @@ public final class Simulation implements AutoCloseable {
         this.random = new RandomStreams(seed);
         this.trace = new Trace(keepLines);
         this.kernel = new Kernel(driver, random.stream("scheduling"), trace);
-        this.network = new SimulatedNetwork(kernel, random.stream("network"));
+        this.network = new SimulatedNetwork(kernel, random);
     }
 
     /// A simulation whose trace keeps its hash only; its lines too when one seed is run again.
@@ -164,7 +164,12 @@ public final class Simulation implements AutoCloseable {
         if (machine == null) {
             throw new IllegalArgumentException(node + " is no node of this simulation; use Simulation.start");
         }
-        return Cluster.of(node, () -> network.engine(machine), regions().labels(machine.name()), features);
+        return Cluster.of(
+                node,
+                () -> network.engine(machine),
+                regions().labels(machine.name()),
+                features,
+                regions().crossRegionFailureTimeout());
     }
 
     /// Gives the nodes their labels, and sets the latency between regions. A [TestCluster] does this with
@@ -240,12 +245,12 @@ public final class Simulation implements AutoCloseable {
         Machine machine = known(name);
         note(name, "pauses", time.toString());
         machine.pause();
-        network.stopped();
+        network.stopped(machine);
         kernel.at(kernel.nanos() + time.toNanos(), () -> {
             if (!machine.isCrashed()) {
                 note(name, "goes on", "");
                 machine.resume();
-                network.goesOn();
+                network.goesOn(machine);
             }
         });
     }
@@ -278,7 +283,7 @@ public final class Simulation implements AutoCloseable {
     }
 
     /// Partitions the network between two sides, in both directions. Frames in transit still arrive if the
-    /// partition heals before either side detects it, which takes 5 to 7 seconds.
+    /// partition heals before either side detects it, which takes 5 to 7 seconds, or 15 to 17 between regions.
     public void cut(Collection<String> side, Collection<String> other) {
         cutOneWay(side, other);
         cutOneWay(other, side);

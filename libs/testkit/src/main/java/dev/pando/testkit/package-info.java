@@ -13,7 +13,8 @@
 /// - For tests with real nodes: [FreePorts], [TemporaryFolder].
 ///
 /// Behind it, `Kernel` runs one thread at a time and moves the clock, `Machine` is what a node runs on, and
-/// `SimulatedNetwork` carries the frames. `RealNodes` runs the same tests over JGroups.
+/// `SimulatedNetwork` carries the frames, with the delays of `RegionLinks`.
+/// `RealNodes` runs the same tests over JGroups.
 @NullMarked
 package dev.pando.testkit;
 

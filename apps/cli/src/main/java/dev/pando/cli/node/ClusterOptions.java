@@ -87,7 +87,9 @@ public final class ClusterOptions {
         Given<String> called =
                 Given.first("--cluster", cluster, "cluster", file.cluster()).orElse(new Given<>("--cluster", CLUSTER));
         ClusterConfig named = called.use(ClusterConfig::of).insecure(insecure || file.insecure());
-        return new Given<>("pando.failure_timeout", file.failureTimeout()).use(named::failureTimeout);
+        ClusterConfig timed = new Given<>("pando.failure_timeout", file.failureTimeout()).use(named::failureTimeout);
+        return new Given<>("pando.cross_region_failure_timeout", file.crossRegionFailureTimeout())
+                .use(timed::crossRegionFailureTimeout);
     }
 
     private ClusterConfig withCookie(NodeFile file, ClusterConfig config) {

@@ -1,6 +1,7 @@
 package dev.pando.cluster.spi;
 
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -63,6 +64,11 @@ public interface Engine extends AutoCloseable {
     default Optional<InetSocketAddress> address(Member member) {
         return Optional.empty();
     }
+
+    /// Lets a member be silent for this long before it is suspected, until it leaves the view. A time below the
+    /// engine's own failure timeout has no effect. Returns at once, and must not wait for a thread that is
+    /// calling the [Listener].
+    default void failureTimeout(Member member, Duration timeout) {}
 
     /// Leaves the group.
     @Override

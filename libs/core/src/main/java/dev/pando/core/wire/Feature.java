@@ -63,6 +63,9 @@ public enum Feature {
     /// The node places and runs a worker of a donation whose id begins with the donation's region.
     REGIONAL_WORKERS,
 
+    /// The node answers the probes that measure round trips, and announces its failure timeouts.
+    LINK_TIMING,
+
     /// The node hands one copy of a message to all its members of a group, or subscribers of a topic.
     FAN_OUT,
 

@@ -81,6 +81,9 @@ public final class Builders {
         for (Map.Entry<String, String> label : properties.labels().entrySet()) {
             config = config.label(label.getKey(), label.getValue());
         }
+        if (properties.crossRegionFailureTimeout() != null) {
+            config = config.crossRegionFailureTimeout(properties.crossRegionFailureTimeout());
+        }
         return properties.failureTimeout() == null ? config : config.failureTimeout(properties.failureTimeout());
     }
 

@@ -60,11 +60,13 @@ public record PandoProperties(
     /// @param port Port for other instances. Any free one by default.
     /// @param labels Labels of this node, such as its region.
     /// @param failureTimeout How long an instance may be silent before the others treat it as lost.
+    /// @param crossRegionFailureTimeout The same for an instance of another region.
     public record Cluster(
             @Nullable String host,
             @Nullable Integer port,
             @DefaultValue Map<String, String> labels,
-            @Nullable Duration failureTimeout) {
+            @Nullable Duration failureTimeout,
+            @Nullable Duration crossRegionFailureTimeout) {
 
         public Cluster {
             if (port != null && (port < 1 || port > PORT_MAX)) {

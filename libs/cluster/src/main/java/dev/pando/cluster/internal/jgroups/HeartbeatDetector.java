@@ -1,8 +1,11 @@
 package dev.pando.cluster.internal.jgroups;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
 import org.jgroups.EmptyMessage;
@@ -18,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// Each member sends heartbeats to every other one, because any link may fail. In a small group it does so every
 /// second. In a large group it takes turns to save traffic, so each member gets one every 2 to 3 seconds. A member
 /// is lost after 5 seconds of silence. These times apply to the default failure timeout, see [Timeouts].
+/// A member of another region may miss more heartbeats, see [ReachableMembers#timeout].
 final class HeartbeatDetector extends FD_ALL3 {
 
     /// How many members get a heartbeat each second, if there are so many.
@@ -27,6 +31,8 @@ final class HeartbeatDetector extends FD_ALL3 {
     private static final double SECONDS_MAX = 2.5;
 
     private final ReachableMembers links;
+    /// For how many intervals each member has been silent beyond the standard timeout.
+    private final Map<Address, Integer> overdue = new ConcurrentHashMap<>();
     /// The member that got the last heartbeat.
     private @Nullable Address last;
 
@@ -38,6 +44,23 @@ final class HeartbeatDetector extends FD_ALL3 {
     @Override
     public String getName() {
         return FD_ALL3.class.getSimpleName();
+    }
+
+    /// Called for each member once in each interval.
+    @Override
+    protected <T> boolean needsToBeSuspected(Address member, T heartbeats) {
+        if (!super.needsToBeSuspected(member, heartbeats)) {
+            overdue.remove(member);
+            return false;
+        }
+        long extension = links.timeout(member, Duration.ofMillis(timeout)).toMillis() - timeout;
+        return overdue.merge(member, 1, Integer::sum) > Math.ceilDiv(extension, interval);
+    }
+
+    @Override
+    protected void retainKeys(List<Address> members) {
+        super.retainKeys(members);
+        overdue.keySet().retainAll(members);
     }
 
     /// Starts a liveness check of silent members. Called once a second while they are silent.

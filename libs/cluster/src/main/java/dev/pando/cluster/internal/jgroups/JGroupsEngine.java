@@ -78,11 +78,15 @@ public final class JGroupsEngine implements Engine {
 
     private final TransportSocketFactory sockets;
     private final PeerBundler bundler = new PeerBundler(BUNDLE_BYTES);
+    private final UNICAST4 unicast = new UNICAST4();
     private final HostDiscovery hosts = new HostDiscovery(this::register);
     private final Seeds seeds;
     private final @Nullable NodeDirectory directory;
     /// The nodes that the directory listed when this one registered.
     private List<InetSocketAddress> listed = List.of();
+
+    /// Sessions identify their members one at a time, so one thread at a time changes it.
+    private long expiryMillis;
 
     private int seconds;
     private boolean hasLooked;
@@ -143,7 +147,7 @@ public final class JGroupsEngine implements Engine {
         tcp.setBindPort(config.port());
         tcp.setPortRange(0);
         tcp.tcpNodelay(true);
-        tcp.setSockConnTimeout(timeouts.millis(300));
+        tcp.setSockConnTimeout(timeouts.roundTripMillis(300));
         tcp.setMaxLength(LENGTH_MAX);
         tcp.useVirtualThreads(true);
         // The reading thread also handles ordered messages, which saves a context switch.
@@ -164,15 +168,12 @@ public final class JGroupsEngine implements Engine {
         detector.setBindAddress(config.address());
         detector.setOffset(EngineConfig.DETECTOR_OFFSET);
         detector.setPortRange(0);
-        detector.setValue("connect_timeout", timeouts.millis(300));
+        detector.setValue("connect_timeout", timeouts.roundTripMillis(300));
         detector.setSuspectMsgInterval(timeouts.millis(5_000));
 
-        UNICAST4 unicast = new UNICAST4();
         unicast.changeCapacity(WINDOW);
-        unicast.setXmitInterval(timeouts.millis(200));
-        // An expired connection loses its unacknowledged messages, so the expiry must exceed the failure timeout.
-        unicast.setConnExpiryTimeout(timeouts.millis(10_000));
-        unicast.setConnCloseTimeout(timeouts.millis(10_000));
+        unicast.setXmitInterval(timeouts.roundTripMillis(200));
+        keepConnectionsBeyond(timeouts.longest());
         unicast.sendAtomically(true);
 
         NAKACK4 multicast = new NAKACK4();
@@ -183,8 +184,9 @@ public final class JGroupsEngine implements Engine {
         multicast.logDiscardMessages(false);
 
         GMS membership = new Membership(tcp.links(), timeouts);
-        membership.setJoinTimeout(
-                timeouts.millis(directory == null ? JOIN_TIMEOUT_MILLIS : LISTED_JOIN_TIMEOUT_MILLIS));
+        membership.setJoinTimeout(Math.max(
+                timeouts.roundTripMillis(JOIN_TIMEOUT_MILLIS),
+                directory == null ? 0 : timeouts.millis(LISTED_JOIN_TIMEOUT_MILLIS)));
         membership.setViewAckCollectionTimeout(timeouts.millis(2_000));
         membership.setMergeTimeout(timeouts.millis(5_000));
         membership.printLocalAddress(false);
@@ -208,6 +210,19 @@ public final class JGroupsEngine implements Engine {
                 new CookieAuth(config.token(), tcp.guard(), this::refused, contacts),
                 membership,
                 fragments);
+    }
+
+    /// An expired connection loses its unacknowledged messages, so the expiry must exceed every failure timeout.
+    private void keepConnectionsBeyond(Duration failureTimeout) {
+        expiryMillis = Math.max(expiryMillis, 2 * failureTimeout.toMillis());
+        unicast.setConnExpiryTimeout(expiryMillis);
+        unicast.setConnCloseTimeout(expiryMillis);
+    }
+
+    @Override
+    public void failureTimeout(Member member, Duration timeout) {
+        keepConnectionsBeyond(timeout);
+        tcp.links().extendTimeout(((JGroupsMember) member).address(), timeout);
     }
 
     @Override

@@ -1,11 +1,13 @@
 package dev.pando.cluster.internal.jgroups;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jgroups.Address;
 
@@ -28,6 +30,10 @@ final class ReachableMembers {
     /// A copy of the keys of [#silent], so that the messages of all other members pass without the lock.
     private volatile Set<Address> silentCopy = new HashSet<>();
 
+    /// The members that may be silent for longer than the others. It has no lock, because the listener waits for
+    /// the threads that write it.
+    private final Map<Address, Duration> timeouts = new ConcurrentHashMap<>();
+
     /// @param renew replaces the connection to a member
     ReachableMembers(Consumer<Address> renew) {
         this.renew = renew;
@@ -41,8 +47,20 @@ final class ReachableMembers {
     /// The group has a new view.
     synchronized void viewInstalled(List<Address> installed) {
         members = List.copyOf(installed);
+        timeouts.keySet().retainAll(members);
         heard = heard();
         told.accept(heard);
+    }
+
+    /// Lets a member be silent for longer, until it leaves the group.
+    void extendTimeout(Address member, Duration timeout) {
+        timeouts.put(member, timeout);
+    }
+
+    /// How long a member may be silent, if the others may be for the standard time.
+    Duration timeout(Address member, Duration standard) {
+        Duration extended = timeouts.getOrDefault(member, standard);
+        return extended.compareTo(standard) > 0 ? extended : standard;
     }
 
     /// The heartbeats of these members are missing.

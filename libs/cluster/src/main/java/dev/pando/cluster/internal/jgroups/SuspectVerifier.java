@@ -20,7 +20,7 @@ final class SuspectVerifier extends VERIFY_SUSPECT2 {
 
     private final Predicate<Address> connected;
     private final ReachableMembers links;
-    private final long timeoutNanos;
+    private final Duration heartbeats;
     /// Until when each suspect of the socket failure detector is asked again.
     private final Map<Address, Long> deadlines = new HashMap<>();
 
@@ -29,7 +29,7 @@ final class SuspectVerifier extends VERIFY_SUSPECT2 {
     SuspectVerifier(Predicate<Address> connected, ReachableMembers links, Duration heartbeats) {
         this.connected = connected;
         this.links = links;
-        this.timeoutNanos = heartbeats.toNanos();
+        this.heartbeats = heartbeats;
         setId(ClassConfigurator.getProtocolId(VERIFY_SUSPECT2.class));
     }
 
@@ -40,8 +40,9 @@ final class SuspectVerifier extends VERIFY_SUSPECT2 {
 
     /// Called before the detector passes its suspects on.
     synchronized void suspectedBySocket(Collection<Address> suspects) {
-        long until = System.nanoTime() + timeoutNanos;
-        suspects.forEach(suspect -> deadlines.putIfAbsent(suspect, until));
+        long now = System.nanoTime();
+        suspects.forEach(suspect -> deadlines.putIfAbsent(
+                suspect, now + links.timeout(suspect, heartbeats).toNanos()));
     }
 
     /// Called periodically. Gives up the suspects whose deadline has passed.

@@ -6,12 +6,14 @@ import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.core.spi.Transport.Peer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -23,12 +25,15 @@ import java.util.function.Predicate;
 final class LinkTable {
 
     private static final int FORMERS_MAX = 64;
+    private static final int TIMEOUTS_MAX = 1024;
 
     private final Node node;
     private final Map<Engine.Member, PeerLink> links = new LinkedHashMap<>();
     private final Map<String, Up> up = new TreeMap<>();
     /// The last members that were lost.
     private final Map<Engine.Member, PeerLink.Former> formers = new LinkedHashMap<>();
+    /// The failure timeout of the last session with each node, which a quorum needs after that session has ended.
+    private final SequencedMap<String, Duration> timeouts = new LinkedHashMap<>();
     private final Set<Pid> subscribers = new LinkedHashSet<>();
     private List<Engine.Member> view = List.of();
 
@@ -109,7 +114,11 @@ final class LinkTable {
 
     // ---- sessions
 
-    synchronized SessionChange begun(PeerLink link, Peer peer) {
+    synchronized SessionChange begun(PeerLink link, Peer peer, Duration failureTimeout) {
+        timeouts.putLast(peer.node(), failureTimeout);
+        if (timeouts.size() > TIMEOUTS_MAX) {
+            timeouts.pollFirstEntry();
+        }
         up.put(peer.node(), new Up(NodeName.of(peer.node()), peer.incarnation(), link));
         return change();
     }
@@ -126,6 +135,14 @@ final class LinkTable {
 
     synchronized Optional<Up> session(String nodeName) {
         return Optional.ofNullable(up.get(nodeName));
+    }
+
+    synchronized Optional<Duration> failureTimeout(String nodeName) {
+        return Optional.ofNullable(timeouts.get(nodeName));
+    }
+
+    synchronized int sessionCount() {
+        return up.size();
     }
 
     /// In the order of the nodes' names.

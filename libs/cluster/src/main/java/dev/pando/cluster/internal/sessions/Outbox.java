@@ -106,6 +106,12 @@ final class Outbox {
         }
     }
 
+    /// Adds a control frame, and drops a queued one of the same type, which it makes obsolete.
+    synchronized void replace(SessionFrame frame) {
+        control.removeIf(frame.getClass()::isInstance);
+        add(frame);
+    }
+
     /// Adds a signal; `false` when its session is over, or ends while the sender waits for room.
     boolean add(Session entered, byte[] signal, boolean mayBlock) {
         return add(entered, signal, mayBlock, scheduler::park, () -> true) == Sent.TAKEN;

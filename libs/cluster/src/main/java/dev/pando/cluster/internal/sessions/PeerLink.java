@@ -11,6 +11,7 @@ import dev.pando.core.spi.Transport.Peer;
 import dev.pando.core.spi.Transport.Receiver;
 import dev.pando.core.spi.Transport.Sent;
 import dev.pando.core.wire.Feature;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
@@ -35,8 +36,11 @@ final class PeerLink {
     private final Outbox outbox;
     private Handshake state = new Handshake.Absent();
     private Optional<Peer> identity = Optional.empty();
-    private SortedMap<String, String> labels = Collections.emptySortedMap();
+    private volatile SortedMap<String, String> labels = Collections.emptySortedMap();
     private volatile Set<Feature> features = Set.of();
+    private volatile Optional<FailureTimeouts> timeouts = Optional.empty();
+    /// Null between sessions, and if the member answers no probes.
+    private volatile @Nullable RoundTrips roundTrips;
     private @Nullable Receiver receiver;
     private boolean broken;
     private long signalsReceived;
@@ -94,8 +98,17 @@ final class PeerLink {
         return state instanceof Handshake.Up;
     }
 
-    synchronized SortedMap<String, String> labels() {
+    SortedMap<String, String> labels() {
         return labels;
+    }
+
+    /// The failure timeouts that the member has announced.
+    Optional<FailureTimeouts> timeouts() {
+        return timeouts;
+    }
+
+    Optional<Duration> roundTrip() {
+        return Optional.ofNullable(roundTrips).flatMap(RoundTrips::estimate);
     }
 
     /// The features that both sides support; none until the member has identified itself.
@@ -156,13 +169,16 @@ final class PeerLink {
         }
     }
 
-    /// The fast path for data of the current session, which needs no turn; `false` for any other frame.
+    /// The fast path for data of the current session and for probes, which need no turn; `false` for any other
+    /// frame.
     synchronized boolean goesOn(SessionFrame frame) {
-        if (state instanceof Handshake.Up up && frame instanceof SessionFrame.Data data && up.awaits(data)) {
+        boolean fast = frame instanceof SessionFrame.Data data
+                ? state instanceof Handshake.Up up && up.awaits(data)
+                : frame instanceof SessionFrame.Probe || frame instanceof SessionFrame.Echo;
+        if (fast) {
             frame(frame);
-            return true;
         }
-        return false;
+        return fast;
     }
 
     synchronized void frame(SessionFrame frame) {
@@ -171,6 +187,7 @@ final class PeerLink {
                 identity = Optional.of(new Peer(hello.node(), hello.incarnation()));
                 labels = sorted(hello.labels());
                 features = sessions.common(hello.features());
+                announced(FailureTimeouts.announced(hello.failureMillis(), hello.crossRegionFailureMillis()));
                 event(new Handshake.Event.Hello(hello.mine(), hello.wanted()), NONE);
             }
             case SessionFrame.Ack ack -> {
@@ -178,6 +195,7 @@ final class PeerLink {
                 identity = Optional.of(peer);
                 labels = sorted(ack.labels());
                 features = sessions.common(ack.features());
+                announced(FailureTimeouts.announced(ack.failureMillis(), ack.crossRegionFailureMillis()));
                 event(new Handshake.Event.Ack(ack.yours(), ack.mine(), peer), NONE);
             }
             case SessionFrame.Data data ->
@@ -185,8 +203,20 @@ final class PeerLink {
                         new Handshake.Event.Data(data.mine(), data.yours(), data.sequence(), peer), data.signals()));
             case SessionFrame.Reset reset -> event(new Handshake.Event.Reset(reset.yours(), reset.mine()), NONE);
             case SessionFrame.Bye bye -> event(new Handshake.Event.Bye(bye.yours(), bye.mine(), bye.why()), NONE);
+            case SessionFrame.Probe(long sentNanos) -> {
+                if (features.contains(Feature.LINK_TIMING)) {
+                    outbox.replace(new SessionFrame.Echo(sentNanos));
+                }
+            }
+            case SessionFrame.Echo(long sentNanos) ->
+                Optional.ofNullable(roundTrips).ifPresent(measured -> measured.echoed(sentNanos));
             case SessionFrame.Superseded _ -> throw new IllegalArgumentException("it is no part of a session");
         }
+    }
+
+    private void announced(Optional<FailureTimeouts> theirs) {
+        timeouts = theirs.filter(_ -> features.contains(Feature.LINK_TIMING));
+        sessions.identified(this);
     }
 
     private static SortedMap<String, String> sorted(Map<String, String> labels) {
@@ -218,9 +248,14 @@ final class PeerLink {
                 broken = false;
                 Outbox.Session session = outbox.begin(mine, theirs);
                 receiver = sessions.begun(this, peer, new Way(outbox, session, sessions.clock(), features));
+                if (features.contains(Feature.LINK_TIMING)) {
+                    roundTrips = sessions.measure(outbox::replace);
+                }
             }
             case Handshake.Effect.End(Peer peer, Reason why) -> {
                 outbox.end();
+                Optional.ofNullable(roundTrips).ifPresent(RoundTrips::stop);
+                roundTrips = null;
                 Receiver told = present();
                 receiver = null;
                 sessions.ended(this, peer, told, why);

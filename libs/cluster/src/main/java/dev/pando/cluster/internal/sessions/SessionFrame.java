@@ -5,6 +5,7 @@ import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Requires;
 import dev.pando.core.wire.WireName;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// The frames of the session protocol between two members.
@@ -18,6 +19,8 @@ public sealed interface SessionFrame {
     /// @param wanted whether a user has asked for the session
     /// @param features the names of each [Feature] of the sender; as text, since unknown constants of an enum are
     ///     refused. Release 0.1 sends none
+    /// @param failureMillis the sender's failure timeout. Release 0.2 sends none
+    /// @param crossRegionFailureMillis the same for peers in other regions
     @WireName("dev.pando.cluster.SessionFrame$Hello")
     record Hello(
             int version,
@@ -26,15 +29,48 @@ public sealed interface SessionFrame {
             long incarnation,
             boolean wanted,
             Map<String, String> labels,
-            Set<String> features)
-            implements SessionFrame {}
+            Set<String> features,
+            Optional<Long> failureMillis,
+            Optional<Long> crossRegionFailureMillis)
+            implements SessionFrame {
 
-    /// Acknowledges the number of a hello, and carries the sender's own number.
-    ///
-    /// @param features as in a hello
+        /// As release 0.2 sends it.
+        public Hello(
+                int version,
+                long mine,
+                String node,
+                long incarnation,
+                boolean wanted,
+                Map<String, String> labels,
+                Set<String> features) {
+            this(version, mine, node, incarnation, wanted, labels, features, Optional.empty(), Optional.empty());
+        }
+    }
+
+    /// Acknowledges the number of a hello, and carries the sender's own number, identity and settings.
     @WireName("dev.pando.cluster.SessionFrame$Ack")
-    record Ack(long yours, long mine, String node, long incarnation, Map<String, String> labels, Set<String> features)
-            implements SessionFrame {}
+    record Ack(
+            long yours,
+            long mine,
+            String node,
+            long incarnation,
+            Map<String, String> labels,
+            Set<String> features,
+            Optional<Long> failureMillis,
+            Optional<Long> crossRegionFailureMillis)
+            implements SessionFrame {
+
+        /// As release 0.2 sends it.
+        public Ack(
+                long yours,
+                long mine,
+                String node,
+                long incarnation,
+                Map<String, String> labels,
+                Set<String> features) {
+            this(yours, mine, node, incarnation, labels, features, Optional.empty(), Optional.empty());
+        }
+    }
 
     /// Signals, in order.
     ///
@@ -51,6 +87,16 @@ public sealed interface SessionFrame {
     /// The sender disconnects, and wants no session until one side connects.
     @WireName("dev.pando.cluster.SessionFrame$Bye")
     record Bye(long yours, long mine, NodeDown.Reason why) implements SessionFrame {}
+
+    /// Asks for an [Echo], to measure the round-trip time.
+    ///
+    /// @param sentNanos by the sender's clock
+    @Requires(Feature.LINK_TIMING)
+    record Probe(long sentNanos) implements SessionFrame {}
+
+    /// Returns the time of a [Probe].
+    @Requires(Feature.LINK_TIMING)
+    record Echo(long sentNanos) implements SessionFrame {}
 
     /// A later incarnation has replaced the receiver's node.
     ///

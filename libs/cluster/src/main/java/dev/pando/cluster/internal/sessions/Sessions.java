@@ -1,6 +1,7 @@
 package dev.pando.cluster.internal.sessions;
 
 import dev.pando.cluster.Cluster;
+import dev.pando.cluster.Location;
 import dev.pando.cluster.NodeDown;
 import dev.pando.cluster.NodeDown.Reason;
 import dev.pando.cluster.NodeUp;
@@ -31,6 +32,7 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -49,9 +51,16 @@ public final class Sessions implements Transport {
     private static final int VERSION = 1;
     /// How many times a link repeats its hello within one failure timeout: every 250 ms by default.
     private static final int HELLOS = 20;
+    /// How many probes a node sends within one failure timeout, to all its peers together: one a second by default.
+    private static final int PROBES = 5;
+    /// So many sessions are measured as soon as they begin. Further ones take turns, because a large cluster is
+    /// busy enough while it forms.
+    private static final int PROBES_AT_ONCE = 16;
 
     private final Node node;
     private final SortedMap<String, String> labels;
+    private final Location location;
+    private final FailureTimeouts timeouts;
     private final Set<Feature> features;
     private final Set<String> featureNames;
     private final int signalBytesMax;
@@ -97,14 +106,16 @@ public final class Sessions implements Transport {
             SortedMap<String, String> labels,
             Set<Feature> features,
             int signalBytesMax,
-            Duration failureTimeout) {
+            FailureTimeouts timeouts) {
         this.node = node;
         this.labels = labels;
         this.features = features;
         this.featureNames = features.stream().map(Feature::name).collect(Collectors.toCollection(TreeSet::new));
         this.signalBytesMax = signalBytesMax;
         this.host = node.host();
-        this.tick = failureTimeout.dividedBy(HELLOS);
+        this.location = Location.of(labels);
+        this.timeouts = timeouts;
+        this.tick = timeouts.regional().dividedBy(HELLOS);
         this.links = new LinkTable(node);
         this.engine = new CurrentEngine(node, links, turn, joining -> new EngineListener(this, joining));
         this.waiters = new Waiters(host);
@@ -178,6 +189,16 @@ public final class Sessions implements Transport {
             return Optional.of(labels);
         }
         return links.session(of.toString()).map(up -> up.link().labels());
+    }
+
+    public Optional<Duration> roundTrip(NodeName to) {
+        return links.session(to.toString()).flatMap(up -> up.link().roundTrip());
+    }
+
+    public Duration failureTimeout(NodeName with) {
+        return with.equals(node.name())
+                ? timeouts.regional()
+                : links.failureTimeout(with.toString()).orElseGet(() -> timeouts.longest(location));
     }
 
     public Map<Refusal, Long> refused() {
@@ -260,6 +281,10 @@ public final class Sessions implements Transport {
     private void frame(Engine heard, Engine.Member from, byte[] bytes) {
         // Reads the link before it checks the engine, so that an old engine never gets a link of its successor.
         PeerLink link = links.of(from).orElse(null);
+        if (link == null && engine.isLeaving()) {
+            // A probe may have been on its way when this node left.
+            return;
+        }
         if (link == null || !engine.is(heard)) {
             // The sender is a non-member, or installed its view before this node did. It will repeat its hello.
             refusals.add(Refusal.STRANGER, names.of(from), "it is no member");
@@ -306,7 +331,7 @@ public final class Sessions implements Transport {
                 link.identity()
                         .filter(peer -> !admits(link, peer.node(), peer.incarnation()))
                         .isEmpty();
-            case SessionFrame.Reset _, SessionFrame.Bye _ -> true;
+            case SessionFrame.Reset _, SessionFrame.Bye _, SessionFrame.Probe _, SessionFrame.Echo _ -> true;
             case SessionFrame.Superseded(String name, long by) -> {
                 if (name.equals(node.name().toString()) && by > node.incarnation()) {
                     engine.supersede();
@@ -366,9 +391,13 @@ public final class Sessions implements Transport {
         }
     }
 
-    /// Whether a failure needs no log line of its own, because the end of the session reports the lost signals.
+    /// Whether a failure needs no log line of its own, because the end of the session reports the lost signals, or
+    /// because another probe follows.
     private boolean isExpected(Engine running, SessionFrame frame, Throwable why) {
-        return !engine.is(running) || (frame instanceof SessionFrame.Data && why instanceof RuntimeException);
+        boolean harmless = frame instanceof SessionFrame.Data
+                || frame instanceof SessionFrame.Probe
+                || frame instanceof SessionFrame.Echo;
+        return !engine.is(running) || (harmless && why instanceof RuntimeException);
     }
 
     Clock clock() {
@@ -381,11 +410,47 @@ public final class Sessions implements Transport {
 
     SessionFrame hello(long mine, boolean wanted) {
         return new SessionFrame.Hello(
-                VERSION, mine, node.name().toString(), node.incarnation(), wanted, labels, featureNames);
+                VERSION,
+                mine,
+                node.name().toString(),
+                node.incarnation(),
+                wanted,
+                labels,
+                featureNames,
+                announced(timeouts.regional()),
+                announced(timeouts.crossRegion()));
     }
 
     SessionFrame ack(long theirs, long mine) {
-        return new SessionFrame.Ack(theirs, mine, node.name().toString(), node.incarnation(), labels, featureNames);
+        return new SessionFrame.Ack(
+                theirs,
+                mine,
+                node.name().toString(),
+                node.incarnation(),
+                labels,
+                featureNames,
+                announced(timeouts.regional()),
+                announced(timeouts.crossRegion()));
+    }
+
+    private Optional<Long> announced(Duration timeout) {
+        return features.contains(Feature.LINK_TIMING) ? Optional.of(timeout.toMillis()) : Optional.empty();
+    }
+
+    /// Passes a longer failure timeout to the engine, once a member has announced its labels and timeouts.
+    void identified(PeerLink link) {
+        Duration timeout = timeouts.applied(location, Location.of(link.labels()), link.timeouts());
+        if (timeout.compareTo(timeouts.regional()) > 0) {
+            engine.get().ifPresent(running -> running.failureTimeout(link.member(), timeout));
+        }
+    }
+
+    /// Starts to measure the round trips of a session that has just begun.
+    RoundTrips measure(Consumer<SessionFrame> send) {
+        Duration perPeer = timeouts.regional().dividedBy(PROBES);
+        var measured = new RoundTrips(host, send, () -> perPeer.multipliedBy(Math.max(PROBES, links.sessionCount())));
+        measured.start(perPeer.multipliedBy(Math.max(0, links.sessionCount() - PROBES_AT_ONCE)));
+        return measured;
     }
 
     /// The features that this node shares with those that a member has announced.
@@ -406,7 +471,8 @@ public final class Sessions implements Transport {
         links.session(peer.node()).ifPresent(earlier -> earlier.link().drop());
         // Open it before listing it, because a thread that finds it may send at once.
         Receiver receiver = door().up(peer, session);
-        LinkTable.SessionChange change = links.begun(link, peer);
+        LinkTable.SessionChange change =
+                links.begun(link, peer, timeouts.ofSession(location, Location.of(link.labels()), link.timeouts()));
         log.info("{} is connected to {}. Nodes in its cluster: {}", node.name(), peer.node(), change.nodes());
         tell(change, new NodeUp(NodeName.of(peer.node()), peer.incarnation()));
         return receiver;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
 import dev.pando.cluster.Cluster;
-import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.PeerInfo;
 import dev.pando.cluster.Waits;
 import dev.pando.cluster.spi.Refusal;
@@ -124,7 +123,7 @@ class ConnectedNodesTest extends SessionsFixture {
     void readingThePeersBlocksNothing(String question) throws InterruptedException {
         Node node = node("a", Host.jvm());
         Sessions sessions =
-                new Sessions(node, Collections.emptySortedMap(), Feature.all(), 1000, ClusterConfig.FAILURE_TIMEOUT);
+                new Sessions(node, Collections.emptySortedMap(), Feature.all(), 1000, FailureTimeouts.STANDARD);
         NodeName there = NodeName.of("b");
         Thread looking = Thread.ofPlatform().daemon().unstarted(() -> {
             if (question.equals("peers")) {

@@ -3,7 +3,6 @@ package dev.pando.cluster.internal.sessions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.Echo;
 import dev.pando.cluster.NodeDown.Reason;
 import dev.pando.cluster.NodeUp;
@@ -128,7 +127,7 @@ class SessionLifecycleTest extends SessionsFixture {
     void aSubscriberThatHasEndedIsForgottenWithoutAnyNotice() throws InterruptedException {
         Node node = node("a", Host.jvm());
         Sessions sessions =
-                new Sessions(node, Collections.emptySortedMap(), Feature.all(), 1000, ClusterConfig.FAILURE_TIMEOUT);
+                new Sessions(node, Collections.emptySortedMap(), Feature.all(), 1000, FailureTimeouts.STANDARD);
         for (int i = 0; i < 10; i++) {
             Pid subscriber = forwarder(node, new LinkedBlockingQueue<>(), () -> {});
             sessions.subscribe(subscriber);

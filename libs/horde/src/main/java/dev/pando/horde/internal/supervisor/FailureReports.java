@@ -3,6 +3,7 @@ package dev.pando.horde.internal.supervisor;
 import dev.pando.core.NodeName;
 import dev.pando.core.wire.WireName;
 import dev.pando.horde.Quorum;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// Tracks which owners of children are unreachable, from this node's view and the reports of other nodes. A pure
@@ -23,6 +25,7 @@ final class FailureReports {
 
     private final Quorum quorum;
     private final NodeName self;
+    private final Function<NodeName, Duration> margins;
     private final Map<Owner, Long> sinceNanos = new LinkedHashMap<>();
     private final Map<NodeName, Report> heard = new TreeMap<>();
 
@@ -35,7 +38,14 @@ final class FailureReports {
         static final Report NOTHING = new Report(List.of(), List.of());
     }
 
+    /// With the quorum's own margin for all owners.
     FailureReports(Quorum quorum, NodeName self) {
+        this(quorum, self, _ -> quorum.margin());
+    }
+
+    /// @param margins how long each node must be unreachable before this one releases it
+    FailureReports(Quorum quorum, NodeName self, Function<NodeName, Duration> margins) {
+        this.margins = margins;
         this.quorum = quorum;
         this.self = self;
     }
@@ -69,7 +79,7 @@ final class FailureReports {
     private List<Owner> released(long nowNanos) {
         List<Owner> released = new ArrayList<>();
         sinceNanos.forEach((owner, since) -> {
-            if (nowNanos - since >= quorum.margin().toNanos()) {
+            if (nowNanos - since >= margins.apply(owner.node()).toNanos()) {
                 released.add(owner);
             }
         });

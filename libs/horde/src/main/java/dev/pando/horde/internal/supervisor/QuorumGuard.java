@@ -1,5 +1,6 @@
 package dev.pando.horde.internal.supervisor;
 
+import dev.pando.cluster.Cluster;
 import dev.pando.core.ExitReason;
 import dev.pando.core.From;
 import dev.pando.core.Node;
@@ -38,6 +39,7 @@ final class QuorumGuard implements Guard {
     private static final Duration WARNING_INTERVAL = Duration.ofSeconds(30);
 
     private final Quorum quorum;
+    private final Cluster cluster;
     private final Node node;
     private final Peers peers;
     private final Replica replica;
@@ -57,15 +59,22 @@ final class QuorumGuard implements Guard {
     private long awakeNanos;
     private long sleptNanos;
 
-    QuorumGuard(Quorum quorum, Node node, Peers peers, Replica replica) {
+    QuorumGuard(Quorum quorum, Cluster cluster, Peers peers, Replica replica) {
         this.quorum = quorum;
-        this.node = node;
+        this.cluster = cluster;
+        this.node = cluster.node();
         this.peers = peers;
         this.replica = replica;
         this.detector = new QuorumDetector(quorum, node.name());
-        this.reports = new FailureReports(quorum, node.name());
+        this.reports = new FailureReports(quorum, node.name(), this::margin);
         this.saidNanos = now();
         this.awakeNanos = saidNanos;
+    }
+
+    /// A node whose session had a longer failure timeout, as across regions, detects the partition later. It must
+    /// still have stopped its children before this node agrees to a failover.
+    private Duration margin(NodeName lost) {
+        return quorum.forFailureTimeout(cluster.failureTimeout(lost)).margin();
     }
 
     private long now() {
@@ -103,8 +112,9 @@ final class QuorumGuard implements Guard {
     public boolean mayTakeOver(Entry orphan) {
         long now = now();
         boolean settled = metNanos.stream().allMatch(met -> now - met >= QuorumDetector.SETTLE_TIME.toNanos())
-                && lostNanos.values().stream()
-                        .allMatch(lost -> now - lost >= quorum.margin().toNanos());
+                && lostNanos.entrySet().stream()
+                        .allMatch(lost ->
+                                now - lost.getValue() >= margin(lost.getKey()).toNanos());
         return isMet() && settled && (isDead(orphan.claim()) || reports.isReleased(Owner.of(orphan), now));
     }
 

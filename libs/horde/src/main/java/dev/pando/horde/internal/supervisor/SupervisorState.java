@@ -92,7 +92,7 @@ final class SupervisorState implements Moves.Context {
         this.peers = new Peers(
                 cluster, server, gateways.scope(), replica, quorum.isPresent(), SupervisorProtocol.Synced::new);
         this.otherScopes = new OtherScopes(node, server, supervisor, quorum, peers, gateways);
-        this.guard = quorum.isPresent() ? new QuorumGuard(quorum.get(), node, peers, replica) : Guard.NONE;
+        this.guard = quorum.isPresent() ? new QuorumGuard(quorum.get(), cluster, peers, replica) : Guard.NONE;
         this.records = new RecordStore(node, replica, peers, directory, guard.isVoter());
         this.eventLog = new GroupedLog(
                 log, node, node.host().clock(), "child", "children", "of supervisor '" + supervisor + "'");

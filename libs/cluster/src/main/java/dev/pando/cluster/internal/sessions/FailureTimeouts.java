@@ -1,0 +1,60 @@
+package dev.pando.cluster.internal.sessions;
+
+import dev.pando.cluster.ClusterConfig;
+import dev.pando.cluster.Location;
+import java.time.Duration;
+import java.util.Optional;
+
+/// The failure timeouts of a node, and the rule by which two nodes derive the timeout of their session.
+///
+/// Two nodes in different regions both use the longer of their cross-region timeouts. Inside a region each uses
+/// its own timeout. So does a node whose peer announces no timeouts: a node of release 0.2 takes children over
+/// after a quorum's fixed margin, so its peers must not need longer to detect a partition.
+///
+/// @param regional for peers in the same region, and wherever one of the two has no region
+/// @param crossRegion never shorter than `regional`
+public record FailureTimeouts(Duration regional, Duration crossRegion) {
+
+    private static final long ANNOUNCED_MAX_MILLIS = Duration.ofMinutes(1).toMillis();
+
+    public static final FailureTimeouts STANDARD =
+            new FailureTimeouts(ClusterConfig.FAILURE_TIMEOUT, ClusterConfig.CROSS_REGION_FAILURE_TIMEOUT);
+
+    public FailureTimeouts {
+        crossRegion = longer(regional, crossRegion);
+    }
+
+    /// The timeouts in a peer's greeting, limited to the range that a configuration allows.
+    static Optional<FailureTimeouts> announced(Optional<Long> regionalMillis, Optional<Long> crossRegionMillis) {
+        return regionalMillis.flatMap(regional ->
+                crossRegionMillis.map(crossRegion -> new FailureTimeouts(limited(regional), limited(crossRegion))));
+    }
+
+    private static Duration limited(long millis) {
+        return Duration.ofMillis(Math.clamp(millis, ClusterConfig.FAILURE_TIMEOUT.toMillis(), ANNOUNCED_MAX_MILLIS));
+    }
+
+    /// How long this node lets a peer be silent.
+    Duration applied(Location here, Location there, Optional<FailureTimeouts> theirs) {
+        boolean crosses = here.region().isPresent() && there.region().isPresent() && !here.sameRegion(there);
+        return theirs.filter(_ -> crosses)
+                .map(peer -> longer(crossRegion, peer.crossRegion))
+                .orElse(regional);
+    }
+
+    /// The longer of the timeouts that this node and a peer apply to each other.
+    Duration ofSession(Location here, Location there, Optional<FailureTimeouts> theirs) {
+        return longer(
+                applied(here, there, theirs),
+                theirs.map(FailureTimeouts::regional).orElse(regional));
+    }
+
+    /// The longest timeout that a node with these settings applies to any peer.
+    public Duration longest(Location here) {
+        return here.region().isPresent() ? crossRegion : regional;
+    }
+
+    private static Duration longer(Duration one, Duration other) {
+        return one.compareTo(other) >= 0 ? one : other;
+    }
+}

@@ -1,0 +1,163 @@
+package dev.pando.testkit;
+
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.cluster.Cluster;
+import dev.pando.cluster.NodeDown;
+import dev.pando.core.Node;
+import dev.pando.core.NodeName;
+import dev.pando.core.Protocols;
+import dev.pando.core.Resources;
+import dev.pando.core.Self;
+import dev.pando.core.wire.Feature;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/// Round trips and failure detection between regions.
+class CrossRegionLinksTest {
+
+    private static final NodeName N1 = NodeName.of("n1");
+    private static final NodeName N2 = NodeName.of("n2");
+    private static final NodeName N3 = NodeName.of("n3");
+    private static final NodeName N4 = NodeName.of("n4");
+
+    /// Each link stalls for up to 10 seconds, about every five minutes.
+    private static final Regions STORMY =
+            Regions.threeContinents().jitter(ofMillis(50)).spikes(ofMinutes(5), ofSeconds(10));
+
+    private final List<NodeDown> downs = new ArrayList<>();
+
+    private SimulatedNodes<Cluster> start(int count, Regions regions) {
+        return SimulatedNodes.start(
+                Simulation.of(1), count, Setup.of(Protocols.of(), Resources::none, regions, (node, cluster) -> {
+                    cluster.monitorNodes(node.spawn(() -> {
+                        while (true) {
+                            downs.add(Self.receive(NodeDown.class));
+                        }
+                    }));
+                    return cluster;
+                }));
+    }
+
+    @Test
+    void anHourOfJitterCausesNoFalseNodeDown() {
+        try (SimulatedNodes<Cluster> nodes = start(9, STORMY)) {
+            nodes.runFor(ofHours(1));
+
+            assertThat(downs).isEmpty();
+        }
+    }
+
+    @Test
+    void theSameJitterCausesFalseNodeDownsWithTheTimeoutOfALan() {
+        try (SimulatedNodes<Cluster> nodes = start(9, STORMY.crossRegionFailureTimeout(ofSeconds(5)))) {
+            assertThat(nodes.until(() -> !downs.isEmpty(), ofHours(1))).isTrue();
+
+            assertThat(downs.getFirst().reason()).isEqualTo(NodeDown.Reason.UNREACHABLE);
+            assertThat(nodes.until(nodes::isWhole, ofMinutes(1))).isTrue();
+        }
+    }
+
+    @Test
+    void aSpikeBeyondTheCrossRegionTimeoutActsAsAPartition() {
+        try (SimulatedNodes<Cluster> nodes = start(2, Regions.of("eu", "us").spikes(ofMinutes(2), ofSeconds(60)))) {
+            assertThat(nodes.until(() -> downs.size() == 2, ofHours(1))).isTrue();
+            assertThat(nodes.until(nodes::isWhole, ofSeconds(70))).isTrue();
+        }
+    }
+
+    @Test
+    void aSilentNodeIsLostAfterFiveSecondsInItsRegionAndAfterFifteenElsewhere() {
+        try (SimulatedNodes<Cluster> nodes = start(4, Regions.threeContinents())) {
+            Cluster near = nodes.member("n4").app();
+            Cluster far = nodes.member("n2").app();
+
+            nodes.pause("n1", ofMinutes(1));
+
+            nodes.runFor(ofSeconds(7));
+            assertThat(near.nodes()).doesNotContain(N1);
+            nodes.runFor(ofMillis(7_900));
+            assertThat(far.nodes()).contains(N1);
+            nodes.runFor(ofMillis(2_200));
+            assertThat(far.nodes()).doesNotContain(N1);
+
+            assertThat(near.failureTimeout(N1)).hasSeconds(5);
+            assertThat(far.failureTimeout(N1)).hasSeconds(15);
+        }
+    }
+
+    @Test
+    void aCrashInAnotherRegionIsDetectedAtOnce() {
+        try (SimulatedNodes<Cluster> nodes = start(3, Regions.threeContinents())) {
+            nodes.crash("n1");
+
+            assertThat(nodes.until(nodes::isWhole, ofSeconds(1))).isTrue();
+        }
+    }
+
+    @Test
+    void aNodeOfAnEarlierReleaseKeepsTheShortTimeoutAndGetsNoProbes() {
+        try (Simulation simulation = Simulation.of(1)) {
+            simulation.regions(Regions.threeContinents());
+            Set<Feature> earlier = EnumSet.complementOf(EnumSet.of(Feature.LINK_TIMING));
+            Cluster current = simulation.join(node(simulation, "n1"));
+            Cluster old = simulation.join(node(simulation, "n2"), earlier);
+            simulation.runFor(ofSeconds(10));
+            assertThat(current.nodes()).containsExactly(N2);
+            assertThat(current.roundTrip(N2)).isEmpty();
+            assertThat(current.failureTimeout(N2)).hasSeconds(5);
+
+            simulation.cut(List.of("n1"), List.of("n2"));
+            simulation.runFor(ofSeconds(7));
+
+            assertThat(current.nodes()).isEmpty();
+            assertThat(old.nodes()).isEmpty();
+        }
+    }
+
+    private static Node node(Simulation simulation, String name) {
+        return simulation.start(name, Protocols.of(), Resources.none());
+    }
+
+    @Test
+    void roundTripsAreMeasuredAndFollowAChangeOfTheLink() {
+        try (SimulatedNodes<Cluster> nodes = start(4, Regions.threeContinents())) {
+            Cluster first = nodes.member("n1").app();
+            nodes.runFor(ofSeconds(2));
+
+            assertThat(first.roundTrip(N1)).contains(Duration.ZERO);
+            assertThat(first.roundTrip(N4).orElseThrow()).isPositive().isLessThan(ofMillis(5));
+            assertThat(first.roundTrip(N2).orElseThrow()).isBetween(ofMillis(80), ofMillis(105));
+            assertThat(first.roundTrip(N3).orElseThrow()).isBetween(ofMillis(200), ofMillis(225));
+
+            nodes.simulation().slow("n4", "n1", ofMillis(30));
+            nodes.crash("n3");
+            nodes.runFor(ofSeconds(16));
+
+            assertThat(first.roundTrip(N4).orElseThrow()).isBetween(ofMillis(30), ofMillis(35));
+            assertThat(first.roundTrip(N3)).isEmpty();
+        }
+    }
+
+    @Test
+    void anIdleNodeSendsOneProbeAndOneEchoASecondHoweverManyPeersItHas() {
+        try (SimulatedNodes<Cluster> nodes = start(11, Regions.none())) {
+            nodes.runFor(ofSeconds(5));
+            AtomicInteger frames = new AtomicInteger();
+            nodes.simulation().tap((from, _, _) -> frames.addAndGet(from.equals("n1") ? 1 : 0));
+
+            nodes.runFor(ofSeconds(60));
+
+            assertThat(frames).hasValue(2 * 60);
+        }
+    }
+}
