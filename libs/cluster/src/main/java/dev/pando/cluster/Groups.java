@@ -77,6 +77,13 @@ public final class Groups implements Supervisable {
         node.addProtocols(Protocols.of(GroupSync.class));
     }
 
+    /// The cluster whose nodes share these groups.
+    ///
+    /// @hidden
+    public Cluster cluster() {
+        return cluster;
+    }
+
     /// The groups of the default scope, which live while their [#childSpec] runs.
     public static Groups of(Cluster cluster) {
         return of(cluster, SCOPE);

@@ -11,9 +11,11 @@ import dev.pando.core.Pid;
 import dev.pando.horde.internal.Retry;
 import dev.pando.horde.internal.supervisor.ConsistentHash;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /// Sends requests to the members of a process group, those with equal keys to the same member.
 ///
@@ -34,12 +36,15 @@ public final class GroupRouter<K> {
     private final Node node;
     private final Groups groups;
     private final Function<K, ?> groupOf;
+    private final UnaryOperator<List<Pid>> candidates;
     private final Retry retry;
 
-    private GroupRouter(Node node, Groups groups, Function<K, ?> groupOf, Retry retry) {
+    private GroupRouter(
+            Node node, Groups groups, Function<K, ?> groupOf, UnaryOperator<List<Pid>> candidates, Retry retry) {
         this.node = node;
         this.groups = groups;
         this.groupOf = groupOf;
+        this.candidates = candidates;
         this.retry = retry;
     }
 
@@ -47,7 +52,7 @@ public final class GroupRouter<K> {
     ///
     /// @param node the node of the groups
     public static <K> GroupRouter<K> byHash(Node node, Groups groups, Object group) {
-        return new GroupRouter<>(node, groups, _ -> group, Retry.on(node));
+        return new GroupRouter<>(node, groups, _ -> group, UnaryOperator.identity(), Retry.on(node));
     }
 
     /// A router to the members of the group that a key belongs to, such as the group of its region. Members of
@@ -57,22 +62,34 @@ public final class GroupRouter<K> {
     /// @param node the node of the groups
     /// @param groupOf the group of a key; the same for equal keys
     public static <K> GroupRouter<K> byRegion(Node node, Groups groups, Function<K, ?> groupOf) {
-        return new GroupRouter<>(node, groups, groupOf, Retry.on(node));
+        return new GroupRouter<>(node, groups, groupOf, UnaryOperator.identity(), Retry.on(node));
+    }
+
+    /// A router to the nearest members of one group. One attempt takes at most 5 seconds.
+    ///
+    /// It uses the members on this node. If there are none, it uses those in this node's zone, then those in its
+    /// region, and then those in the region with the lowest [dev.pando.cluster.Cluster#roundTrip]. Keys are hashed
+    /// over these members, so two nodes usually send one key to different members. The router does not consider
+    /// load: it widens only when the nearer members have left the group or are lost.
+    ///
+    /// @param node the node of the groups
+    public static <K> GroupRouter<K> nearest(Node node, Groups groups, Object group) {
+        return new GroupRouter<>(node, groups, _ -> group, new NearestMembers(groups.cluster()), Retry.on(node));
     }
 
     /// Sets the timeout of one attempt. After it, the router retries with the same member or its replacement.
     public GroupRouter<K> attempt(Duration attempt) {
-        return new GroupRouter<>(node, groups, groupOf, retry.each(attempt));
+        return new GroupRouter<>(node, groups, groupOf, candidates, retry.each(attempt));
     }
 
     /// Also retries after these reasons. Use it for members that can fail although the request is valid.
     public GroupRouter<K> alsoAfter(Predicate<ExitReason> reasons) {
-        return new GroupRouter<>(node, groups, groupOf, retry.alsoAfter(reasons));
+        return new GroupRouter<>(node, groups, groupOf, candidates, retry.alsoAfter(reasons));
     }
 
     /// The member for a key, as this node knows the group. Scans all members, but never sends a message or waits.
     public Optional<Pid> lookup(K key) {
-        return ConsistentHash.heaviest(String.valueOf(key), groups.members(groupOf.apply(key)));
+        return ConsistentHash.heaviest(String.valueOf(key), candidates.apply(groups.members(groupOf.apply(key))));
     }
 
     /// Sends a request to the member for a key, and waits for its answer. If the member is gone or does not answer

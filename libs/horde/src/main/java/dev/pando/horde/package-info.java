@@ -21,7 +21,7 @@
 ///
 /// Routers:
 /// - [Router]: sends requests to the child of a key, and starts it if needed
-/// - [GroupRouter]: spreads keys over the members of a process group
+/// - [GroupRouter]: spreads keys over the members of a process group, or over its nearest ones
 ///
 /// The packages in `internal` are no API: they can change with each release.
 @NullMarked
