@@ -176,7 +176,7 @@ export class MockCluster {
                 clockSkewMillis: node.skew,
                 ready: true,
                 sees: peers,
-                links: peers.map((peer) => ({ peer, sentBytes: node.traffic * 210, receivedBytes: node.traffic * 190, sentSignals: node.traffic, receivedSignals: node.traffic, queuedBytes: 0, waiting: 0 })),
+                links: peers.map((peer) => ({ peer, sentBytes: node.traffic * 210, receivedBytes: node.traffic * 190, sentSignals: node.traffic, receivedSignals: node.traffic, queuedBytes: 0, waiting: 0, roundTripMillis: this.#nodes.get(peer).labels.region === node.labels.region ? 0.4 : 82 })),
             };
         });
         for (const node of nodes.filter((each) => each.ready)) node.load = { cpu: node.cpu, heap: node.heapUsed, processes: node.processes };

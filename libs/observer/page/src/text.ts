@@ -29,6 +29,11 @@ export function percent(share: number): string {
     return `${Math.round(100 * share)} %`;
 }
 
+/** For example `0.4 ms` or `82 ms`. */
+export function latency(millis: number): string {
+    return `${millis < 9.95 ? Math.max(0.1, millis).toFixed(1) : count(Math.round(millis))}\u00a0ms`;
+}
+
 /** For example `4 min`. */
 export function duration(millis: number): string {
     const seconds = Math.max(0, Math.round(millis / 1000));

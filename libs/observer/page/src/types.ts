@@ -18,6 +18,7 @@ export interface Link {
     receivedSignals: number;
     queuedBytes: number;
     waiting: number;
+    roundTripMillis?: number;
 }
 
 export interface ClusterNode {

@@ -2,19 +2,20 @@
 
 import { QUEUED_MAX } from "../limits";
 import { model, rate } from "../model";
+import { regions } from "../regions";
 import { sees } from "../sight";
-import { bytes, count, short } from "../text";
+import { bytes, count, latency, short } from "../text";
 import type { Cluster, ClusterNode } from "../types";
 
 /** With more nodes there is no room for the traffic. */
 const RATES_MAX = 8;
 
 export function Links({ cluster }: { cluster: Cluster }) {
-    const nodes = cluster.nodes.filter((node) => node.state !== "left");
+    const nodes = regions(cluster.nodes.filter((node) => node.state !== "left")).flatMap((region) => region.nodes);
     return (
         <section class="card">
             <h2>Who sees whom</h2>
-            <p class="quiet">Each row tells what one node sees, and how much it sends there. A lost node cannot be asked.</p>
+            <p class="quiet">Each row tells what one node sees, its round trip, and how much it sends there. A lost node cannot be asked.</p>
             <div class="wide" tabIndex={0} role="region" aria-label="Who sees whom">
                 <table class={nodes.length > RATES_MAX ? "links many" : "links"}>
                     <thead>
@@ -55,7 +56,8 @@ function Sight({ from, to }: { from: ClusterNode; to: ClusterNode }) {
     const queued = link?.queuedBytes ?? 0;
     return (
         <td class="seen" title={link && `${count(link.waiting)} senders wait, ${bytes(queued)} queued`}>
-            ✓ {sent !== undefined && <span class="rate">{`${bytes(sent)}/s`}</span>}
+            ✓ {link?.roundTripMillis !== undefined && latency(link.roundTripMillis)}
+            {sent !== undefined && <span class="rate">{`${bytes(sent)}/s`}</span>}
             {queued > QUEUED_MAX && <span class="warn"> {bytes(queued)} queued</span>}
         </td>
     );

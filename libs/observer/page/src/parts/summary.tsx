@@ -20,7 +20,7 @@ export function Summary() {
                     No connection: {problem}.{cluster && ` You see the state of ${time(cluster.time)}.`} Try another node's console.
                 </p>
             )}
-            {!offline && problems[0] && <p class="headline">{headline(cluster!, problems[0].severity)}</p>}
+            {!offline && problems[0] && <p class="headline">{headline(cluster!, problems)}</p>}
             {split && <p>{split}</p>}
             {problems.map(({ check, reason, nodes }) => (
                 <p key={`${check} ${reason}`}>
@@ -36,11 +36,12 @@ export function Summary() {
 }
 
 /** What the problems mean for clients. */
-function headline({ nodes }: Cluster, worst: Problem["severity"]): string {
+function headline({ nodes }: Cluster, problems: Problem[]): string {
     const all = nodes.filter((node) => node.state !== "left").length;
     const ready = nodes.filter((node) => node.ready).length;
     if (ready === 0) return "Outage: no node in reach is ready, so requests fail.";
-    if (worst === "info") return "All nodes are ready.";
+    // Badly spread voters are a risk, and no fault yet.
+    if (problems.every(({ severity, check }) => severity === "info" || check === "zones")) return "All nodes are ready.";
     return `Degraded: ${ready} of ${many(all, "node")} ready to serve requests.`;
 }
 

@@ -7,19 +7,21 @@ import { ActionButton } from "../parts/action";
 import { Charts } from "../parts/charts";
 import { Links } from "../parts/links";
 import { QUEUED_MAX, SKEW_MAX_MILLIS } from "../limits";
-import { bytes, count, duration, many, percent, short } from "../text";
+import { type Region, regions, roundTripMillis } from "../regions";
+import { bytes, count, duration, latency, many, percent, short } from "../text";
 import type { ClusterNode, Lookup, Supervisor } from "../types";
 
 export function ClusterView() {
     const { cluster } = useModel();
     if (!cluster) return <p class="quiet">Waiting for the first answer…</p>;
+    const all = regions(cluster.nodes);
     return (
         <>
-            <ul class="nodes" aria-label="Nodes">
-                {cluster.nodes.map((node) => (
-                    <NodeCard key={node.name} node={node} />
-                ))}
-            </ul>
+            {all.some((region) => region.name !== undefined) ? (
+                all.map((region) => <RegionSection key={region.name ?? ""} region={region} all={all} />)
+            ) : (
+                <NodeCards label="Nodes" nodes={cluster.nodes} />
+            )}
             <Charts />
             <div class="pair">
                 <Links cluster={cluster} />
@@ -29,6 +31,38 @@ export function ClusterView() {
                 </div>
             </div>
         </>
+    );
+}
+
+function RegionSection({ region, all }: { region: Region; all: Region[] }) {
+    const title = (of: Region) => of.name ?? "No region";
+    const nodes = region.nodes.filter((node) => node.state !== "left");
+    const up = nodes.filter((node) => node.state === "up").length;
+    const trips = [region, ...all.filter((other) => other !== region)].flatMap((other) => {
+        const millis = roundTripMillis(region, other);
+        return millis === undefined ? [] : [`${latency(millis)} ${other === region ? "inside" : `to ${other.name ?? "nodes without a region"}`}`];
+    });
+    return (
+        <section class="region" data-region={region.name}>
+            <header>
+                <h2>{title(region)}</h2>
+                <span class={up < nodes.length ? "warn" : "quiet"}>
+                    {count(up)} of {many(nodes.length, "node")} up
+                </span>
+                {trips.length > 0 && <span class="quiet">Round trips: {trips.join(" · ")}</span>}
+            </header>
+            <NodeCards label={`Nodes: ${title(region)}`} nodes={region.nodes} />
+        </section>
+    );
+}
+
+function NodeCards({ label, nodes }: { label: string; nodes: ClusterNode[] }) {
+    return (
+        <ul class="nodes" aria-label={label}>
+            {nodes.map((node) => (
+                <NodeCard key={node.name} node={node} />
+            ))}
+        </ul>
     );
 }
 

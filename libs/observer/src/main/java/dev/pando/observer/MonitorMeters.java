@@ -180,7 +180,12 @@ final class MonitorMeters {
                 total("pando.peer.bytes.received", "bytes of these signals", of, PeerInfo::bytesReceived, peer),
                 gauge("pando.peer.signals.queued", "signals that wait to be sent", of, PeerInfo::signalsQueued, peer),
                 gauge("pando.peer.bytes.queued", "bytes of these signals", of, PeerInfo::bytesQueued, peer),
-                gauge("pando.peer.senders.waiting", "threads that wait to send", of, PeerInfo::sendersWaiting, peer));
+                gauge("pando.peer.senders.waiting", "threads that wait to send", of, PeerInfo::sendersWaiting, peer),
+                Gauge.builder("pando.peer.round.trip", this, meters -> meters.roundTripSeconds(peer))
+                        .baseUnit("seconds")
+                        .description("the minimum of the last three round trips")
+                        .tags(of)
+                        .register(registry));
     }
 
     private Meter total(String name, String description, Tags of, ToDoubleFunction<PeerInfo> value, NodeName peer) {
@@ -222,6 +227,11 @@ final class MonitorMeters {
 
     private double belowSeconds() {
         return shortage.nanos(clock.nanos()) / SECOND;
+    }
+
+    /// NaN until it is measured.
+    private double roundTripSeconds(NodeName peer) {
+        return cluster.roundTrip(peer).map(time -> time.toNanos() / SECOND).orElse(Double.NaN);
     }
 
     /// Reads a value of the current session; NaN between sessions.

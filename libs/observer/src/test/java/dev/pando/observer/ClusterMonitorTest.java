@@ -448,6 +448,7 @@ final class ClusterMonitorTest {
             assertThat(party.value("pando.peer.signals.queued", "peer", tag)).isZero();
             assertThat(party.value("pando.peer.bytes.queued", "peer", tag)).isZero();
             assertThat(party.value("pando.peer.senders.waiting", "peer", tag)).isZero();
+            assertThat(party.value("pando.peer.round.trip", "peer", tag)).isStrictlyBetween(0.0, 0.005);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.pando.observer.console;
 
+import dev.pando.cluster.Location;
 import dev.pando.core.NodeName;
 import dev.pando.observer.http.HealthProblem;
 import dev.pando.observer.http.HealthProblem.Severity;
@@ -18,7 +19,9 @@ final class Diagnosis {
     private Diagnosis() {}
 
     /// The worst first. Nodes with the same problem share an entry.
-    static List<Overview.Finding> of(List<Overview.OfNode> nodes) {
+    ///
+    /// @param voterSets see [Parts#voterSets]
+    static List<Overview.Finding> of(List<Overview.OfNode> nodes, Map<String, List<NodeName>> voterSets) {
         Map<Key, List<NodeName>> found = new LinkedHashMap<>();
         for (Overview.OfNode node : nodes) {
             absence(node)
@@ -33,6 +36,7 @@ final class Diagnosis {
                         .add(node.name());
             }
         }
+        voterSets.forEach((owner, voters) -> found.putAll(dominantZone(nodes, owner, voters)));
         return found.entrySet().stream()
                 .map(one -> new Overview.Finding(
                         one.getKey().severity(),
@@ -41,6 +45,34 @@ final class Diagnosis {
                         one.getKey().reason()))
                 .sorted(Comparator.comparing(Overview.Finding::severity))
                 .toList();
+    }
+
+    /// The zone that has a majority of these voters, if there is one. A single voter is a deliberate choice, and
+    /// gets no warning.
+    private static Map<Key, List<NodeName>> dominantZone(
+            List<Overview.OfNode> nodes, String owner, List<NodeName> voters) {
+        Map<Location, List<NodeName>> byZone = new LinkedHashMap<>();
+        for (Overview.OfNode node : nodes) {
+            Location location = Location.of(node.labels());
+            if (voters.size() > 1
+                    && voters.contains(node.name())
+                    && location.zone().isPresent()) {
+                byZone.computeIfAbsent(location, _ -> new ArrayList<>()).add(node.name());
+            }
+        }
+        for (Map.Entry<Location, List<NodeName>> zone : byZone.entrySet()) {
+            if (2 * zone.getValue().size() > voters.size()) {
+                String reason = "zone " + zone.getKey().zone().orElseThrow()
+                        + zone.getKey()
+                                .region()
+                                .map(region -> " of region " + region)
+                                .orElse("")
+                        + " has " + zone.getValue().size() + " of the " + voters.size() + " voters of " + owner
+                        + ", so the loss of that zone ends the majority. Spread the voters over three zones";
+                return Map.of(new Key(Severity.WARNING, "zones", reason), zone.getValue());
+            }
+        }
+        return Map.of();
     }
 
     private static Optional<String> absence(Overview.OfNode node) {

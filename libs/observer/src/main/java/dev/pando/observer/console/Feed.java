@@ -337,7 +337,7 @@ record Feed(Parts parts) implements GenServer<Feed.Message, Feed.State> {
                             !withoutQuorum.contains(one.name())))
                     .toList();
             List<Overview.OfNode> view = nodes.view(now, parts.voters(), parts.expected());
-            overview = new Overview(now, view, supervisors, nodes.discovery(), Diagnosis.of(view));
+            overview = new Overview(now, view, supervisors, nodes.discovery(), Diagnosis.of(view, parts.voterSets()));
         }
 
         private void publish() {

@@ -33,6 +33,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /// Collects the facts that a node reports about itself.
 record NodeFacts(Parts parts, HealthChecks checks) {
@@ -109,8 +110,14 @@ record NodeFacts(Parts parts, HealthChecks checks) {
                         peer.signalsSent(),
                         peer.signalsReceived(),
                         peer.bytesQueued(),
-                        peer.sendersWaiting()))
+                        peer.sendersWaiting(),
+                        parts.cluster().roundTrip(peer.node()).map(NodeFacts::millis)))
                 .toList();
+    }
+
+    /// To the microsecond.
+    private static double millis(Duration time) {
+        return TimeUnit.MICROSECONDS.convert(time) / 1_000.0;
     }
 
     private List<NodeReport.Refused> refused() {

@@ -46,6 +46,7 @@ record NodeReport(
     ///
     /// @param queuedBytes what waits to be sent
     /// @param waiting threads that are held up by that
+    /// @param roundTripMillis empty until it is measured, and from nodes of release 0.2
     @Requires(Feature.CONSOLE)
     record Link(
             NodeName peer,
@@ -54,7 +55,8 @@ record NodeReport(
             long sentSignals,
             long receivedSignals,
             int queuedBytes,
-            int waiting) {}
+            int waiting,
+            Optional<Double> roundTripMillis) {}
 
     /// How much of one kind was refused since the start.
     @Requires(Feature.CONSOLE)

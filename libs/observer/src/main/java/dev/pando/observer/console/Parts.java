@@ -13,7 +13,9 @@ import dev.pando.observer.http.ReadinessCheck;
 import dev.pando.observer.internal.EntitySource;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -204,11 +206,22 @@ record Parts(
     /// The voters of all supervisors and registries.
     SortedSet<NodeName> voters() {
         SortedSet<NodeName> voters = new TreeSet<>();
-        supervisors.forEach(one -> one.quorum().ifPresent(quorum -> voters.addAll(quorum.voters())));
-        for (GlobalRegistry registry : registries) {
-            voters.addAll(registry.status().voters());
-        }
+        voterSets().values().forEach(voters::addAll);
         return voters;
+    }
+
+    /// The voters of each supervisor and registry, by a name such as `registry 'names'`.
+    Map<String, List<NodeName>> voterSets() {
+        Map<String, List<NodeName>> sets = new LinkedHashMap<>();
+        for (DistributedSupervisor supervisor : supervisors) {
+            supervisor
+                    .quorum()
+                    .ifPresent(quorum -> sets.put("supervisor '" + supervisor.name() + "'", quorum.voters()));
+        }
+        for (GlobalRegistry registry : registries) {
+            sets.put("registry '" + registry.name() + "'", registry.status().voters());
+        }
+        return sets;
     }
 
     /// How many nodes the [dev.pando.observer.ClusterMonitor] among the meters expects; 1 without one.

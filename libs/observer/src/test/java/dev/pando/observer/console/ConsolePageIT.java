@@ -51,6 +51,17 @@ final class ConsolePageIT {
     }
 
     @Test
+    void nodesAreGroupedByRegionWithTheirRoundTrips() throws Exception {
+        try (MockCluster cluster = MockCluster.start()) {
+            browser.open(cluster.page(), "");
+
+            assertThat(browser.find("[data-region=eu]", "82 ms to us").getText())
+                    .contains("2 of 2 nodes up", "0.4 ms inside", "alpha", "gamma")
+                    .doesNotContain("beta");
+        }
+    }
+
+    @Test
     void aLostNodeSaysWhereItsChildrenAre() throws Exception {
         try (MockCluster cluster = MockCluster.start()) {
             browser.open(cluster.page(), "");

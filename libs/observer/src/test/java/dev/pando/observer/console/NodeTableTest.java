@@ -44,7 +44,7 @@ final class NodeTableTest {
     }
 
     private static NodeHealth health(Instant time, long sent, Map<String, Double> meters, HealthProblem... problems) {
-        List<NodeReport.Link> links = List.of(new NodeReport.Link(A, 0, 0, sent, 0, 0, 0));
+        List<NodeReport.Link> links = List.of(new NodeReport.Link(A, 0, 0, sent, 0, 0, 0, Optional.empty()));
         NodeReport report = new NodeReport(
                 time,
                 Optional.empty(),
@@ -124,7 +124,9 @@ final class NodeTableTest {
         assertThat(view)
                 .extracting(Overview.OfNode::state)
                 .containsExactly(Overview.State.UP, Overview.State.LOST, Overview.State.MISSING);
-        assertThat(Diagnosis.of(view)).flatExtracting(Overview.Finding::nodes).containsExactly(B, c);
+        assertThat(Diagnosis.of(view, Map.of()))
+                .flatExtracting(Overview.Finding::nodes)
+                .containsExactly(B, c);
         assertThat(table.view(nextDay, Set.of(A), 1)).as("after their removal").hasSize(1);
     }
 
@@ -135,7 +137,7 @@ final class NodeTableTest {
         table.down(B, NodeDown.Reason.LEFT, NOW);
         Instant nextDay = NOW.plus(Duration.ofDays(1));
 
-        assertThat(Diagnosis.of(table.view(nextDay, Set.of(), 2)))
+        assertThat(Diagnosis.of(table.view(nextDay, Set.of(), 2), Map.of()))
                 .flatExtracting(Overview.Finding::nodes)
                 .containsExactly(B);
 
@@ -207,5 +209,32 @@ final class NodeTableTest {
                 .extracting(Event::kind, Event::count)
                 .containsExactly(tuple(Event.Kind.REFUSED, 2));
         assertThat(table.withoutQuorum(B)).containsExactly("carts");
+    }
+
+    @Test
+    void aZoneWithAMajorityOfOneSetOfVotersIsAWarning() {
+        NodeName c = NodeName.of("c");
+        NodeName d = NodeName.of("d");
+        NodeName e = NodeName.of("e");
+        NodeName f = NodeName.of("f");
+        table.up(A, new TreeMap<>(Map.of("region", "eu", "zone", "1")), NOW);
+        table.up(B, new TreeMap<>(Map.of("region", "eu", "zone", "1")), NOW);
+        table.up(c, new TreeMap<>(Map.of("region", "us", "zone", "1")), NOW);
+        table.up(d, new TreeMap<>(Map.of("region", "eu", "zone", "2")), NOW);
+        table.up(e, new TreeMap<>(), NOW);
+        table.up(f, new TreeMap<>(), NOW);
+        Map<String, List<NodeName>> voterSets = Map.of(
+                "registry 'crowded'", List.of(A, B, c),
+                "registry 'spread'", List.of(A, c, d),
+                "registry 'unlabelled'", List.of(A, e, f),
+                "registry 'single'", List.of(A));
+
+        assertThat(Diagnosis.of(table.view(NOW, Set.of(), 1), voterSets))
+                .containsExactly(new Overview.Finding(
+                        HealthProblem.Severity.WARNING,
+                        "zones",
+                        List.of(A, B),
+                        "zone 1 of region eu has 2 of the 3 voters of registry 'crowded', so the loss of that zone ends"
+                                + " the majority. Spread the voters over three zones"));
     }
 }
