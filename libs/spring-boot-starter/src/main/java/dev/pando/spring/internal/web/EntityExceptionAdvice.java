@@ -8,6 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
@@ -18,7 +19,8 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 /// Answers a failed call with a status that tells the client whether it may retry. The application's own advice is
 /// registered earlier, so it takes precedence.
 ///
-/// The exception's message goes only to the log, because it names classes, nodes and errors of the database.
+/// The exception's message names classes, nodes and errors of the database. So it goes only to the log, unless the
+/// application includes messages in its error responses, as it does with devtools.
 @RestControllerAdvice
 @Order(Ordered.LOWEST_PRECEDENCE)
 final class EntityExceptionAdvice {
@@ -27,10 +29,19 @@ final class EntityExceptionAdvice {
 
     private static final String RETRY_AFTER_SECONDS = "1";
 
+    private final boolean includesMessage;
+
+    EntityExceptionAdvice(Environment environment) {
+        includesMessage = "always".equalsIgnoreCase(environment.getProperty("spring.web.error.include-message"));
+    }
+
     @ExceptionHandler
     ResponseEntity<ProblemDetail> answer(EntityException failure, HttpServletRequest request) {
         ProblemDetail problem = problem(failure.reason());
         problem.setProperty("reason", failure.reason());
+        if (includesMessage) {
+            problem.setDetail(failure.getMessage());
+        }
         String line = "{} {} is answered with {}: {}";
         if (failure.reason() == Reason.FAILED) {
             log.error(
@@ -55,7 +66,8 @@ final class EntityExceptionAdvice {
             case REJECTED ->
                 ProblemDetail.forStatusAndDetail(
                         HttpStatus.UNPROCESSABLE_CONTENT,
-                        "The request cannot be handled as it is. Nothing has changed.");
+                        "The request is invalid. It may lack a value, or reuse the idempotency key of another"
+                                + " request. Nothing has changed.");
             case FAILED ->
                 ProblemDetail.forStatusAndDetail(
                         HttpStatus.INTERNAL_SERVER_ERROR, "The request has failed. Nothing has changed.");

@@ -9,6 +9,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /// Does not ask for a web application, so that controllers can also be created in a context without a server.
@@ -30,7 +31,7 @@ public final class PandoWebMvcAutoConfiguration {
     }
 
     @Bean
-    EntityExceptionAdvice pandoEntityExceptionAdvice() {
-        return new EntityExceptionAdvice();
+    EntityExceptionAdvice pandoEntityExceptionAdvice(Environment environment) {
+        return new EntityExceptionAdvice(environment);
     }
 }
