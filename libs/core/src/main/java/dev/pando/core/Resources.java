@@ -69,6 +69,10 @@ public final class Resources {
     /// @throws IllegalStateException when there is none, or more than one
     public <T> T get(Class<T> type) {
         List<?> found = find(type);
+        if (found.isEmpty() && !lookups.isEmpty()) {
+            throw new IllegalStateException("no resource " + type.getName()
+                    + " on this node or in its container; define a bean of this type, in a test too");
+        }
         if (found.size() != 1) {
             throw new IllegalStateException(
                     (found.isEmpty() ? "no resource " : "more than one resource ") + type.getName()

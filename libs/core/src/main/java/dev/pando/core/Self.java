@@ -384,8 +384,8 @@ public final class Self {
     public static <T> T resource(Class<T> type) {
         if (orNull() == null) {
             throw new IllegalStateException("Self.resource(" + type.getSimpleName() + ".class) works only in a"
-                    + " process, handler or action that a node runs. Elsewhere use node.resources(); in a test, run"
-                    + " this code on a real or simulated node");
+                    + " process, handler or action that a node runs. Elsewhere inject it or use node.resources();"
+                    + " in a test, run this code on a real or simulated node");
         }
         return process().node.resources().get(type);
     }

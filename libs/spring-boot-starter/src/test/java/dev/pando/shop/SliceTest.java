@@ -1,6 +1,7 @@
 package dev.pando.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.pando.Pando;
@@ -20,6 +21,12 @@ final class SliceTest {
         assertThat(pando.call(new Counter("ada"), new Counter.Add(2))).isEqualTo(2);
         assertThat(pando.call(new Counter("ada"), new Counter.Report())).isEqualTo("shop@example.org");
         await().until(() -> mailer.sent().contains("ada has 2"));
+    }
+
+    @Test
+    void aMissingResourceAsksForABean(@Autowired Pando pando) {
+        assertThatThrownBy(() -> pando.node().resources().get(DataSource.class))
+                .hasMessageContainingAll("javax.sql.DataSource", "define a bean");
     }
 
     @Test

@@ -65,7 +65,8 @@ final class Kinds {
         Kind kind = byType.get(type);
         if (kind == null) {
             throw new IllegalArgumentException("this node does not know the entity " + type.getName() + ". Add "
-                    + type.getSimpleName() + ".class to Pando.start on every node");
+                    + type.getSimpleName() + ".class to Pando.start on every node; in Spring Boot, add "
+                    + type.getPackageName() + " to pando.packages");
         }
         return kind;
     }
