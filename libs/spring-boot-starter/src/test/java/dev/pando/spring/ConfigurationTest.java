@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.Pando;
+import dev.pando.mistakes.component.Welcome;
 import dev.pando.shop.Counter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -72,6 +74,11 @@ final class ConfigurationTest {
                 "pool-size=-1",
                 "events.heartbeat=0s",
                 "shard=8",
+                "packages=dev.pando.shpo",
+                "call-timeout=15",
+                "idempotency-retention=3600",
+                "cache-size=100",
+                "events.heartbeat=15",
                 "cluster.port=70000"
             })
     void anInvalidPropertyIsNamed(String property) {
@@ -80,6 +87,28 @@ final class ConfigurationTest {
                 .withPropertyValues("pando." + property)
                 .run(context -> assertThat(context.getStartupFailure())
                         .hasStackTraceContaining("pando." + property.substring(0, property.indexOf('='))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"component, Remove @Service", "transactional, Remove @Transactional", "unserializable, Export.database"
+    })
+    void aWronglyDeclaredTypeIsExplainedWithoutAStackTrace(String mistake, String advice) {
+        application
+                .withBean(DataSource.class, SimpleDriverDataSource::new)
+                .withPropertyValues("pando.packages=dev.pando.mistakes." + mistake)
+                .run(context -> assertThat(analyze(requireNonNull(context.getStartupFailure()))
+                                .getDescription())
+                        .startsWith("Pando cannot start: dev.pando.mistakes.")
+                        .contains(advice));
+    }
+
+    @Test
+    void springDoesNotAskForBeansForTheComponentsOfARecord() {
+        application
+                .withBean(Welcome.class)
+                .run(context -> assertThat(analyze(requireNonNull(context.getStartupFailure()))
+                                .getDescription())
+                        .contains("Welcome is an action, so it cannot be a bean"));
     }
 
     @Test

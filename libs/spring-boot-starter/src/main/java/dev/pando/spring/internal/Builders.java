@@ -1,39 +1,46 @@
 package dev.pando.spring.internal;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.pando.Action;
-import dev.pando.Entity;
 import dev.pando.Pando;
 import dev.pando.cluster.ClusterConfig;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Resources;
 import dev.pando.spring.PandoCustomizer;
-import dev.pando.spring.internal.schedule.PandoSchedule;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
-import org.springframework.core.type.filter.AssignableTypeFilter;
-import org.springframework.util.ClassUtils;
+import org.springframework.core.env.Environment;
 
 /// Makes the [Pando.Builder] of an application context, for a real node and for the test slice alike.
 public final class Builders {
+
+    private static final List<String> PROPERTIES_WITH_UNIT = List.of(
+            "pando.call-timeout",
+            "pando.idle-timeout",
+            "pando.cache-size",
+            "pando.idempotency-retention",
+            "pando.cluster.failure-timeout",
+            "pando.cluster.cross-region-failure-timeout",
+            "pando.events.heartbeat",
+            "pando.events.presence-heartbeat");
+
+    /// Zero needs no unit.
+    private static final Pattern BARE_NUMBER = Pattern.compile("0*[1-9][0-9]*");
 
     private Builders() {}
 
     public static Pando.Builder of(
             ApplicationContext context, PandoProperties properties, Consumer<ExitReason> onFailure) {
-        Pando.Builder builder = Pando.builder(scan(context, properties.packages()))
+        requireUnits(context.getEnvironment());
+        Pando.Builder builder = Pando.builder(EntityScanner.scan(context, properties.packages()))
                 .resources(Resources.from(type ->
                         Optional.ofNullable(context.getBeanProvider(type).getIfAvailable())))
                 // Spring's hook closes the node, once the requests have drained.
@@ -53,25 +60,18 @@ public final class Builders {
         return builder;
     }
 
-    /// Loads through the context's class loader, which devtools replaces at each restart.
-    private static Class<?>[] scan(ApplicationContext context, List<String> morePackages) {
-        List<String> packages = new ArrayList<>(morePackages);
-        if (AutoConfigurationPackages.has(context.getAutowireCapableBeanFactory())) {
-            packages.addAll(AutoConfigurationPackages.get(context.getAutowireCapableBeanFactory()));
+    /// Spring reads a bare number as milliseconds or bytes, so `call-timeout=15` would fail every call, and
+    /// `idempotency-retention=3600` would silently apply repeated requests twice.
+    private static void requireUnits(Environment environment) {
+        Binder binder = Binder.get(environment);
+        for (String property : PROPERTIES_WITH_UNIT) {
+            binder.bind(property, String.class).ifBound(value -> {
+                if (BARE_NUMBER.matcher(value.strip()).matches()) {
+                    throw new InvalidConfigurationPropertyValueException(
+                            property, value, "The number has no unit. Add one, as in 500ms, 15s, 24h or 100MB.");
+                }
+            });
         }
-        var scanner = new ClassPathScanningCandidateComponentProvider(false, context.getEnvironment());
-        scanner.setResourceLoader(context);
-        scanner.addIncludeFilter(new AssignableTypeFilter(Entity.class));
-        scanner.addIncludeFilter(new AssignableTypeFilter(Action.class));
-        SortedSet<String> names = new TreeSet<>();
-        // Also without a schedule: this node may get the entity of one that a newer instance has.
-        names.add(PandoSchedule.class.getName());
-        for (String name : packages) {
-            scanner.findCandidateComponents(name).forEach(found -> names.add(requireNonNull(found.getBeanClassName())));
-        }
-        return names.stream()
-                .map(name -> ClassUtils.resolveClassName(name, context.getClassLoader()))
-                .toArray(Class<?>[]::new);
     }
 
     private static ClusterConfig configure(ClusterConfig defaults, PandoProperties.Cluster properties) {
@@ -81,10 +81,24 @@ public final class Builders {
         for (Map.Entry<String, String> label : properties.labels().entrySet()) {
             config = config.label(label.getKey(), label.getValue());
         }
-        if (properties.crossRegionFailureTimeout() != null) {
-            config = config.crossRegionFailureTimeout(properties.crossRegionFailureTimeout());
+        config = with(
+                config,
+                "cluster.cross-region-failure-timeout",
+                properties.crossRegionFailureTimeout(),
+                ClusterConfig::crossRegionFailureTimeout);
+        return with(config, "cluster.failure-timeout", properties.failureTimeout(), ClusterConfig::failureTimeout);
+    }
+
+    private static <T> ClusterConfig with(
+            ClusterConfig config,
+            String property,
+            @Nullable T value,
+            BiFunction<ClusterConfig, T, ClusterConfig> change) {
+        try {
+            return value == null ? config : change.apply(config, value);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidConfigurationPropertyValueException("pando." + property, value, e.getMessage());
         }
-        return properties.failureTimeout() == null ? config : config.failureTimeout(properties.failureTimeout());
     }
 
     /// Spring Boot's report of this exception names the property, and the file and line that set it.

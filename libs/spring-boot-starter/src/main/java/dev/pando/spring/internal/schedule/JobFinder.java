@@ -96,6 +96,9 @@ final class JobFinder {
         if (cron.equals(Scheduled.CRON_DISABLED) || every.equals(Scheduled.CRON_DISABLED)) {
             return Optional.empty();
         }
+        if (cron.isBlank() && every.chars().allMatch(Character::isDigit)) {
+            throw new IllegalArgumentException("every is " + every + ", which has no unit; add one, as in 30s");
+        }
         Timetable timetable = cron.isBlank()
                 ? new Timetable.Every(DurationStyle.detectAndParse(every))
                 : new Timetable.Cron(CronExpression.parse(cron), ZoneId.of(resolve(annotation.zone())));

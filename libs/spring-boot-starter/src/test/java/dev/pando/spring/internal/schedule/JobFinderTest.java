@@ -42,6 +42,11 @@ final class JobFinderTest {
         void run() {}
     }
 
+    static final class WithoutUnit {
+        @ClusterScheduled(name = "job", every = "5000")
+        void run() {}
+    }
+
     static final class AlsoScheduled {
         @Scheduled(fixedRate = 1_000)
         @ClusterScheduled(name = "job", every = "1s")
@@ -82,6 +87,7 @@ final class JobFinderTest {
 
     static Stream<Arguments> invalid() {
         return Stream.of(
+                arguments(WithoutUnit.class, "has no unit"),
                 arguments(WithoutTimetable.class, "give either cron or every"),
                 arguments(FiveFields.class, "6 fields"),
                 arguments(NeverDue.class, "is never due"),

@@ -1,0 +1,57 @@
+package dev.pando.spring.internal;
+
+import dev.pando.Action;
+import dev.pando.Entity;
+import dev.pando.Pando;
+import dev.pando.core.wire.WireException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanInstantiationException;
+import org.springframework.beans.factory.InjectionPoint;
+import org.springframework.beans.factory.UnsatisfiedDependencyException;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.boot.diagnostics.FailureAnalyzer;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+
+/// Reports a wrongly declared entity or action without the nested exceptions of the beans that depend on [Pando].
+/// It precedes Spring Boot's analysis of a missing bean, which would recommend a bean for an entity's id.
+@Order(Ordered.HIGHEST_PRECEDENCE)
+final class DeclarationFailureAnalyzer implements FailureAnalyzer {
+
+    @Override
+    public @Nullable FailureAnalysis analyze(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof UnsatisfiedDependencyException unsatisfied
+                    && unsatisfied.getInjectionPoint() instanceof InjectionPoint point
+                    && point.getMember() instanceof Constructor<?> constructor
+                    && isEntityOrAction(constructor.getDeclaringClass())) {
+                return new FailureAnalysis(
+                        EntityScanner.notABean(constructor.getDeclaringClass()),
+                        "Remove the annotation that makes it a bean, such as @Component.",
+                        cause);
+            }
+            if (cause instanceof BeanInstantiationException creation
+                    && creation.getConstructingMethod() instanceof Method factory
+                    && factory.getReturnType() == Pando.class
+                    && creation.getCause() instanceof Throwable refusal
+                    && isRefusalByPando(refusal)) {
+                return new FailureAnalysis("Pando cannot start: " + refusal.getMessage(), null, refusal);
+            }
+        }
+        return null;
+    }
+
+    private static boolean isEntityOrAction(Class<?> type) {
+        return Entity.class.isAssignableFrom(type) || Action.class.isAssignableFrom(type);
+    }
+
+    /// Any other exception, such as one of a customizer, needs its stack trace.
+    private static boolean isRefusalByPando(Throwable failure) {
+        StackTraceElement[] stack = failure.getStackTrace();
+        return (failure instanceof IllegalArgumentException || failure instanceof WireException)
+                && stack.length > 0
+                && stack[0].getClassName().startsWith("dev.pando.");
+    }
+}

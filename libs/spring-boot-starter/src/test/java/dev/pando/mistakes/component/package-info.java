@@ -1,0 +1,5 @@
+/// An action that is declared as a bean.
+@NullMarked
+package dev.pando.mistakes.component;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/// An action that cannot be stored.
+@NullMarked
+package dev.pando.mistakes.unserializable;
+
+import org.jspecify.annotations.NullMarked;
