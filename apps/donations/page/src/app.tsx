@@ -1,6 +1,6 @@
 // The frame around the views: sign-in, navigation, and the role that decides what the page offers.
 
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { Announcements } from "@shared/announce";
 import { Login } from "@shared/login";
 import { Refusal, signOut } from "@shared/request";
@@ -13,6 +13,7 @@ import { useStoredZone, Zone } from "./time";
 import type { Session } from "./types";
 import { DonationsView } from "./views/donations";
 import { ImportView } from "./views/import";
+import { PendingNotices, PendingView } from "./views/pending";
 import { RefundsView } from "./views/refunds";
 import { TotalsView } from "./views/totals";
 
@@ -22,6 +23,7 @@ const VIEWS = [
     { name: "", title: "Totals", view: TotalsView },
     { name: "donations", title: "Donations", view: DonationsView },
     { name: "refunds", title: "Refunds", view: RefundsView },
+    { name: "pending", title: "Pending", view: PendingView, onDemand: true },
     { name: "import", title: "Import", view: ImportView, adminOnly: true },
 ];
 
@@ -29,9 +31,10 @@ export function App() {
     const session = useLoad<Session>("session");
     const { view, params } = useRoute();
     const isAdmin = session.value?.role === "admin";
+    const [hasJournal, setHasJournal] = useState(false);
     // Here, so that an import goes on while the user looks at other views.
     const flow = useImport();
-    const views = VIEWS.filter((each) => isAdmin || !each.adminOnly);
+    const views = VIEWS.filter((each) => (isAdmin || !each.adminOnly) && (!each.onDemand || hasJournal || each.name === view));
     const { name, title, view: View } = views.find((each) => each.name === view) ?? views[0]!;
 
     useEffect(() => void (document.title = `${title} · Pando donations`), [title]);
@@ -67,7 +70,12 @@ export function App() {
                     <Forbidden reason={session.error.message} />
                 ) : (
                     <Loaded load={session} what="this page">
-                        {() => <View key={name} params={params} isAdmin={isAdmin} flow={flow} />}
+                        {() => (
+                            <>
+                                <PendingNotices hasLinks={name !== "pending"} onJournal={setHasJournal} />
+                                <View key={name} params={params} isAdmin={isAdmin} flow={flow} />
+                            </>
+                        )}
                     </Loaded>
                 )}
             </main>

@@ -21,8 +21,10 @@ export interface Total {
 }
 
 export interface Totals {
-    totals: Total[];
+    /** Absent while a node with a journal cannot reach the ledger. */
+    totals?: Total[];
     undated?: Total[];
+    pending?: Pick<Total, "currency" | "donations" | "amount">[];
 }
 
 export interface Donation {
@@ -33,6 +35,29 @@ export interface Donation {
     currency: string;
     region: string;
     time?: string;
+}
+
+export type Submitted = Omit<Donation, "refunded"> & { source: string };
+
+/** The journal of the node that serves the page. */
+export interface Pending {
+    node: string;
+    journal: boolean;
+    ledger: "available" | "unavailable";
+    count: number;
+    limit: number;
+    donations: (Submitted & { submission: string })[];
+}
+
+export interface Conflict {
+    id: string;
+    reason: "key-reused" | "refused";
+    state: "open" | "recorded" | "dismissed";
+    node: string;
+    donation: Submitted;
+    existing?: Submitted;
+    settledBy?: string;
+    settled?: string;
 }
 
 export interface Refund {

@@ -34,10 +34,19 @@ export function TotalsView({ params, isAdmin }: { params: URLSearchParams; isAdm
                 <ExportButton period={period} />
             </Filters>
             <Loaded load={load} what="the totals">
-                {({ totals, undated = [] }) => {
+                {({ totals, undated = [], pending = [] }) => {
+                    if (!totals) {
+                        return (
+                            <>
+                                <PendingSums totals={pending} />
+                                <p class="card empty">The recorded donations appear here when the ledger is available again.</p>
+                            </>
+                        );
+                    }
                     const all = isAllTime ? [...totals, ...undated] : totals;
                     return (
                         <>
+                            <PendingSums totals={pending} />
                             {!isAllTime && undated.length > 0 && <Undated totals={undated} />}
                             {all.length > 0 ? <Currencies totals={all} by={by} chosen={params.get("currency")} /> : <Empty isAllTime={isAllTime} isAdmin={isAdmin} />}
                         </>
@@ -54,6 +63,23 @@ function Empty({ isAllTime, isAdmin }: { isAllTime: boolean; isAdmin: boolean })
             {isAllTime ? "There are no donations yet. " : "There are no donations or refunds in this period."}
             {isAllTime && isAdmin && <a href={link("import")}>Import a file</a>}
         </p>
+    );
+}
+
+function PendingSums({ totals }: { totals: NonNullable<Totals["pending"]> }) {
+    if (totals.length === 0) return null;
+    return (
+        <div class="currencies" role="group" aria-label="Pending donations">
+            {[...Map.groupBy(totals, (total) => total.currency)].map(([currency, group]) => (
+                <a key={currency} class="card pending" href={link("pending")}>
+                    <span class="quiet">
+                        {currency} pending · {counted(group.reduce((count, total) => count + total.donations, 0), "donation")}
+                    </span>
+                    <strong>{money(sum(group.map((total) => total.amount)), currency)}</strong>
+                    <span class="quiet">In this node's journal, not yet in the ledger</span>
+                </a>
+            ))}
+        </div>
     );
 }
 

@@ -48,6 +48,7 @@ final class BooksOptions {
                 new ServiceClient(ServiceOptions.target("--service", service, tokenFile), RETRY_TIMEOUT, line -> {
                     err.println("pando: " + line);
                     err.flush();
-                }));
+                }),
+                err);
     }
 }

@@ -8,6 +8,8 @@ import dev.pando.donations.ImportRecord;
 import dev.pando.donations.PeriodTotal;
 import dev.pando.donations.PeriodTotals;
 import dev.pando.donations.TotalsQuery;
+import dev.pando.donations.journal.Journal;
+import java.io.PrintWriter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -19,7 +21,9 @@ import java.util.Optional;
 import java.util.StringJoiner;
 
 /// The books of a ledger, through the HTTP API of a running service.
-record ServiceBooks(ServiceClient client) implements Books {
+///
+/// @param err for a note on what the totals leave out
+record ServiceBooks(ServiceClient client, PrintWriter err) implements Books {
 
     private static final int NOT_FOUND = 404;
 
@@ -29,6 +33,13 @@ record ServiceBooks(ServiceClient client) implements Books {
         add(parameters, "by", Optional.of(query.by().name().toLowerCase(Locale.ROOT)));
         add(parameters, "zone", Optional.of(query.zone()));
         JsonNode body = client.get("/totals?" + parameters).orElseThrow(ServiceBooks::noService);
+        for (JsonNode pending : body.path("pending")) {
+            err.println("pending in this node's journal, and not in the totals: "
+                    + Journal.donations(pending.path("donations").asLong()) + " of "
+                    + pending.path("region").asText() + ", "
+                    + Figures.money(pending.path("currency").asText(), pending.path("amount")));
+        }
+        err.flush();
         if (body.path("ledger").asText().equals("unavailable")) {
             throw new UsageException("--service: this node cannot reach the ledger. Try again later, or another node");
         }
