@@ -349,8 +349,8 @@ public final class Ledger implements AutoCloseable {
 
     /// Replaces a donor's name wherever it stands, in any Unicode normalization form. An imported donation whose id
     /// is a hash of the name gets a keyed hash as its id. All else stays, and so do the sums. The erasure also
-    /// reaches conflicts, and the donations that wait in the journal of a node. For an H2 ledger of a [LedgerServer],
-    /// call it in the server's process.
+    /// reaches conflicts, and the donations that wait in the journal of a node. For an H2 ledger of a
+    /// [LedgerServer], call it in the server's process.
     ///
     /// @return how many donations had the name
     public long erase(String donorName) {
@@ -364,8 +364,7 @@ public final class Ledger implements AutoCloseable {
 
     private long erase(String donorName, Optional<String> author) {
         long erased = writeAsOwner(
-                "cannot erase a donor",
-                handle -> new Erasure(handle).erase(donorName, author, host.clock()));
+                "cannot erase a donor", handle -> new Erasure(handle).erase(donorName, author, host.clock()));
         if (config.isSqlite()) {
             run("cannot remove an erased name from its files", SqliteLedger::emptyLog);
         }

@@ -3,6 +3,7 @@ package dev.pando.donations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.pando.core.spi.Host;
 import dev.pando.donations.files.DonationFile;
 import dev.pando.donations.files.FileOptions;
 import java.io.IOException;
@@ -106,6 +107,10 @@ class BackupFileTest {
         ledger.erase("Ben");
         ledger.undoImport(1, "auditor", false);
         new ImportRun(ledger, read).record(_ -> {});
+        var replay = new LedgerReplay(ledger, "centre", Host.jvm().clock());
+        String identity = replay.register(new LedgerReplay.OpenJournal("journal", "/journal"));
+        // Without a client it is the same key, under another hash.
+        replay.replay(List.of(Submissions.of(KEY.key(), "Dee", 5)), identity);
     }
 
     @Test

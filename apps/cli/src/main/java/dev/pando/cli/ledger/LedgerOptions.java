@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,8 @@ public final class LedgerOptions {
 
     /// Short, so that a client soon hears that the database is unavailable.
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    private static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(4);
 
     @Option(
             names = "--ledger",
@@ -66,6 +70,30 @@ public final class LedgerOptions {
             }
             throw place.refused(e);
         }
+    }
+
+    /// Whether the ledger's database server neither accepts nor refuses a connection for 4 seconds. Then [#open] would
+    /// wait for the driver's timeouts, half a minute or more.
+    public boolean isSilent(NodeFile file) throws InterruptedException {
+        Given<String> place = place(file);
+        if (!isUrl(place) || server(place, file).sqliteFile().isPresent()) {
+            return false;
+        }
+        LedgerConfig config = server(place, file);
+        // Loads the drivers before the time runs.
+        DriverManager.drivers().close();
+        Thread attempt = Thread.ofPlatform()
+                .daemon()
+                .name("first contact with the ledger")
+                .start(() -> {
+                    try {
+                        DriverManager.getConnection(config.url(), config.user(), config.password())
+                                .close();
+                    } catch (SQLException _) {
+                        // Opening the ledger reports it.
+                    }
+                });
+        return !attempt.join(SILENCE_TIMEOUT);
     }
 
     /// The ledger of a URL whose database is unavailable. Run its [#migration] before its first use.

@@ -148,11 +148,11 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
         Optional<String> region = Optional.ofNullable(member.labels(file).get("region"));
         PrintWriter out = spec.commandLine().getOut();
         while (true) {
-            try (Books books = books(file, hasCluster, kept, name, config);
+            try (Storage storage = storage(file, hasCluster, kept, name, config);
                     HikariDataSource pool =
-                            discovery.isPresent() && books.isConnected() ? ledger.discoveryPool(file) : null;
-                    Node node = name.use(called -> Node.start(called, DonationProtocols.all(), books.resources()))) {
-                ServiceNode service = new ServiceNode(node, config, corsOrigins(file), books, region, out);
+                            discovery.isPresent() && storage.isConnected() ? ledger.discoveryPool(file) : null;
+                    Node node = name.use(called -> Node.start(called, DonationProtocols.all(), storage.resources()))) {
+                ServiceNode service = new ServiceNode(node, config, corsOrigins(file), storage, region, out);
                 if (discovery.isEmpty()) {
                     return cluster.isPresent()
                             ? service.runInCluster(cluster.get(), placement, member.topologies(file, true), nodes)
@@ -171,7 +171,7 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
     }
 
     /// Waits for the ledger's database, unless a journal takes donations meanwhile.
-    private Books books(
+    private Storage storage(
             NodeFile file,
             boolean hasCluster,
             Optional<Given<JournalConfig>> kept,
@@ -185,17 +185,20 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
                     + " reach the ledger answers 503"));
             err.flush();
             OpenLedger open = LedgerWait.until(() -> ledger.open(file, hasCluster), name, config, err);
-            return Books.of(open, kept, node, Optional.empty());
+            return Storage.of(open, kept, node, Optional.empty());
         }
-        try {
-            return Books.of(ledger.open(file, hasCluster), kept, node, Optional.empty());
-        } catch (LedgerException e) {
-            Books books = Books.of(ledger.unconnected(file), kept, node, Optional.of(ledger.migration(file)));
-            err.println(node + " is degraded: it keeps donations in its journal until its database is available. "
-                    + e.getMessage());
-            err.flush();
-            return books;
+        String cause = "It does not answer";
+        if (!ledger.isSilent(file)) {
+            try {
+                return Storage.of(ledger.open(file, hasCluster), kept, node, Optional.empty());
+            } catch (LedgerException e) {
+                cause = String.valueOf(e.getMessage());
+            }
         }
+        Storage storage = Storage.of(ledger.unconnected(file), kept, node, Optional.of(ledger.migration(file)));
+        err.println(node + " is degraded: it keeps donations in its journal until its database is available. " + cause);
+        err.flush();
+        return storage;
     }
 
     private int expected(NodeFile file, Placement placement) {

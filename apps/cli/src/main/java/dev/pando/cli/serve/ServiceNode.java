@@ -60,7 +60,7 @@ record ServiceNode(
         Node node,
         ServiceConfig config,
         Given<List<String>> corsOrigins,
-        Books books,
+        Storage storage,
         Optional<String> region,
         PrintWriter out) {
 
@@ -75,7 +75,7 @@ record ServiceNode(
     ///
     /// @return empty after that, or the exit code if the program is to end
     OptionalInt runAloneUntilLedgerAnswers() {
-        Journal journal = books.journal().orElseThrow();
+        Journal journal = storage.journal().orElseThrow();
         AtomicBoolean hasAnswered = new AtomicBoolean();
         ProcessBody watch = () -> {
             while (!journal.isLedgerInReach()) {
@@ -136,11 +136,20 @@ record ServiceNode(
             return all;
         };
         List<NodeName> voters = placement.required().map(Quorum::voters).orElse(List.of());
+        ReadinessCheck joined = ReadinessCheck.joined(topologies);
         HealthChecks checks = HealthChecks.of(node)
-                .check("cluster", ReadinessCheck.joined(topologies))
+                .check("cluster", () -> isOnItsOwn() ? Optional.empty() : joined.problem())
                 .members(cluster, expected, voters);
         return run(
                 children, workers, notices, checks, cluster, Console.of(cluster).topologies(topologies), expected);
+    }
+
+    /// A partition that keeps the ledger away may keep the other nodes away too, and the journal needs neither.
+    private boolean isOnItsOwn() {
+        return storage.journal()
+                        .filter(journal -> journal.config().takesDonations())
+                        .isPresent()
+                && storage.open().ledger().isCutOff();
     }
 
     /// The HTTP server is beside the tree, so that it answers while that starts and stops.
@@ -170,7 +179,7 @@ record ServiceNode(
         health.bindTo(metrics.registry());
         service.bindTo(metrics.registry());
         own.bindTo(metrics.registry());
-        books.open().ledger().meters(node).bindTo(metrics.registry());
+        storage.open().ledger().meters(node).bindTo(metrics.registry());
         new CallMeters(node).bindTo(metrics.registry());
         ClusterOptions.start(node, Supervisor.of(Strategy.ONE_FOR_ONE, service, console, monitor));
         URI page = HttpOptions.page(new InetSocketAddress(config.address().getAddress(), service.port()));
@@ -180,7 +189,7 @@ record ServiceNode(
         all.add(sign(page.resolve("/")));
         return Application.of(node, Supervisor.of(Strategy.REST_FOR_ONE, all.toArray(Supervisable[]::new)))
                 .beforeStop(service::drain)
-                .afterStop(books::close)
+                .afterStop(storage::close)
                 .run();
     }
 
@@ -188,11 +197,11 @@ record ServiceNode(
     private ChildSpec sign(URI address) {
         ProcessBody sign = () -> {
             out.println(node.name() + " takes donations on " + address + " and records them in "
-                    + books.open().place());
-            books.journal()
+                    + storage.open().place());
+            storage.journal()
                     .ifPresent(journal -> out.println("its journal in "
                             + journal.config().folder() + " has " + Journal.donations(journal.count()) + " pending"));
-            if (books.isConnected() && ledgerIsEmpty()) {
+            if (storage.isConnected() && ledgerIsEmpty()) {
                 out.println("the ledger has no donations yet");
             }
             out.flush();
@@ -203,7 +212,7 @@ record ServiceNode(
     /// A mistyped folder or a volume that is not mounted gives a new ledger, which the operator should notice.
     private boolean ledgerIsEmpty() {
         try {
-            return books.open().ledger().totals().isEmpty();
+            return storage.open().ledger().totals().isEmpty();
         } catch (LedgerException _) {
             // The readiness check reports an outage.
             return false;

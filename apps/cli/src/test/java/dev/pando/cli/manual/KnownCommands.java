@@ -70,6 +70,7 @@ final class KnownCommands {
             }),
             // The service
             serves("./pando serve$", SERVING),
+            serves("./pando serve --name lagos --journal ", SERVING),
             new Known("./pando serve --discover .* &$", (shell, text) -> serve(shell, text.replace(" &", ""), SERVING)),
             new Known("./pando serve --discover ", (shell, text) -> shell.serve(text, SERVING)),
             prints("curl --json .*/donations$", "\"amount\" *: *\"100.00\""),

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,6 +56,12 @@ final class Forwarder {
             isRegistered &= e.isTemporary();
             report(String.valueOf(e.getMessage()));
             return false;
+        } catch (RuntimeException e) {
+            // A damaged row of the ledger would crash each restart too, and at last the service that takes donations.
+            // The message may quote the row.
+            report(e.getClass().getName() + " at "
+                    + Stream.of(e.getStackTrace()).limit(3).toList());
+            return false;
         }
     }
 
@@ -100,7 +107,7 @@ final class Forwarder {
     }
 
     private void report(String cause) {
-        if (problem.isEmpty()) {
+        if (problem.isEmpty() && !pending.isClosed()) {
             log.warn("the journal {} cannot be replayed for now: {}", journal.folder(), cause);
         }
         problem = Optional.of(cause);

@@ -59,8 +59,8 @@ public final class Journal implements Supervisable, AutoCloseable {
 
     /// Opens or creates a journal.
     ///
-    /// @param migration empty if the ledger has just answered, and is migrated. Otherwise the journal runs it until it
-    ///     throws no [LedgerException], and does not wait for the ledger here
+    /// @param migration empty if the ledger has just answered, and is migrated. Otherwise the journal runs it until
+    ///     it throws no [LedgerException], and does not wait for the ledger here
     /// @throws JournalException if the folder cannot be used, or has donations for another ledger
     public static Journal open(JournalConfig config, Ledger ledger, String node, Optional<Runnable> migration) {
         var replay = new LedgerReplay(ledger, node, Host.jvm().clock());
@@ -82,9 +82,6 @@ public final class Journal implements Supervisable, AutoCloseable {
             pending.close();
             throw new JournalException(Forwarder.foreign(pending, replay.place()));
         }
-        if (JournalFile.INJECTS_BUG) {
-            log.error("pando.inject is set: the journal writes nothing, and a restart loses donations");
-        }
         return journal;
     }
 
@@ -97,21 +94,22 @@ public final class Journal implements Supervisable, AutoCloseable {
                 Supervisor.of(
                         Strategy.ONE_FOR_ONE,
                         ChildSpec.of("replay", (ProcessBody) this::replay).restart(Restart.TRANSIENT),
-                        ChildSpec.of("maintenance", (ProcessBody) this::maintain).restart(Restart.TRANSIENT)));
+                        ChildSpec.of("maintenance", (ProcessBody) this::maintain)
+                                .restart(Restart.TRANSIENT)));
     }
 
     private void replay() {
-        boolean wasInReach = isLedgerInReach();
+        boolean wasCutOff = false;
         while (!pending.isClosed()) {
             boolean hasCommitted = forwarder.step();
             if (avoidsLedger && (hasCommitted || ledger.isAvailable())) {
                 avoidsLedger = false;
             }
-            boolean isInReach = isLedgerInReach();
-            if (hasCommitted || isInReach != wasInReach) {
+            boolean isCutOff = ledger.isCutOff();
+            if (hasCommitted || isCutOff != wasCutOff) {
                 listener.run();
             }
-            wasInReach = isInReach;
+            wasCutOff = isCutOff;
             if (hasCommitted) {
                 Self.checkpoint();
             } else {
@@ -205,10 +203,11 @@ public final class Journal implements Supervisable, AutoCloseable {
     /// A summary for anybody, while the ledger is unavailable or lacks donations.
     public Optional<String> degradation() {
         int count = count();
-        if (!config.takesDonations() || (count == 0 && !ledger.isCutOff())) {
+        boolean isInReach = isLedgerInReach();
+        if (!config.takesDonations() || (count == 0 && isInReach)) {
             return Optional.empty();
         }
-        return Optional.of((ledger.isCutOff() ? "the ledger is unavailable; " : "") + donations(count) + " pending");
+        return Optional.of((isInReach ? "" : "the ledger is unavailable; ") + donations(count) + " pending");
     }
 
     /// Why the last replay has failed. It may have the ledger's URL.

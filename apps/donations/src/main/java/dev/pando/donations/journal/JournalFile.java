@@ -33,9 +33,6 @@ final class JournalFile implements AutoCloseable {
     /// SQLite's `user_version`. Raise it with each change of the tables, and keep reading the earlier ones.
     static final int FORMAT = 1;
 
-    /// For `pando chaos`, which has to find the donations that a kill then loses.
-    static final boolean INJECTS_BUG = "unwritten-journal".equals(System.getProperty("pando.inject"));
-
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(1);
 
     private static final List<String> TABLES = List.of("""
@@ -89,6 +86,12 @@ final class JournalFile implements AutoCloseable {
         }
     }
 
+    /// Deletes a journal that is closed, and whose donations the ledger has.
+    static void discard(Path folder) throws IOException {
+        Files.delete(folder.resolve(FILE));
+        deleteOrphanedLog(folder);
+    }
+
     /// Deletes the log of a database that is gone. Only for a caller that has all donations in memory.
     static void deleteOrphanedLog(Path folder) throws IOException {
         if (Files.notExists(folder.resolve(FILE))) {
@@ -105,7 +108,7 @@ final class JournalFile implements AutoCloseable {
             throw new IOException("it has format " + format + ", of a later release of Pando; use that release");
         }
         if (!text("pragma quick_check(1)").equals("ok")) {
-            throw new IOException(FILE + " is damaged; keep the folder, and see \"Journal\" in the manual");
+            throw new IOException(FILE + " is damaged; keep the folder, and see docs/donations/journal.md");
         }
         if (format == 0) {
             write(() -> {
@@ -205,9 +208,6 @@ final class JournalFile implements AutoCloseable {
 
     /// Returns when the donations are on the disk.
     void append(List<Submission> submissions) throws SQLException {
-        if (INJECTS_BUG) {
-            return;
-        }
         write(() -> {
             try (PreparedStatement insert = connection.prepareStatement(
                     "insert or replace into pending values (null, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")) {

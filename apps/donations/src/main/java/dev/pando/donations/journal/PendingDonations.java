@@ -201,6 +201,13 @@ final class PendingDonations implements AutoCloseable {
             if (!opened.header().uuid().equals(header.uuid())) {
                 throw new IOException("another journal has taken its place");
             }
+            if (count() == 0 && !opened.hashes().isEmpty()) {
+                // Deleting rows needs space, and this file may be what has filled the disk.
+                closeFile();
+                JournalFile.discard(config.folder());
+                opened = JournalFile.open(config.folder(), header);
+                file = opened;
+            }
             Set<String> stale = opened.hashes();
             List<Submission> missing = new ArrayList<>();
             for (Submission submission : oldest(Integer.MAX_VALUE)) {

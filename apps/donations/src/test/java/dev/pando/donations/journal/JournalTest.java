@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
@@ -149,6 +150,37 @@ class JournalTest {
     }
 
     @Test
+    void aDiskThatTakesNoWritesConfirmsNothingAndIsFreedByTheReplay() throws Exception {
+        try (PendingDonations pending = open(folder)) {
+            var _ = pending.add(ADA);
+            for (String change : List.of("insert", "update", "delete")) {
+                for (String table : List.of("pending", "header")) {
+                    execute("create trigger full_%1$s_%2$s before %1$s on %2$s begin select raise(abort, 'full'); end"
+                            .formatted(change, table));
+                }
+            }
+
+            assertThatThrownBy(() -> pending.add(BOB)).hasMessageContaining("cannot be written");
+            pending.maintain();
+            assertThat(pending.refusal()).isPresent();
+            assertThat(pending.oldest(2)).containsExactly(ADA);
+
+            pending.remove(List.of(ADA));
+            pending.maintain();
+            assertThat(pending.add(BOB)).isEqualTo(BOB);
+        }
+        assertThat(contents(folder)).containsExactly(BOB);
+    }
+
+    private void execute(String sql) throws SQLException {
+        try (Connection connection =
+                        SqliteDatabase.at(folder.resolve(JournalFile.FILE)).getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    @Test
     void noFileHasANameAfterItsReplay() throws Exception {
         List<Submission> all = IntStream.range(0, 200)
                 .mapToObj(i -> Submissions.of("k" + i, "Lovelace " + i, 1))
@@ -170,10 +202,7 @@ class JournalTest {
     void aDamagedFileOrALaterFormatIsRefusedAndLeftAlone() throws Exception {
         open(folder).close();
         Path file = folder.resolve(JournalFile.FILE);
-        try (Connection connection = SqliteDatabase.at(file).getConnection();
-                Statement statement = connection.createStatement()) {
-            statement.execute("pragma user_version = " + (JournalFile.FORMAT + 1));
-        }
+        execute("pragma user_version = " + (JournalFile.FORMAT + 1));
         assertThatThrownBy(() -> open(folder)).hasMessageContaining("later release");
 
         Files.writeString(file, "no database ".repeat(100));

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -155,6 +156,7 @@ class SplitCentresTest {
     }
 
     @Test
+    @Tag("thorough")
     void rolesHoldWithoutTheLedgerAndAFullJournalAnswers503AndIsNotReady() throws Exception {
         Path file = Files.writeString(
                 root.resolve("tokens"), "donate shop " + "d".repeat(32) + "\nread reports " + "r".repeat(32));
@@ -183,6 +185,7 @@ class SplitCentresTest {
     }
 
     @Test
+    @Tag("thorough")
     void withVotersTheJournalIsReplayedButTakesNothing() throws Exception {
         wire.cut();
         try (TestService centre = centre("a")) {

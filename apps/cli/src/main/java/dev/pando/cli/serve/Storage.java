@@ -11,18 +11,19 @@ import java.util.Optional;
 /// The ledger of a service, and its journal if it has one.
 ///
 /// @param isConnected whether the ledger has answered when it was opened
-record Books(OpenLedger open, Optional<Journal> journal, boolean isConnected) implements AutoCloseable {
+record Storage(OpenLedger open, Optional<Journal> journal, boolean isConnected) implements AutoCloseable {
 
     /// Opens the journal, and closes the ledger if that fails.
     ///
     /// @param migration as for [Journal#open]
-    static Books of(OpenLedger open, Optional<Given<JournalConfig>> config, String node, Optional<Runnable> migration) {
+    static Storage of(
+            OpenLedger open, Optional<Given<JournalConfig>> config, String node, Optional<Runnable> migration) {
         if (config.isEmpty()) {
-            return new Books(open, Optional.empty(), true);
+            return new Storage(open, Optional.empty(), true);
         }
         try {
             Journal journal = Journal.open(config.get().value(), open.ledger(), node, migration);
-            return new Books(open, Optional.of(journal), migration.isEmpty());
+            return new Storage(open, Optional.of(journal), migration.isEmpty());
         } catch (JournalException e) {
             open.close();
             throw config.get().refused(e);

@@ -1,0 +1,104 @@
+package dev.pando.donations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.cluster.Cluster;
+import dev.pando.cluster.ClusterConfig;
+import dev.pando.cluster.Cookie;
+import dev.pando.cluster.spi.Firewall;
+import dev.pando.core.Node;
+import dev.pando.core.Resources;
+import dev.pando.core.Strategy;
+import dev.pando.core.Supervisor;
+import dev.pando.core.wire.Feature;
+import dev.pando.horde.Placement;
+import dev.pando.testkit.FreePorts;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.joda.money.Money;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// Which node processes a donation, in a cluster with the label `region`.
+@Timeout(60)
+class RegionalWorkersTest {
+
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final int DONATIONS = 16;
+
+    private final Ledger ledger = Samples.emptyLedger();
+    private final List<Integer> ports = FreePorts.take(2);
+    private final Cookie cookie = Cookie.random();
+    private final List<Node> nodes = new ArrayList<>();
+
+    @AfterEach
+    void close() {
+        nodes.forEach(Node::close);
+        ledger.close();
+    }
+
+    /// A node that is named as its region.
+    private Node start(String region, Set<Feature> features) {
+        Node node = Node.start(region, DonationProtocols.all(), Resources.of(ledger));
+        ClusterConfig config = ClusterConfig.of("test")
+                .cookie(cookie)
+                .hosts(ports.stream().map(port -> "127.0.0.1:" + port).toList())
+                .listen("127.0.0.1", ports.get(nodes.size()));
+        nodes.add(node);
+        Cluster cluster = Cluster.of(
+                node, () -> Cluster.engine(config, Firewall.open()), new TreeMap<>(Map.of("region", region)), features);
+        Workers workers = features.contains(Feature.REGIONAL_WORKERS)
+                ? Workers.regional(cluster, Placement.consistentHash())
+                : Workers.horde(cluster, Placement.consistentHash());
+        node.start(Supervisor.of(Strategy.REST_FOR_ONE, cluster, workers, new DonationRouter(workers).childSpec()));
+        return node;
+    }
+
+    private void awaitCluster() throws InterruptedException {
+        while (!nodes.stream().allMatch(node -> node.call(DonationRouter.NAME, new DonationRouter.Ready(2), LIMIT))) {
+            Thread.sleep(10);
+        }
+    }
+
+    /// Sends new donations of a region, and returns the nodes that have processed them.
+    private Set<String> processors(Node entry, String region, String source) {
+        for (int i = 0; i < DONATIONS; i++) {
+            var donation = new Donation(source + i, new Donor("Ada"), Money.parse("EUR 40.00"), region, Instant.EPOCH);
+            assertThat(entry.call(DonationRouter.NAME, new DonationRouter.Route(donation, source, LIMIT), LIMIT))
+                    .isEqualTo(new Receipt(donation.id(), Money.parse("EUR 1.00"), true, true));
+        }
+        return ledger.report(source).rowsByNode().keySet();
+    }
+
+    @Test
+    void aDonationIsProcessedInItsRegionWhileANodeIsThereAndElsewhereOtherwise() throws InterruptedException {
+        Node eu = start("eu", Feature.all());
+        Node us = start("us", Feature.all());
+        awaitCluster();
+
+        assertThat(processors(eu, "us", "remote")).containsExactly(us.name().toString());
+        assertThat(processors(eu, "eu", "local")).containsExactly(eu.name().toString());
+        assertThat(processors(eu, "ap", "unknown")).hasSize(2);
+        assertThat(us.call(DonationRouter.NAME, new DonationRouter.Here(), LIMIT))
+                .contains("remote0");
+
+        us.close();
+        assertThat(processors(eu, "us", "orphaned")).containsExactly(eu.name().toString());
+    }
+
+    @Test
+    void withANodeOfRelease02AllNodesPlaceWorkersAsThatOneDoes() throws InterruptedException {
+        Node eu = start("eu", Feature.all());
+        var _ = start("us", EnumSet.complementOf(EnumSet.of(Feature.REGIONAL_WORKERS)));
+        awaitCluster();
+
+        assertThat(processors(eu, "eu", "mixed")).hasSize(2);
+    }
+}
