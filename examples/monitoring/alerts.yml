@@ -8,7 +8,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.node }} cannot write to the database, and fails requests"
+          summary: "{{ $labels.node }} cannot write to the database"
           description: "The database is down, read-only or hanging. `pando status` and the console show the reason. Nodes recover without a restart."
 
       - alert: PandoNoMajority
@@ -47,6 +47,23 @@ groups:
         annotations:
           summary: "The check {{ $labels.check }} of {{ $labels.node }} fails"
           description: "`pando status` and the console show the reason."
+
+      - alert: PandoDonationsPending
+        expr: pando_health_problem{check=~"journal|abandoned-journal"} == 1
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.node }} has a journal that needs attention"
+          description: "Its donations are on one disk only, or it takes no more. `pando status` shows the reason. Keep the journal's folder."
+
+      - alert: PandoDonationConflicts
+        expr: max(pando_health_problem{check="conflicts"}) == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: "The ledger has donations in conflict"
+          description: "They count in no total until the treasurer records or dismisses them on the service's page."
 
       - alert: PandoNodeDrained
         expr: pando_health_problem{check=~".+[.]drained"} == 1
