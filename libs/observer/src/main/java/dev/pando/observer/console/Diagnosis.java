@@ -36,7 +36,8 @@ final class Diagnosis {
                         .add(node.name());
             }
         }
-        voterSets.forEach((owner, voters) -> found.putAll(dominantZone(nodes, owner, voters)));
+        voterSets.forEach((owner, voters) ->
+                dominantZone(nodes, owner, voters).ifPresent(zone -> found.put(zone.getKey(), zone.getValue())));
         return found.entrySet().stream()
                 .map(one -> new Overview.Finding(
                         one.getKey().severity(),
@@ -49,7 +50,7 @@ final class Diagnosis {
 
     /// The zone that has a majority of these voters, if there is one. A single voter is a deliberate choice, and
     /// gets no warning.
-    private static Map<Key, List<NodeName>> dominantZone(
+    private static Optional<Map.Entry<Key, List<NodeName>>> dominantZone(
             List<Overview.OfNode> nodes, String owner, List<NodeName> voters) {
         Map<Location, List<NodeName>> byZone = new LinkedHashMap<>();
         for (Overview.OfNode node : nodes) {
@@ -69,10 +70,10 @@ final class Diagnosis {
                                 .orElse("")
                         + " has " + zone.getValue().size() + " of the " + voters.size() + " voters of " + owner
                         + ", so the loss of that zone ends the majority. Spread the voters over three zones";
-                return Map.of(new Key(Severity.WARNING, "zones", reason), zone.getValue());
+                return Optional.of(Map.entry(new Key(Severity.WARNING, "zones", reason), zone.getValue()));
             }
         }
-        return Map.of();
+        return Optional.empty();
     }
 
     private static Optional<String> absence(Overview.OfNode node) {
