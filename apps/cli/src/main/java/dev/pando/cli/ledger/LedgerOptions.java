@@ -59,7 +59,7 @@ public final class LedgerOptions {
     /// Opens the ledger of a service, and creates it if there is none.
     ///
     /// @throws LedgerException if its database server is unavailable for now
-    /// @throws UsageException if it cannot be used, or nodes of a cluster would each have their own
+    /// @throws dev.pando.cli.UsageException if it cannot be used, or nodes of a cluster would each have their own
     public OpenLedger open(NodeFile file, boolean hasCluster) {
         Given<String> place = place(file);
         try {
