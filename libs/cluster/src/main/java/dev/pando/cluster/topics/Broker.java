@@ -29,6 +29,7 @@ final class Broker implements Dispatchers.Dispatcher {
 
     private final Cluster cluster;
     private final FanOut fanOut;
+    private final Relay relay;
     private final Serializer serializer;
     private final Workers workers;
     private final Warnings warnings;
@@ -42,6 +43,7 @@ final class Broker implements Dispatchers.Dispatcher {
     Broker(Cluster cluster) {
         this.cluster = cluster;
         this.fanOut = new FanOut(cluster.node(), NAME);
+        this.relay = new Relay(cluster, this::deliver);
         this.serializer = new Serializer(cluster);
         this.workers = new Workers(cluster.node().host().scheduler());
         this.warnings = new Warnings(cluster.node());
@@ -49,6 +51,10 @@ final class Broker implements Dispatchers.Dispatcher {
 
     Node node() {
         return cluster.node();
+    }
+
+    Relay relay() {
+        return relay;
     }
 
     Serializer serializer() {
@@ -121,7 +127,7 @@ final class Broker implements Dispatchers.Dispatcher {
         requireRunning();
         // Other nodes come first, so that the reaction of a local subscriber cannot overtake the message. The nodes
         // that the fan-out skips have no topics.
-        fanOut.send(cluster.nodes(), topic, message);
+        fanOut.send(relay.send(cluster.nodes(), topic, message), topic, message);
         deliver(topic, message);
     }
 
@@ -129,6 +135,8 @@ final class Broker implements Dispatchers.Dispatcher {
     public int dispatch(Object key, Object message) {
         if (key instanceof String topic && message instanceof byte[] bytes) {
             deliver(topic, bytes);
+        } else if (key instanceof RelayHeader header && message instanceof byte[] bytes) {
+            relay.receive(header, bytes);
         }
         // A subscription reports its own overflow.
         return 0;

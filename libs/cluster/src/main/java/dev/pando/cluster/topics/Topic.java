@@ -17,8 +17,11 @@ import dev.pando.core.Pid;
 /// Once `subscribe` has returned, the subscriber gets each later message that is published on this node or on a
 /// node that is connected to it. It gets each message once, and those of one publisher in order.
 ///
-/// Nothing is stored or sent again. During a partition a message reaches only the publisher's side; see
+/// Nothing is stored. During a partition a message reaches only the publisher's side, also after the heal; see
 /// [Subscription#onGap]. Messages of different publishers may arrive in another order on each node.
+///
+/// One copy goes to each other region, where a node relays it. There, a later direct message of the publisher can
+/// overtake it.
 ///
 /// The name alone identifies a topic. A subscriber skips messages that are not of its type, with a warning in the
 /// log. Instances are immutable and thread-safe.

@@ -6,7 +6,9 @@ import dev.pando.cluster.NodeUp;
 import dev.pando.cluster.Succession;
 import dev.pando.cluster.internal.presence.PresenceSync;
 import dev.pando.core.Down;
+import dev.pando.core.ExitReason;
 import dev.pando.core.GenServer;
+import dev.pando.core.Self;
 import dev.pando.core.Signal;
 import dev.pando.core.Step;
 
@@ -16,6 +18,8 @@ record TopicServer(Cluster cluster, Broker broker, PresenceTable table, Successi
 
     @Override
     public PresenceReplicator init() {
+        // Only a relay has work to finish in terminate.
+        Self.trapExits(cluster.location().region().isPresent());
         return succession.begin(() -> {
             broker.open(table::close);
             // The gap ends when a peer introduces itself, not at NodeUp: only then does it publish to this node.
@@ -43,6 +47,7 @@ record TopicServer(Cluster cluster, Broker broker, PresenceTable table, Successi
                 case NodeUp up -> replicator.nodeUp(up);
                 case NodeDown down -> {
                     replicator.drop(down.node());
+                    broker.relay().nodeDown(down.node());
                     // A node that leaves gracefully sends its queue first.
                     if (down.reason() != NodeDown.Reason.LEFT) {
                         broker.gap();
@@ -52,6 +57,13 @@ record TopicServer(Cluster cluster, Broker broker, PresenceTable table, Successi
             }
         });
         return Step.noReply(replicator);
+    }
+
+    @Override
+    public void terminate(ExitReason reason, PresenceReplicator replicator) {
+        if (!reason.abnormal()) {
+            broker.relay().flush();
+        }
     }
 
     @Override

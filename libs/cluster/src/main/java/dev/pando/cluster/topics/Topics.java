@@ -30,7 +30,7 @@ public final class Topics implements Supervisable {
         broker = new Broker(cluster);
         presences = new PresenceTable(broker);
         server = new TopicServer(cluster, broker, presences, new Succession());
-        cluster.node().addProtocols(Protocols.of(PresenceSync.class));
+        cluster.node().addProtocols(Protocols.of(PresenceSync.class, RelayHeader.class));
     }
 
     /// Makes the topics of a node. Start them with their [#childSpec].

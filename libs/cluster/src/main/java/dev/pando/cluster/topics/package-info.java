@@ -9,6 +9,9 @@
 ///
 /// - **Delivery**: `Broker` has the `Subscribers` of each topic. A `CallbackSubscription` queues `Delivery` items
 ///   and runs on `Workers`; a `ProcessSubscription` uses the mailbox. `Serializer` registers and writes types.
+/// - **Regions**: `Relay` sends one copy to each other region, in a `RegionStream` that repeats what is not
+///   acknowledged. A `StreamReceiver` restores the order. `RelayHeader` is the protocol, and a `Drainer` runs the
+///   sends that may block.
 /// - **Replication**: `PresenceTable` has one `Roster` for each presence, and `PresenceReplicator` replicates it
 ///   in the process of `TopicServer`.
 @NullMarked

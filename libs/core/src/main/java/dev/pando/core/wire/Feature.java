@@ -72,6 +72,9 @@ public enum Feature {
     /// The node understands the replication of presence, even if it runs no topics.
     PRESENCE,
 
+    /// The node relays and acknowledges the topic messages of other regions, if it runs topics.
+    TOPIC_RELAY,
+
     /// The node reads the answer to a `Call<Void>`.
     VOID_ANSWERS,
 
