@@ -6,7 +6,8 @@ import java.time.Instant;
 /// [Pando#deadLetters].
 ///
 /// @param entity the kind and the id of the entity that should handle it, such as `Account/17`
-/// @param name the sender of a message, the name of a timer, or the id of an action
+/// @param name the sender of a message, the name of a timer, or the id of an action. A sender in another region
+///     appears as that region and a hash
 /// @param content the class of the message or the action
 /// @param time of the last failure
 public record DeadLetter(

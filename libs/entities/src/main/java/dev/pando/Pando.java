@@ -38,8 +38,8 @@ import javax.sql.DataSource;
 /// }
 /// ```
 ///
-/// All nodes that use the same database form one cluster. Each [Entity] lives on one of them. It starts at its first
-/// request, and leaves memory when it is idle.
+/// All nodes that use the same database form one cluster. Each [Entity] lives on one of them. It starts at its
+/// first request, and leaves memory when it is idle.
 ///
 /// A call is retried while its entity moves or the database is unavailable, until its timeout of 15 seconds by
 /// default. It takes effect at most once, and exactly once if it returns. No answer is older than a confirmed
@@ -122,8 +122,8 @@ public final class Pando implements AutoCloseable {
                 .call(entity, request, Optional.of(requireNonNull(idempotencyKey, "idempotencyKey")), timeout);
     }
 
-    /// As [#call(Entity, Ask)], without waiting. Concurrent requests arrive in any order. Cancelling the future does
-    /// not withdraw the request.
+    /// As [#call(Entity, Ask)], without waiting. Concurrent requests arrive in any order. Cancelling the future
+    /// does not withdraw the request.
     ///
     /// @return completes on a virtual thread; every [EntityException] arrives through it
     public <E extends Entity<?, ?>, R> CompletableFuture<R> callAsync(E entity, Ask<E, R> request) {
@@ -152,8 +152,16 @@ public final class Pando implements AutoCloseable {
 
     /// The entities of a kind that have a stored state, in the order of their ids as text. The stream reads them in
     /// pages as it is consumed, and throws an [EntityException] if the database is unavailable.
+    ///
+    /// For a [RegionalEntity] it asks each region that this node has been connected to, and fails if one of them is
+    /// unavailable.
     public <E extends Entity<?, ?>> Stream<E> ids(Class<E> kind) {
         return runtime.catalog().ids(kind);
+    }
+
+    /// As [#ids(Class)], for one region.
+    public <E extends RegionalEntity<?, ?>> Stream<E> ids(Class<E> kind, String region) {
+        return runtime.catalog().ids(kind, region);
     }
 
     /// One page of [#ids(Class)].
@@ -164,7 +172,7 @@ public final class Pando implements AutoCloseable {
         return runtime.catalog().ids(kind, after, max);
     }
 
-    /// One page of the cluster's dead letters.
+    /// One page of the cluster's dead letters. With regional entities, it omits the databases that are unreachable.
     ///
     /// @param after the number of the last one of the previous page; 0 for the first page
     public List<DeadLetter> deadLetters(long after, int max) {
@@ -260,8 +268,8 @@ public final class Pando implements AutoCloseable {
             this.settings = settings;
         }
 
-        /// The name of the cluster, `pando` by default. Clusters with different names can share a database, and each
-        /// has entities of its own. So a cluster that is renamed starts empty.
+        /// The name of the cluster, `pando` by default. Clusters with different names can share a database, and
+        /// each has entities of its own. So a cluster that is renamed starts empty.
         public Builder name(String name) {
             settings.name(name);
             return this;
@@ -281,6 +289,39 @@ public final class Pando implements AutoCloseable {
         /// ```
         public Builder cluster(UnaryOperator<ClusterConfig> change) {
             settings.cluster(change);
+            return this;
+        }
+
+        /// The region of this node, which sets its label `region`. The node runs the [RegionalEntity] instances of
+        /// that region, besides the entities that have none.
+        ///
+        /// ```java
+        /// Pando.builder(Wallet.class).region("eu").regionalDatabase(frankfurt).start(shared);
+        /// ```
+        public Builder region(String region) {
+            settings.region(region);
+            return this;
+        }
+
+        /// The availability zone of this node within its region, which sets its label `zone`.
+        public Builder zone(String zone) {
+            settings.zone(zone);
+            return this;
+        }
+
+        /// Stores the entities of this node's [#region] in a database of their own. All nodes of the region need
+        /// the same one. The node then starts, and serves these entities, while other regions are unreachable.
+        ///
+        /// All regions share the database given to `start`. It has the nodes' addresses and keys, the
+        /// singletons, and the entities without a region. Write access to either database lets a node join.
+        public Builder regionalDatabase(DataSource database) {
+            settings.regionalDatabase(database);
+            return this;
+        }
+
+        /// As [#regionalDatabase(DataSource)], on SQLite in a folder, for a region whose nodes share one machine.
+        public Builder regionalDatabase(Path folder) {
+            settings.regionalDatabase(folder);
             return this;
         }
 
@@ -341,8 +382,8 @@ public final class Pando implements AutoCloseable {
             return this;
         }
 
-        /// Runs one process in the whole cluster, under a lease in the database; see [Singleton]. It starts after the
-        /// entities, and stops before them. Its messages need not be listed among the types.
+        /// Runs one process in the whole cluster, under a lease in the database; see [Singleton]. It starts after
+        /// the entities, and stops before them. Its messages need not be listed among the types.
         ///
         /// ```java
         /// Pando.builder().singleton("poller", (ProcessBody) () -> Self.sleep(Node.FOREVER));
@@ -373,8 +414,8 @@ public final class Pando implements AutoCloseable {
             return this;
         }
 
-        /// Makes `start` only join the cluster, for a container that creates the handlers' services later. Entities and
-        /// children wait for [Pando#startEntities].
+        /// Makes `start` only join the cluster, for a container that creates the handlers' services later. Entities
+        /// and children wait for [Pando#startEntities].
         ///
         /// @hidden
         public Builder deferEntities() {

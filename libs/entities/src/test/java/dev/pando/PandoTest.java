@@ -117,7 +117,8 @@ final class PandoTest {
                 Pando second = Pando.start(folder, Account.class)) {
             assertThat(second.runtime()
                             .inspector()
-                            .supervisor()
+                            .supervisors()
+                            .getFirst()
                             .members(Duration.ofSeconds(30))
                             .active())
                     .contains(first.node().name());

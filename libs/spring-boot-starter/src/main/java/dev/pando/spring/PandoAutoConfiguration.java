@@ -43,8 +43,8 @@ public final class PandoAutoConfiguration {
     @Bean
     @DependsOnDatabaseInitialization
     Pando pando(ApplicationContext context, PandoProperties properties, Database database) {
-        return Builders.of(context, properties, new ApplicationExit(context, properties.exitOnFailure()))
-                .start(database.source());
+        return database.start(
+                Builders.of(context, properties, new ApplicationExit(context, properties.exitOnFailure())));
     }
 
     @Bean

@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pando.Ask;
 import dev.pando.Pando;
+import dev.pando.RegionalEntity;
+import dev.pando.core.Step;
 import dev.pando.mistakes.component.Welcome;
 import dev.pando.shop.Counter;
 import java.io.IOException;
@@ -12,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
+import org.springframework.boot.jdbc.DataSourceBuilder;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.env.Environment;
@@ -79,6 +84,8 @@ final class ConfigurationTest {
                 "idempotency-retention=3600",
                 "cache-size=100",
                 "events.heartbeat=15",
+                "region=",
+                "regional-data-source=missing",
                 "cluster.port=70000"
             })
     void anInvalidPropertyIsNamed(String property) {
@@ -122,6 +129,45 @@ final class ConfigurationTest {
                 .withBean(EarlyCaller.class)
                 .run(context ->
                         assertThat(context.getStartupFailure()).rootCause().hasMessageContaining("ApplicationRunner"));
+    }
+
+    record Visit(String region, String id) implements RegionalEntity<Visit.Count, Long> {
+        record Count() implements Ask<Visit, Long> {}
+
+        @Override
+        public Long init() {
+            return 0L;
+        }
+
+        @Override
+        public Step<Long> handle(Count count, Long visits) {
+            return Step.reply(count, visits + 1, visits + 1);
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void anInstanceWithARegionalDataSourceStartsWithoutTheSharedDatabase(@TempDir Path folder) {
+        application
+                .withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class))
+                .withBean("shared", DataSource.class, () -> hikari(Instance.sqlite(folder.resolve("missing"))))
+                .withBean("frankfurt", DataSource.class, () -> hikari(Instance.sqlite(folder)))
+                .withPropertyValues(
+                        "pando.region=eu",
+                        "pando.zone=eu-a",
+                        "pando.data-source=shared",
+                        "pando.regional-data-source=frankfurt",
+                        "pando.packages=dev.pando.spring")
+                .run(context -> {
+                    Pando pando = context.getBean(Pando.class);
+                    assertThat(pando.cluster().labels()).containsEntry("zone", "eu-a");
+                    assertThat(pando.call(new Visit("eu", "ada"), new Visit.Count()))
+                            .isOne();
+                });
+    }
+
+    private static DataSource hikari(String url) {
+        return DataSourceBuilder.create().url(url).build();
     }
 
     record EarlyCaller(Pando pando) {

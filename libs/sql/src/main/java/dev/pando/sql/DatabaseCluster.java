@@ -2,6 +2,7 @@ package dev.pando.sql;
 
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.ClusterConfig;
+import dev.pando.cluster.discovery.DiscoveryStrategy;
 import dev.pando.cluster.discovery.Endpoint;
 import dev.pando.cluster.discovery.TableDirectory;
 import dev.pando.cluster.discovery.Topologies;
@@ -12,8 +13,16 @@ import dev.pando.core.Supervisable;
 import java.net.InetAddress;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Forms a cluster of the nodes that share a database, with mutual TLS and no further configuration.
 ///
@@ -36,12 +45,22 @@ import javax.sql.DataSource;
 /// To take only addresses from the database, use [DatabaseDiscovery].
 public final class DatabaseCluster implements Supervisable {
 
+    private static final Logger log = LoggerFactory.getLogger(DatabaseCluster.class);
+
+    /// How long a node with a regional database waits for the shared one at its start.
+    private static final Duration SHARED_TIMEOUT = Duration.ofSeconds(5);
+
     private final TableDirectory directory;
     private final Topologies topologies;
+    private final Topologies essential;
+    private final boolean reachedShared;
 
-    private DatabaseCluster(TableDirectory directory, Cluster cluster) {
+    /// @param all the first is the one that the node cannot do without
+    private DatabaseCluster(TableDirectory directory, Cluster cluster, List<Topology> all, boolean reachedShared) {
         this.directory = directory;
-        this.topologies = Topologies.of(cluster, Topology.of("database", directory.strategy()));
+        this.topologies = Topologies.of(cluster, all);
+        this.essential = Topologies.of(cluster, all.getFirst());
+        this.reachedShared = reachedShared;
     }
 
     /// A node of the cluster with this name. Creates the table if it is missing.
@@ -62,18 +81,71 @@ public final class DatabaseCluster implements Supervisable {
     ///
     /// @param settings changes the defaults, for example `config -> config.listen(config.host(), 7800)`
     public static DatabaseCluster of(Node node, DataSource source, String name, UnaryOperator<ClusterConfig> settings) {
+        InetAddress address = prepare(node, source, name);
+        var directory = new TableDirectory(node, new SqlNodeTable(node.host(), source, () -> {}));
+        Cluster cluster = Cluster.of(node, directory, defaults(name, address), settings);
+        return new DatabaseCluster(directory, cluster, List.of(Topology.of("database", directory.strategy())), true);
+    }
+
+    /// A node that is also listed in a database of its region, and starts even if the shared one does not answer.
+    ///
+    /// @throws IllegalStateException also if the settings give the node no region
+    /// @hidden
+    public static DatabaseCluster regional(
+            Node node, DataSource shared, DataSource regional, String name, UnaryOperator<ClusterConfig> settings) {
+        InetAddress near = prepare(node, regional, name);
+        Optional<InetAddress> far = probe(node, shared);
+        Runnable migration = SqlNodeTable.migrationOnce(shared);
+        far.ifPresent(_ -> migration.run());
+        var directory = new TableDirectory(node, new SqlNodeTable(node.host(), shared, migration));
+        InetAddress address = near.isLoopbackAddress() ? far.orElse(near) : near;
+        Cluster cluster = Cluster.of(node, directory, defaults(name, address), settings);
+        String region = cluster.location()
+                .region()
+                .orElseThrow(() -> new IllegalStateException(
+                        node.name() + " has a regional database, but no region. Set one, such as region(\"eu-west\")"));
+        DiscoveryStrategy inRegion = directory.addRegional(
+                new SqlNodeTable(node.host(), regional, () -> {}),
+                name + "/" + region,
+                far.isPresent() ? SHARED_TIMEOUT : Duration.ZERO);
+        List<Topology> all =
+                List.of(Topology.of("regional database", inRegion), Topology.of("database", directory.strategy()));
+        return new DatabaseCluster(directory, cluster, all, far.isPresent());
+    }
+
+    /// Creates the table if it is missing, and returns the address to listen on.
+    private static InetAddress prepare(Node node, DataSource source, String name) {
         SqlNodeTable.checkName(name);
-        InetAddress address;
         try {
-            address = new Transactions(node.host(), source).read(ListenAddress::choose);
+            InetAddress address = new Transactions(node.host(), source).read(ListenAddress::choose);
             SqlNodeTable.MIGRATION.run(source);
+            return address;
         } catch (SQLException | RuntimeException e) {
             throw new IllegalStateException(
                     node.name() + " cannot use the database for the cluster '" + name + "': " + e.getMessage(), e);
         }
-        var directory = new TableDirectory(node, new SqlNodeTable(node.host(), source, () -> {}));
-        ClusterConfig defaults = ClusterConfig.of(name).listen(address.getHostAddress(), Endpoint.PORT);
-        return new DatabaseCluster(directory, Cluster.of(node, directory, defaults, settings));
+    }
+
+    /// The address to listen on; empty if the database does not answer in time. A connection attempt into a partition
+    /// may hang for minutes, so it has a thread of its own.
+    private static Optional<InetAddress> probe(Node node, DataSource source) {
+        var attempt = new FutureTask<>(() -> new Transactions(node.host(), source).read(ListenAddress::choose));
+        var _ = node.host().scheduler().start("pando-database-probe", attempt);
+        try {
+            return Optional.of(attempt.get(SHARED_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            log.warn(
+                    "{} starts without the shared database: {}",
+                    node.name(),
+                    e.getCause() == null ? "it does not answer" : e.getCause().getMessage());
+        }
+        return Optional.empty();
+    }
+
+    private static ClusterConfig defaults(String name, InetAddress address) {
+        return ClusterConfig.of(name).listen(address.getHostAddress(), Endpoint.PORT);
     }
 
     /// The cluster. Its child writes the node's row and joins; start it before [#childSpec].
@@ -90,6 +162,20 @@ public final class DatabaseCluster implements Supervisable {
     /// The status of the discovery, for a console or a readiness check. [#childSpec] starts it.
     public Topologies topologies() {
         return topologies;
+    }
+
+    /// The status of the discovery in the regional database if there is one, and otherwise as [#topologies].
+    ///
+    /// @hidden
+    public Topologies essentialTopologies() {
+        return essential;
+    }
+
+    /// Whether the shared database answered when this was made.
+    ///
+    /// @hidden
+    public boolean reachedSharedDatabase() {
+        return reachedShared;
     }
 
     /// Waits until this node is connected to the nodes that were running when it joined. Call it after both

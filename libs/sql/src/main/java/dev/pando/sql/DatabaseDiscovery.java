@@ -21,11 +21,12 @@ public final class DatabaseDiscovery implements DiscoveryStrategy {
 
     private final DataSource source;
     private final String cluster;
-    private volatile boolean migrated;
+    private final Runnable migration;
 
     private DatabaseDiscovery(DataSource source, String cluster) {
         this.source = source;
         this.cluster = cluster;
+        this.migration = SqlNodeTable.migrationOnce(source);
     }
 
     /// Discovers a cluster's nodes through their rows in this database.
@@ -54,14 +55,7 @@ public final class DatabaseDiscovery implements DiscoveryStrategy {
 
     @Override
     public Discovery open(Seat seat) {
-        return TableDiscovery.of(new SqlNodeTable(seat.host(), source, this::migrate), cluster)
+        return TableDiscovery.of(new SqlNodeTable(seat.host(), source, migration), cluster)
                 .open(seat);
-    }
-
-    private void migrate() {
-        if (!migrated) {
-            SqlNodeTable.MIGRATION.run(source);
-            migrated = true;
-        }
     }
 }

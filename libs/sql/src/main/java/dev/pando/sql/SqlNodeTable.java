@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +34,17 @@ final class SqlNodeTable implements NodeTable {
     SqlNodeTable(Host host, DataSource source, Runnable migration) {
         this.transactions = new Transactions(host, source);
         this.migration = migration;
+    }
+
+    /// Creates the table, and does nothing once that has succeeded.
+    static Runnable migrationOnce(DataSource source) {
+        var migrated = new AtomicBoolean();
+        return () -> {
+            if (!migrated.get()) {
+                MIGRATION.run(source);
+                migrated.set(true);
+            }
+        };
     }
 
     /// @throws IllegalArgumentException if the table cannot hold the name

@@ -30,6 +30,10 @@ final class RegionLinks {
             this.spikes = random.stream("spikes " + name);
         }
 
+        Duration roundTrip() {
+            return Duration.ofNanos(2 * oneWayNanos);
+        }
+
         /// The delay of a frame that is sent now.
         synchronized long delayNanos(long nowNanos) {
             long held = spike(nowNanos)

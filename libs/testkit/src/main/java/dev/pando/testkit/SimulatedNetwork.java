@@ -414,6 +414,14 @@ final class SimulatedNetwork {
 
     // ---- frames
 
+    Optional<Duration> roundTrip(String one, String other) {
+        if (link(one, other).cut || link(other, one).cut) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                regionLinks.between(one, other).map(RegionLinks.Link::roundTrip).orElse(Duration.ZERO));
+    }
+
     private Link link(String from, String to) {
         return links.computeIfAbsent(new Way(from, to), _ -> {
             Optional<RegionLinks.Link> latency = regionLinks.between(from, to);

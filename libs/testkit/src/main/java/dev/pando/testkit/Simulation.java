@@ -184,6 +184,13 @@ public final class Simulation implements AutoCloseable {
         return network.regions();
     }
 
+    /// The round trip between the regions of two machines, without jitter; empty while they are partitioned.
+    ///
+    /// @hidden
+    public Optional<Duration> roundTrip(String one, String other) {
+        return network.roundTrip(one, other);
+    }
+
     /// Sees the frames of a simulated network. It must neither block nor change a frame.
     ///
     /// @hidden

@@ -75,8 +75,13 @@ final class Registration implements Discovery {
                 .toList();
     }
 
+    /// Whether the last renewal or read has found the key.
+    boolean wasListed(String fingerprint) {
+        return contains(rows, fingerprint);
+    }
+
     boolean isListed(String fingerprint) {
-        if (contains(rows, fingerprint)) {
+        if (wasListed(fingerprint)) {
             return true;
         }
         long begun = keyReadsBegun.get();

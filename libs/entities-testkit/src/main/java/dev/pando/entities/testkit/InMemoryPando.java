@@ -5,8 +5,12 @@ import dev.pando.cluster.Cluster;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Node;
 import dev.pando.entities.internal.Launcher;
+import dev.pando.entities.internal.Stores;
 import dev.pando.entities.testkit.internal.MemoryEntityStore;
 import dev.pando.entities.testkit.internal.SingleMemberEngine;
+import dev.pando.sql.internal.entities.EntityStore;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Starts one node in real time, with an empty store on the heap and without a socket. Use it to test the code that
 /// calls your entities, such as a web controller.
@@ -17,7 +21,8 @@ import dev.pando.entities.testkit.internal.SingleMemberEngine;
 /// }
 /// ```
 ///
-/// Requests and states are serialized as in production. All data is lost when the node closes.
+/// Requests and states are serialized as in production. All data is lost when the node closes. The node runs the
+/// regional entities of all regions.
 public final class InMemoryPando {
 
     /// Starts a node that stores its entities in memory.
@@ -34,8 +39,10 @@ public final class InMemoryPando {
             Cluster cluster = Cluster.of(node, SingleMemberEngine::new);
             ChildSpec membership = cluster.childSpec();
             node.start(membership.behaviour(), membership.name().orElseThrow());
-            return builder.start(new Launcher.Attachment(
-                    cluster, new MemoryEntityStore(node.host().clock()::nanos), MemoryLeaseStore::new));
+            Supplier<EntityStore> store =
+                    () -> new MemoryEntityStore(node.host().clock()::nanos);
+            var stores = new Stores(store, _ -> store.get(), Optional.empty());
+            return builder.start(new Launcher.Attachment(cluster, stores, MemoryLeaseStore::new, true));
         } catch (RuntimeException | Error e) {
             node.close();
             throw e;

@@ -3,16 +3,19 @@ package dev.pando.entities.testkit;
 import dev.pando.Ask;
 import dev.pando.Entity;
 import dev.pando.Pando;
+import dev.pando.RegionalEntity;
 import dev.pando.cluster.Cluster;
+import dev.pando.cluster.Location;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Protocols;
 import dev.pando.core.Self;
 import dev.pando.entities.internal.Launcher;
+import dev.pando.entities.internal.Stores;
 import dev.pando.entities.testkit.internal.Interceptor;
 import dev.pando.entities.testkit.internal.MemoryEntityStore;
 import dev.pando.entities.testkit.internal.SimulatedEntityStore;
-import dev.pando.sql.internal.entities.EntityStore;
+import dev.pando.testkit.Regions;
 import dev.pando.testkit.Setup;
 import dev.pando.testkit.SimulatedLeaseStore;
 import dev.pando.testkit.SimulatedNodes;
@@ -21,9 +24,12 @@ import dev.pando.testkit.Simulation;
 import dev.pando.testkit.TestCluster.Member;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
@@ -37,9 +43,9 @@ import java.util.random.RandomGenerator;
 /// }
 /// ```
 ///
-/// The nodes `n1`, `n2`, … run Pando's real runtime with its default settings, except that they have 16 shards. Time
-/// passes only while a method of this class or of [#nodes] runs. Handlers and actions must follow the rules of a
-/// [Simulation]: they block only in calls to Pando or in `Self.sleep`, and start no threads.
+/// The nodes `n1`, `n2`, … run Pando's real runtime with its default settings, except that they have 16 shards.
+/// Time passes only while a method of this class or of [#nodes] runs. Handlers and actions must follow the rules of
+/// a [Simulation]: they block only in calls to Pando or in `Self.sleep`, and start no threads.
 ///
 /// Not thread-safe.
 public final class SimulatedEntities implements AutoCloseable {
@@ -51,15 +57,24 @@ public final class SimulatedEntities implements AutoCloseable {
     /// Time for the nodes to find the timers that are due, and to handle them.
     private static final Duration CATCH_UP_TIME = Duration.ofSeconds(2);
 
+    /// The shared database is in the region of this node.
+    private static final String FIRST_NODE = "n1";
+
+    private static final Optional<Duration> NEAR = Optional.of(Duration.ZERO);
+
+    private record RegionalDatabase(SimulatedStateStore faults, MemoryEntityStore tables) {}
+
     private final Simulation simulation;
     private final RandomGenerator callers;
     private final MemoryEntityStore tables;
     private final SimulatedNodes<Pando> nodes;
+    private final Map<String, RegionalDatabase> regional = new TreeMap<>();
     private Duration skipped = Duration.ZERO;
 
     private SimulatedEntities(
             Simulation simulation,
             int count,
+            Regions regions,
             Interceptor interceptor,
             UnaryOperator<Pando.Builder> settings,
             Class<?>[] types) {
@@ -74,14 +89,30 @@ public final class SimulatedEntities implements AutoCloseable {
             }
 
             @Override
+            public Regions regions() {
+                return regions;
+            }
+
+            @Override
             public Pando boot(Node node, Cluster cluster) {
                 if (!skipped.isZero()) {
                     simulation.ahead(node.name().name(), skipped);
                 }
                 var database = node.resources().get(SimulatedStateStore.class).database();
-                EntityStore store = new SimulatedEntityStore(database, tables, interceptor);
+                String name = node.name().name();
+                boolean isFar = !cluster.location().sameRegion(Location.of(regions.labels(FIRST_NODE)));
+                Supplier<Optional<Duration>> toShared =
+                        isFar ? () -> simulation.roundTrip(name, FIRST_NODE) : () -> NEAR;
+                var stores = new Stores(
+                        () -> new SimulatedEntityStore(database, tables, interceptor, toShared),
+                        region -> new SimulatedEntityStore(
+                                regional(region).faults().database(),
+                                regional(region).tables(),
+                                interceptor,
+                                () -> NEAR),
+                        cluster.location().region().map(region -> () -> region));
                 return settings.apply(Pando.builder(types).shards(SHARDS))
-                        .start(new Launcher.Attachment(cluster, store, () -> leases));
+                        .start(new Launcher.Attachment(cluster, stores, () -> leases, false));
             }
 
             @Override
@@ -104,10 +135,29 @@ public final class SimulatedEntities implements AutoCloseable {
     /// SimulatedEntities.start(17, 3, builder -> builder.resource(mailer).attempts(3), Order.class);
     /// ```
     ///
-    /// @param settings runs at each start of a node. Names and cluster settings have no effect
+    /// @param settings runs at each start of a node. Names, regions, databases and cluster settings have no effect
     public static SimulatedEntities start(
             long seed, int nodes, UnaryOperator<Pando.Builder> settings, Class<?>... types) {
         return start(Simulation.traced(seed), nodes, Interceptor.NONE, settings, types);
+    }
+
+    /// Starts a cluster whose nodes go to the regions in rotation. Each region has a [database][#database(String)]
+    /// of its own. The [shared one][#database()] is in the region of `n1`: other nodes reach it with that node's
+    /// latency, and not while they are partitioned from it.
+    ///
+    /// ```java
+    /// SimulatedEntities.start(17, 9, Regions.threeContinents(), Wallet.class);
+    /// ```
+    public static SimulatedEntities start(long seed, int nodes, Regions regions, Class<?>... types) {
+        return start(seed, nodes, regions, UnaryOperator.identity(), types);
+    }
+
+    /// As [#start(long, int, Regions, Class...)], with resources and other settings.
+    public static SimulatedEntities start(
+            long seed, int nodes, Regions regions, UnaryOperator<Pando.Builder> settings, Class<?>... types) {
+        var cluster = new SimulatedEntities(Simulation.traced(seed), nodes, regions, Interceptor.NONE, settings, types);
+        cluster.awaitSupervisors();
+        return cluster;
     }
 
     /// For `pando simulate`, which injects bugs into the store.
@@ -119,7 +169,7 @@ public final class SimulatedEntities implements AutoCloseable {
             Interceptor interceptor,
             UnaryOperator<Pando.Builder> settings,
             Class<?>... types) {
-        var cluster = new SimulatedEntities(simulation, nodes, interceptor, settings, types);
+        var cluster = new SimulatedEntities(simulation, nodes, Regions.none(), interceptor, settings, types);
         cluster.awaitSupervisors();
         return cluster;
     }
@@ -130,9 +180,15 @@ public final class SimulatedEntities implements AutoCloseable {
         List<String> names = nodes.names();
         for (String name : names) {
             runOn(name, pando -> {
-                var supervisor = pando.runtime().inspector().supervisor();
-                while (supervisor.members(BOOT_TIMEOUT).active().size() < names.size()) {
-                    Self.sleep(MEMBERS_POLL_INTERVAL);
+                for (var supervisor : pando.runtime().inspector().supervisors()) {
+                    int members = supervisor
+                            .scope()
+                            .map(scope -> nodes.inRegion(scope.value()))
+                            .orElse(names)
+                            .size();
+                    while (supervisor.members(BOOT_TIMEOUT).active().size() < members) {
+                        Self.sleep(MEMBERS_POLL_INTERVAL);
+                    }
                 }
             });
         }
@@ -143,8 +199,8 @@ public final class SimulatedEntities implements AutoCloseable {
         return callOn(anyNode(), pando -> pando.call(entity, request));
     }
 
-    /// Runs code in a process of a node, and lets time pass until it has returned. Its exceptions are rethrown here.
-    /// The code must not wait for a future, because that would block the simulation.
+    /// Runs code in a process of a node, and lets time pass until it has returned. Its exceptions are rethrown
+    /// here. The code must not wait for a future, because that would block the simulation.
     ///
     /// @throws IllegalStateException if the node is down
     public <T> T callOn(String node, Function<Pando, T> code) {
@@ -178,7 +234,8 @@ public final class SimulatedEntities implements AutoCloseable {
     /// The node that holds the entity's shard in the database. Empty before the first request to that shard, and
     /// during a failover.
     public Optional<String> nodeOf(Entity<?, ?> entity) {
-        return tables.holder(booted(anyNode()).app().runtime().shardOf(entity))
+        MemoryEntityStore home = entity instanceof RegionalEntity<?, ?> local ? tables(local.region()) : tables;
+        return home.holder(booted(anyNode()).app().runtime().shardOf(entity))
                 .map(holder -> NodeName.of(holder).name());
     }
 
@@ -187,7 +244,13 @@ public final class SimulatedEntities implements AutoCloseable {
         return nodes;
     }
 
-    /// Injects faults into the database of the entities.
+    /// Ends all faults, also those of the regional databases.
+    public void heal() {
+        regional.values().forEach(database -> database.faults().heal());
+        nodes.heal();
+    }
+
+    /// Injects faults into the database of the entities. With regions, this is the shared one.
     public SimulatedStateStore database() {
         return nodes.store();
     }
@@ -197,6 +260,36 @@ public final class SimulatedEntities implements AutoCloseable {
     /// @hidden
     public MemoryEntityStore tables() {
         return tables;
+    }
+
+    /// Injects faults into the database of a region. Only [#heal] ends them early.
+    ///
+    /// @throws IllegalArgumentException if no node runs regional entities there
+    public SimulatedStateStore database(String region) {
+        return existing(region).faults();
+    }
+
+    /// The contents of a region's simulated database.
+    ///
+    /// @hidden
+    public MemoryEntityStore tables(String region) {
+        return existing(region).tables();
+    }
+
+    private RegionalDatabase regional(String region) {
+        return regional.computeIfAbsent(
+                region,
+                _ -> new RegionalDatabase(
+                        SimulatedStateStore.of(simulation), new MemoryEntityStore(simulation::nanos)));
+    }
+
+    private RegionalDatabase existing(String region) {
+        RegionalDatabase database = regional.get(region);
+        if (database == null) {
+            throw new IllegalArgumentException("the region '" + region + "' has no database, only " + regional.keySet()
+                    + ". Start the cluster with Regions and a RegionalEntity");
+        }
+        return database;
     }
 
     private String anyNode() {

@@ -8,7 +8,6 @@ import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
 import dev.pando.core.GenServer;
 import dev.pando.core.Monitored;
-import dev.pando.core.Name;
 import dev.pando.core.Notice;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
@@ -34,9 +33,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /// A turn *claims* an action by postponing it briefly, and then starts it here. While the action runs, later turns
 /// renew the claim, and their starts are ignored. So another node repeats it soon after a crash, and nobody repeats
 /// it otherwise.
-record ActionRunner(EntityRuntime runtime) implements GenServer<ActionRunner.Start, ActionRunner.State> {
-
-    static final Name NAME = new Name("entities.actions");
+record ActionRunner(Home home) implements GenServer<ActionRunner.Start, ActionRunner.State> {
 
     private static final Duration CLAIM = Duration.ofSeconds(5);
     private static final Duration ACTION_TIMEOUT = Duration.ofMinutes(1);
@@ -75,8 +72,8 @@ record ActionRunner(EntityRuntime runtime) implements GenServer<ActionRunner.Sta
         return new Settlement.Postponed(item.number(), item.attempts(), now.plus(CLAIM));
     }
 
-    static void start(Key entity, Item item) {
-        Self.cast(NAME, new Start(entity, item));
+    static void start(Home home, Key entity, Item item) {
+        Self.cast(home.actionRunner(), new Start(entity, item));
     }
 
     @Override
@@ -120,9 +117,9 @@ record ActionRunner(EntityRuntime runtime) implements GenServer<ActionRunner.Sta
     private void runAndSettle(Start start) {
         Item item = start.item();
         var settle = new Operation.Settle(run(item)
-                .<Settlement>map(thrown -> runtime.failed(start.entity(), item, thrown))
+                .<Settlement>map(thrown -> home.failed(start.entity(), item, thrown))
                 .orElseGet(() -> new Settlement.Done(item.number())));
-        while (Committer.execute(settle) instanceof Committer.Failed) {
+        while (Committer.execute(home, settle) instanceof Committer.Failed) {
             Self.sleep(SETTLE_INTERVAL);
         }
     }
@@ -132,7 +129,7 @@ record ActionRunner(EntityRuntime runtime) implements GenServer<ActionRunner.Sta
         AtomicReference<Optional<Throwable>> result = new AtomicReference<>();
         Monitored process = Self.spawnMonitor(() -> {
             try {
-                ((Action) Payloads.read(runtime.node(), item.payload())).run(item.name());
+                ((Action) Payloads.read(home.runtime().node(), item.payload())).run(item.name());
                 result.set(Optional.empty());
             } catch (Exception | Error e) {
                 result.set(Optional.of(e));
@@ -152,9 +149,9 @@ record ActionRunner(EntityRuntime runtime) implements GenServer<ActionRunner.Sta
     /// Gives the running actions time to finish, so that a graceful shutdown rarely repeats one.
     @Override
     public void terminate(ExitReason reason, State state) {
-        long deadline = runtime.nanos() + STOP_TIMEOUT.toNanos();
-        while (!state.running.isEmpty() && runtime.nanos() - deadline < 0) {
-            Self.receive(Exit.class, Duration.ofNanos(Math.max(deadline - runtime.nanos(), 0)))
+        long deadline = home.nanos() + STOP_TIMEOUT.toNanos();
+        while (!state.running.isEmpty() && home.nanos() - deadline < 0) {
+            Self.receive(Exit.class, Duration.ofNanos(Math.max(deadline - home.nanos(), 0)))
                     .ifPresent(exit -> state.running.remove(exit.from()));
         }
     }

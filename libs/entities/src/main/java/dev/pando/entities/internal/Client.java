@@ -6,21 +6,11 @@ import dev.pando.Ask;
 import dev.pando.Entity;
 import dev.pando.EntityException;
 import dev.pando.EntityException.Reason;
-import dev.pando.core.BackOff;
-import dev.pando.core.ExitException;
-import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.wire.WireException;
-import dev.pando.entities.internal.ShardProtocol.Answer;
-import dev.pando.entities.internal.ShardProtocol.Failure;
-import dev.pando.entities.internal.ShardProtocol.Forgotten;
-import dev.pando.entities.internal.ShardProtocol.Invoke;
 import dev.pando.entities.internal.ShardProtocol.Mode;
-import dev.pando.entities.internal.ShardProtocol.RequestId;
-import dev.pando.entities.internal.ShardProtocol.Unavailable;
-import dev.pando.entities.internal.ShardProtocol.Value;
 import dev.pando.sql.internal.entities.Key;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,30 +24,30 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The caller's side of a request: checks and serializes it, and retries until its entity answers. Thread-safe.
+/// The caller's side of a request: checks and serializes it, and hands it to a [Route]. Thread-safe.
 public final class Client {
 
     private static final Logger log = LoggerFactory.getLogger(Client.class);
 
-    private static final BackOff RETRIES = new BackOff(Duration.ofMillis(4), Duration.ofMillis(150));
-
-    /// An attempt with less time would only time out, and so put the outcome in doubt.
-    private static final Duration ATTEMPT_TIMEOUT_MIN = Duration.ofMillis(50);
-
-    private static final Duration START_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration CLOSE_POLL_INTERVAL = Duration.ofMillis(10);
-    private static final int PAUSES_PER_WARNING = 300;
 
     /// A request that is ready to be sent.
     ///
     /// @param subject the entity, for errors
-    record Request(Object subject, Key key, Mode mode, List<byte[]> payloads, Optional<String> idempotencyKey) {}
+    record Request(Object subject, Address address, Mode mode, List<byte[]> payloads, Optional<String> idempotencyKey) {
+
+        Key key() {
+            return address.key();
+        }
+    }
 
     private final EntityRuntime runtime;
     private final Node node;
-    private final OpenRequests numbers;
-    private final SendQueue sends;
-    private final RetryThrottle throttle;
+
+    // Separate, so that requests to an unreachable region take neither the queue nor the retries of the others.
+    private final Route toGlobal;
+    private final Route toOwnRegion;
+    private final Route toOtherRegions;
 
     /// The calls that [#close] waits for: all but those of handlers, actions and other processes.
     private final AtomicInteger outsideCalls = new AtomicInteger();
@@ -71,9 +61,18 @@ public final class Client {
         // Numbers that begin at the current time are rarely below those of former callers.
         long micros =
                 ChronoUnit.MICROS.between(Instant.EPOCH, node.host().clock().now());
-        this.numbers = new OpenRequests(node.host().entropy().random().nextLong(), micros);
-        this.throttle = new RetryThrottle(runtime.settings().shards);
-        this.sends = new SendQueue(node, request -> invoke(request, List.of(), Node.FOREVER));
+        var numbers = new OpenRequests(node.host().entropy().random().nextLong(), micros);
+        this.toGlobal = new Route(runtime, numbers);
+        this.toOwnRegion = new Route(runtime, numbers);
+        this.toOtherRegions = new Route(runtime, numbers);
+    }
+
+    private Route routeOf(Request request) {
+        String region = request.address().region();
+        if (region.equals(Home.GLOBAL)) {
+            return toGlobal;
+        }
+        return runtime.home(region).isPresent() ? toOwnRegion : toOtherRegions;
     }
 
     public <R> R call(Entity<?, ?> entity, Ask<?, R> ask, Optional<String> idempotencyKey, Duration timeout) {
@@ -98,7 +97,7 @@ public final class Client {
         CompletableFuture<R> answer = new CompletableFuture<>();
         try {
             // The handler may wait for the future, so this counts as its call.
-            List<String> callers = Turn.beforeCall();
+            List<String> callers = Turn.beforeCall(request.address().region());
             Pid caller = node.spawn(() -> complete(answer, () -> {
                 try {
                     return runtime.counters()
@@ -110,7 +109,7 @@ public final class Client {
             // A process that is killed early never runs its body.
             Runnable ended = () -> {
                 if (!answer.isDone()) {
-                    answer.completeExceptionally(closed(request, Reason.UNKNOWN_OUTCOME));
+                    answer.completeExceptionally(Route.closed(node, request, Reason.UNKNOWN_OUTCOME));
                 }
             };
             if (!node.grant(caller, answer, node.nextToken(), ended)) {
@@ -142,9 +141,7 @@ public final class Client {
         Request request = prepare(entity, Mode.ONE_WAY, ask, Optional.empty());
         enter(request);
         try {
-            if (!sends.add(request, runtime.settings().callTimeout)) {
-                throw unavailable(request, "too many one-way requests of this node wait", false);
-            }
+            routeOf(request).send(request);
         } finally {
             outsideCalls.decrementAndGet();
         }
@@ -165,9 +162,9 @@ public final class Client {
                     null);
         }
         try {
-            Key key = runtime.kinds().keyOf(entity);
+            Address address = runtime.kinds().addressOf(entity);
             if (ask == null) {
-                return new Request(entity, key, mode, List.of(new byte[0]), idempotencyKey);
+                return new Request(entity, address, mode, List.of(new byte[0]), idempotencyKey);
             }
             runtime.kinds().of(entity.getClass()).requireHandles(ask);
             if (idempotencyKey.filter(String::isBlank).isPresent()) {
@@ -175,7 +172,7 @@ public final class Client {
             }
             return new Request(
                     entity,
-                    key,
+                    address,
                     mode,
                     List.of(Payloads.write(node, ask)),
                     idempotencyKey.map(text -> StoredText.bounded("the idempotency key", StoredText.escape(text))));
@@ -190,13 +187,13 @@ public final class Client {
         outsideCalls.incrementAndGet();
         if (closing && !Self.inProcess()) {
             outsideCalls.decrementAndGet();
-            throw closed(request, Reason.UNAVAILABLE);
+            throw Route.closed(node, request, Reason.UNAVAILABLE);
         }
     }
 
     private byte[] await(Request request, Duration timeout) {
         if (Self.inProcess()) {
-            return afterSends(request, Turn.beforeCall(), timeout);
+            return afterSends(request, Turn.beforeCall(request.address().region()), timeout);
         }
         enter(request);
         try {
@@ -208,20 +205,17 @@ public final class Client {
 
     private byte[] afterSends(Request request, List<String> callers, Duration timeout) {
         if (!callers.isEmpty()) {
-            if (callers.contains(request.key().toString())) {
+            String callee = request.key().toString();
+            if (callers.contains(callee) || callers.contains(Address.pseudonym(callee))) {
                 throw new EntityException(
                         Reason.REJECTED,
                         request.subject() + " waits for this call itself, which is a deadlock: "
                                 + String.join(" -> ", callers) + " -> " + request.key() + ". Use effects().send",
                         null);
             }
-            return invoke(request, callers, timeout);
+            return routeOf(request).invoke(request, callers, timeout);
         }
-        long start = runtime.nanos();
-        if (!sends.awaitEarlier(request.key(), timeout)) {
-            throw unavailable(request, "earlier one-way requests to it still wait", false);
-        }
-        return invoke(request, callers, timeout.minusNanos(runtime.nanos() - start));
+        return routeOf(request).invokeAfterSends(request, timeout);
     }
 
     @SuppressWarnings({"unchecked", "NullAway", "TypeParameterUnusedInFormals"
@@ -238,135 +232,16 @@ public final class Client {
         }
     }
 
-    /// An attempt has no timeout of its own. If its shard or its node is lost, the call fails at once or after the
-    /// failure timeout, and a slow handler gains nothing from a second attempt.
-    private byte[] invoke(Request request, List<String> callers, Duration timeout) {
-        Key key = request.key();
-        long deadline = runtime.nanos() + timeout.toNanos();
-        RequestId id = numbers.open(key, request.payloads().size());
-        try {
-            int pauses = 0;
-            while (true) {
-                Answer answer = attempt(request, id, callers, deadline);
-                if (!(answer instanceof Unavailable)) {
-                    throttle.answered(key.shard());
-                }
-                switch (answer) {
-                    case Value(byte[] value) -> {
-                        return value;
-                    }
-                    case Failure failure -> throw failed(failure);
-                    case Forgotten(long lowestAccepted) -> {
-                        if (id.inDoubt()) {
-                            throw unavailable(request, "it has forgotten this request", true);
-                        }
-                        numbers.close(key, id);
-                        numbers.skipTo(lowestAccepted);
-                        id = numbers.open(key, request.payloads().size());
-                    }
-                    case Unavailable(String cause, boolean inDoubt) -> {
-                        id = new RequestId(id.caller(), id.number(), id.lowestOpen(), id.inDoubt() || inDoubt);
-                        long failed = runtime.nanos();
-                        throttle.unavailable(key.shard(), failed);
-                        do {
-                            backOff(request, cause, id.inDoubt(), pauses++, deadline);
-                        } while (!throttle.tryAcquire(key.shard(), failed, runtime.nanos()));
-                    }
-                }
-            }
-        } finally {
-            numbers.close(key, id);
-        }
-    }
-
-    private Answer attempt(Request request, RequestId id, List<String> callers, long deadline) {
-        boolean sent = false;
-        try {
-            long startNanos = Math.clamp(deadline - runtime.nanos(), 1, START_TIMEOUT.toNanos());
-            Pid shard = runtime.shards().find(request.key().shard(), Duration.ofNanos(startNanos));
-            long left = Math.max(deadline - runtime.nanos(), 1);
-            var invoke = new Invoke(
-                    request.key(), request.mode(), request.payloads(), id, request.idempotencyKey(), callers, left);
-            sent = true;
-            return node.call(shard, invoke, Duration.ofNanos(left));
-        } catch (ExitException e) {
-            if (Self.inProcess()) {
-                Self.checkpoint();
-            }
-            String cause = sent && e.reason() instanceof ExitReason.Timeout
-                    ? "no answer came in time. Its handler may be blocked or overloaded"
-                    : "its shard cannot be reached (" + e.reason() + ")";
-            return new Unavailable(cause, sent);
-        }
-    }
-
-    /// Waits before the next attempt, or throws if there is none.
-    private void backOff(Request request, String cause, boolean inDoubt, int pauses, long deadline) {
-        if (node.isClosed()) {
-            throw closed(request, inDoubt ? Reason.UNKNOWN_OUTCOME : Reason.UNAVAILABLE);
-        }
-        long base = RETRIES.delay(pauses).toNanos();
-        long pause = base / 2 + node.host().entropy().random().nextLong(base);
-        if (deadline - runtime.nanos() < pause + ATTEMPT_TIMEOUT_MIN.toNanos()) {
-            throw unavailable(request, cause, inDoubt);
-        }
-        if (pauses > 0 && pauses % PAUSES_PER_WARNING == 0) {
-            log.warn("a request to {} still waits: {}", request.key(), cause);
-        }
-        if (!runtime.sleep(Duration.ofNanos(pause))) {
-            throw unavailable(request, "the calling thread was interrupted", inDoubt);
-        }
-    }
-
-    private static EntityException failed(Failure failure) {
-        return new EntityException(
-                failure.rejected() ? Reason.REJECTED : Reason.FAILED,
-                failure.message(),
-                failure.stackTrace().isEmpty() ? null : new HandlerException(failure.stackTrace()));
-    }
-
-    private EntityException unavailable(Request request, String cause, boolean inDoubt) {
-        String database = runtime.lease()
-                .outage()
-                .filter(outage -> !cause.contains(outage))
-                .map(outage -> ". This node cannot reach the database: " + outage)
-                .orElse("");
-        return new EntityException(
-                inDoubt ? Reason.UNKNOWN_OUTCOME : Reason.UNAVAILABLE,
-                request.subject() + " is unavailable: " + cause + database + ". " + remedy(request, inDoubt),
-                null);
-    }
-
-    /// An idempotency key protects a repetition only if the first call had it too.
-    private static String remedy(Request request, boolean inDoubt) {
-        if (request.idempotencyKey().isPresent()) {
-            return (inDoubt ? "The request may take effect" : "Only an earlier call with this key can take effect")
-                    + "; repeat it with the same idempotency key";
-        }
-        return inDoubt
-                ? "The request may take effect, and a repetition could apply it twice. Read the state first, or make"
-                        + " such requests with callOnce from the start"
-                : "Nothing has changed; try again later";
-    }
-
-    private EntityException closed(Request request, Reason reason) {
-        return new EntityException(
-                reason,
-                request.subject() + " cannot be called, because the node " + node.name()
-                        + " is closed. Close it after its last call, or use another node",
-                null);
-    }
-
     /// Refuses further outside calls, and waits for those that run and for the one-way requests.
     void close(Duration timeout) {
         closing = true;
         long deadline = runtime.nanos() + timeout.toNanos();
-        int waiting = sends.size();
+        int waiting = waitingSends();
         while ((waiting > 0 || outsideCalls.get() > 0) && runtime.nanos() - deadline < 0) {
             if (!runtime.sleep(CLOSE_POLL_INTERVAL)) {
                 break;
             }
-            int left = sends.size();
+            int left = waitingSends();
             if (left < waiting) {
                 deadline = runtime.nanos() + timeout.toNanos();
             }
@@ -377,13 +252,7 @@ public final class Client {
         }
     }
 
-    /// Carries the stack trace of a handler's exception, which may come from another node, as text.
-    private static final class HandlerException extends Exception {
-
-        private static final long serialVersionUID = 1;
-
-        HandlerException(String stackTrace) {
-            super(stackTrace, null, false, false);
-        }
+    private int waitingSends() {
+        return toGlobal.waitingSends() + toOwnRegion.waitingSends() + toOtherRegions.waitingSends();
     }
 }

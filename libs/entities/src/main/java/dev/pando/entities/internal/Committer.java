@@ -3,7 +3,6 @@ package dev.pando.entities.internal;
 import dev.pando.core.Cast;
 import dev.pando.core.Down;
 import dev.pando.core.GenServer;
-import dev.pando.core.Name;
 import dev.pando.core.Notice;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
@@ -26,18 +25,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs the operations of a node's shards and turns, one transaction at a time (group commit). Whatever arrives
-/// during a transaction is the next one, so a lone operation never waits for others.
+/// Runs the operations of a home's shards and turns on this node, one transaction at a time (group commit).
+/// Whatever arrives during a transaction is the next one, so a lone operation never waits for others.
 ///
-/// Loads have a queue of their own. The store defers those that would read too much, and commits then overtake them,
-/// so turns that hold memory end before further ones get theirs.
+/// Loads have a queue of their own. The store defers those that would read too much, and commits then overtake
+/// them, so turns that hold memory end before further ones get theirs.
 ///
 /// It also releases each shard whose process has ended on this node.
-record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, Committer.State> {
+record Committer(Home home) implements GenServer<Committer.Message, Committer.State> {
 
     private static final Logger log = LoggerFactory.getLogger(Committer.class);
-
-    static final Name NAME = new Name("entities.committer");
 
     private static final int BATCH_OPERATIONS_MAX = 1000;
     private static final int BATCH_BYTES_MAX = 16 << 20;
@@ -61,14 +58,14 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
     record Failed(String cause, boolean mayHaveRun) implements Outcome {}
 
     /// The caller gets an [Outcome].
-    static void submit(Operation operation) {
-        Self.cast(NAME, new Submit(operation, Self.pid()));
+    static void submit(Home home, Operation operation) {
+        Self.cast(home.committer(), new Submit(operation, Self.pid()));
     }
 
     /// Waits without a timeout: the store bounds each transaction, and if the committer fails, the supervisor stops
     /// the caller.
-    static Outcome execute(Operation operation) {
-        submit(operation);
+    static Outcome execute(Home home, Operation operation) {
+        submit(home, operation);
         return Self.receive(Outcome.class);
     }
 
@@ -76,7 +73,7 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
     public State init() {
         // A shutdown then waits for the running transaction. An interrupt would break its connection.
         Self.trapExits(true);
-        return new State(runtime);
+        return new State(home);
     }
 
     @Override
@@ -100,7 +97,7 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
 
     static final class State {
 
-        private final EntityRuntime runtime;
+        private final Home home;
         private final ArrayDeque<Submit> queue = new ArrayDeque<>();
         private final ArrayDeque<Submit> loads = new ArrayDeque<>();
         private final Map<Integer, Pid> shards = new TreeMap<>();
@@ -111,8 +108,8 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
         /// Twice the loads that fitted last time, because the database also works for a load that it defers.
         private int loadsMax = BATCH_OPERATIONS_MAX;
 
-        private State(EntityRuntime runtime) {
-            this.runtime = runtime;
+        private State(Home home) {
+            this.home = home;
         }
 
         private void add(Submit submit) {
@@ -167,8 +164,8 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
         private void flush() {
             flushing = false;
             // A circuit breaker: an attempt would probably fail too, and put the outcome of its requests in doubt.
-            Optional<String> outage = runtime.lease().outage();
-            if (outage.isPresent() && !runtime.lease().isCurrent(runtime.nanos())) {
+            Optional<String> outage = home.lease().outage();
+            if (outage.isPresent() && !home.lease().isCurrent(home.nanos())) {
                 failQueued(unavailable(outage.get()));
                 return;
             }
@@ -182,7 +179,7 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
             for (int i = 0; i < loading; i++) {
                 batch.add(loads.remove());
             }
-            runtime.counters().setQueued(queued());
+            home.runtime().counters().setQueued(queued());
             List<Submit> deferred = new ArrayList<>();
             run(batch, deferred);
             deferred.reversed().forEach(loads::addFirst);
@@ -210,12 +207,12 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
         /// Splits a batch that the database refuses, until the operation at fault fails alone.
         private void run(List<Submit> batch, List<Submit> deferred) {
             List<Result> results;
-            long start = runtime.nanos();
+            long start = home.nanos();
             try {
-                results = runtime.store()
+                results = home.store()
                         .execute(
-                                runtime.lease().holder(),
-                                runtime.now(),
+                                home.lease().holder(),
+                                home.now(),
                                 batch.stream().map(Submit::operation).toList());
             } catch (StateStoreException e) {
                 if (e.isTemporary()) {
@@ -233,12 +230,12 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
                 }
                 return;
             }
-            runtime.counters().committed(runtime.nanos() - start);
+            home.runtime().counters().committed(home.nanos() - start);
             for (int i = 0; i < batch.size(); i++) {
                 Submit submit = batch.get(i);
                 if (submit.operation() instanceof Operation.Acquire(int shard)
                         && results.get(i) instanceof Result.Acquired) {
-                    acquiredNanos.put(shard, runtime.nanos());
+                    acquiredNanos.put(shard, home.nanos());
                 }
                 if (results.get(i) instanceof Result.Deferred) {
                     deferred.add(submit);
@@ -253,7 +250,7 @@ record Committer(EntityRuntime runtime) implements GenServer<Committer.Message, 
                 waiting.forEach(submit -> answer(submit, new Failed(cause, false)));
                 waiting.clear();
             }
-            runtime.counters().setQueued(0);
+            home.runtime().counters().setQueued(0);
         }
 
         private static String unavailable(String cause) {

@@ -43,7 +43,7 @@ public final class DryRun {
         codecs.forEach(settings::valueCodec);
         Kinds kinds = new Kinds(settings);
         node.addProtocols(kinds.protocols());
-        var _ = kinds.keyOf(address);
+        var _ = kinds.addressOf(address);
         return kinds.of(address.getClass());
     }
 

@@ -1,6 +1,5 @@
 package dev.pando.entities.internal;
 
-import dev.pando.DeadLetter;
 import dev.pando.Entity;
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.discovery.Topologies;
@@ -10,77 +9,78 @@ import dev.pando.core.Node;
 import dev.pando.core.Protocols;
 import dev.pando.core.Self;
 import dev.pando.core.Supervisable;
-import dev.pando.sql.internal.entities.EntityStore;
-import dev.pando.sql.internal.entities.Item;
-import dev.pando.sql.internal.entities.Key;
-import dev.pando.sql.internal.entities.Settlement;
+import dev.pando.sql.DatabaseCluster;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Supplier;
 
 /// What the processes and callers of one node share. Thread-safe.
 public final class EntityRuntime {
-
-    private static final Logger log = LoggerFactory.getLogger(EntityRuntime.class);
-
-    /// These processes may be waiting for a database that does not answer.
-    private static final Duration POLLER_SHUTDOWN = Duration.ofSeconds(2);
 
     private final Settings settings;
     private final Kinds kinds;
     private final Cluster cluster;
     private final Node node;
-    private final EntityStore store;
     private final Topics topics;
-    private final Shards shards;
-    private final Lease lease;
+    private final Gateways gateways;
+    private final Optional<Supplier<String>> regionalDatabaseId;
+
+    /// The regional one first.
+    private final List<Home> homes = new ArrayList<>();
+
     private final Client client;
-    private final Optional<Topologies> topologies;
+    private final Optional<DatabaseCluster> discovery;
     private final Counters counters = new Counters(this);
     private final Inspector inspector = new Inspector(this);
     private final AtomicLong cachedBytes = new AtomicLong();
-    private final AtomicInteger runningTurns = new AtomicInteger();
     private final Set<Class<?>> fastRequests = ConcurrentHashMap.newKeySet();
 
-    EntityRuntime(Settings settings, Kinds kinds, Cluster cluster, EntityStore store, Optional<Topologies> topologies) {
-        this.topologies = topologies;
+    EntityRuntime(Settings settings, Kinds kinds, Cluster cluster, Stores stores, Optional<DatabaseCluster> discovery) {
+        this.discovery = discovery;
         this.settings = settings;
         this.kinds = kinds;
         this.cluster = cluster;
         this.node = cluster.node();
-        this.store = store;
         this.topics = Topics.of(cluster);
-        this.shards = new Shards(cluster, settings.shards);
-        long holder = node.host().entropy().random().nextLong(1, Long.MAX_VALUE);
-        this.lease = new Lease(new EntityStore.Holder(holder, node.name().toString()), nanos());
+        this.gateways = new Gateways(cluster);
+        this.regionalDatabaseId = stores.regionalDatabaseId();
+        cluster.location()
+                .region()
+                .filter(_ -> kinds.hasRegional())
+                .map(Settings::regionName)
+                .ifPresent(region ->
+                        homes.add(new Home(this, region, stores.regional().apply(region))));
+        if (homes.isEmpty() || kinds.hasGlobal()) {
+            homes.add(new Home(this, Home.GLOBAL, stores.global().get()));
+        }
         this.client = new Client(this, node);
-        node.addProtocols(Protocols.of(Shard.class, Maintenance.HasDatabase.class, Census.Count.class));
+        node.addProtocols(
+                Protocols.of(Shard.class, Maintenance.HasDatabase.class, Census.Count.class, Gateway.Message.class));
         node.addProtocols(kinds.protocols());
     }
 
     /// The processes of the runtime. Each needs those before it.
     List<Supervisable> children() {
-        return List.of(
-                ChildSpec.of("committer", new Committer(this))
-                        .name(Committer.NAME)
-                        .shutdown(POLLER_SHUTDOWN),
-                ChildSpec.of("lease", new LeaseKeeper(this)).shutdown(POLLER_SHUTDOWN),
-                shards.supervisor(),
-                ChildSpec.of("members", new StartGate(shards::awaitMembers)),
-                ChildSpec.of("actions", new ActionRunner(this)).name(ActionRunner.NAME),
-                ChildSpec.of("inboxes", new InboxPoller(this)).shutdown(POLLER_SHUTDOWN),
-                ChildSpec.of("maintenance", new Maintenance(this)).name(Maintenance.NAME),
-                ChildSpec.of("census", new Census(this)).name(Census.NAME));
+        List<Supervisable> children = new ArrayList<>();
+        for (Home home : homes) {
+            if (home.isRegional()) {
+                children.add(ChildSpec.of("regional-database", new StartGate(() -> Gateway.checkDatabase(home))));
+                children.addAll(home.children());
+                children.add(ChildSpec.of("gateway", new Gateway(home)).name(Gateway.NAME));
+            } else {
+                children.addAll(home.children());
+            }
+        }
+        children.add(ChildSpec.of("census", new Census(this)).name(Census.NAME));
+        return children;
     }
 
     public Settings settings() {
@@ -105,7 +105,12 @@ public final class EntityRuntime {
 
     /// How the node finds its peers; empty in the test kit.
     public Optional<Topologies> topologies() {
-        return topologies;
+        return discovery.map(DatabaseCluster::topologies);
+    }
+
+    /// Those of the [#topologies] that the node needs to be ready.
+    public Optional<Topologies> essentialTopologies() {
+        return discovery.map(DatabaseCluster::essentialTopologies);
     }
 
     public Counters counters() {
@@ -116,15 +121,11 @@ public final class EntityRuntime {
         return inspector;
     }
 
-    public EntityStore store() {
-        return store;
-    }
-
     /// The number of the shard that holds an entity.
     ///
     /// @throws IllegalArgumentException if the kind is unknown, or the id is invalid
     public int shardOf(Entity<?, ?> entity) {
-        return kinds.keyOf(entity).shard();
+        return kinds.addressOf(entity).key().shard();
     }
 
     /// How many entities of each kind are in this node's memory.
@@ -142,21 +143,41 @@ public final class EntityRuntime {
         return kinds;
     }
 
-    Shards shards() {
-        return shards;
+    List<Home> homes() {
+        return homes;
     }
 
-    Lease lease() {
-        return lease;
+    /// The home of a region, or the global one, if this node runs it.
+    Optional<Home> home(String region) {
+        for (Home home : homes) {
+            if (home.region().equals(region)) {
+                return Optional.of(home);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Whether the node is of no use without this home. A region with a database of its own needs no other.
+    boolean isEssential(Home home) {
+        return home.isRegional() || regionalDatabaseId.isEmpty() || homes.size() == 1;
+    }
+
+    boolean hasRegionalDatabase() {
+        return regionalDatabaseId.isPresent();
+    }
+
+    /// The first call reads the database.
+    Optional<String> regionalDatabaseId() {
+        return regionalDatabaseId.map(Supplier::get);
+    }
+
+    Gateways gateways() {
+        return gateways;
     }
 
     /// The heap that idle entities use.
     AtomicLong cachedBytes() {
         return cachedBytes;
-    }
-
-    AtomicInteger runningTurns() {
-        return runningTurns;
     }
 
     /// The classes of requests whose handler was fast the last time.
@@ -190,18 +211,7 @@ public final class EntityRuntime {
         return false;
     }
 
-    /// Logs a failed attempt to handle an item, and decides whether another one follows.
-    Settlement failed(Key entity, Item item, Throwable thrown) {
-        counters.failed(DeadLetter.Type.valueOf(item.type().name()));
-        int attempts = item.attempts() + 1;
-        Optional<Instant> retryAt = settings.retryAt(now(), attempts);
-        String what = "the " + item.type().name().toLowerCase(Locale.ROOT)
-                + (item.type() == Item.Type.MESSAGE ? " from " : " ") + Catalog.nameOf(item) + " of " + entity;
-        if (retryAt.isEmpty()) {
-            log.error("{} has failed {} times, and is now the dead letter {}", what, attempts, item.number(), thrown);
-        } else if (attempts == 1) {
-            log.warn("{} has failed, and is retried with a back-off", what, thrown);
-        }
-        return new Settlement.Failed(item.number(), attempts, retryAt, StoredText.error(thrown.toString()));
+    void closeStores() {
+        homes.forEach(home -> home.store().close());
     }
 }

@@ -5,7 +5,6 @@ import dev.pando.core.Node;
 import dev.pando.core.Step;
 import dev.pando.entities.internal.ShardProtocol.Value;
 import dev.pando.sql.internal.entities.Changes;
-import dev.pando.sql.internal.entities.Key;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -36,6 +35,7 @@ final class Handler {
     record Handled(Value answer, boolean changed) {}
 
     private final EntityRuntime runtime;
+    private final Address address;
     private final Node node;
     private final Entity<Object, Object> entity;
     private final WorkingState state;
@@ -47,8 +47,9 @@ final class Handler {
 
     /// @param pending asked after each run, because a handler's call commits the changes before it
     @SuppressWarnings("unchecked") // requests and states are checked against the kind
-    Handler(EntityRuntime runtime, Activation activation, Header header, Supplier<PendingChanges> pending) {
-        this.runtime = runtime;
+    Handler(Home home, Activation activation, Header header, Supplier<PendingChanges> pending) {
+        this.runtime = home.runtime();
+        this.address = new Address(home.region(), activation.key);
         this.node = runtime.node();
         this.entity = (Entity<Object, Object>) activation.kind.id.read(activation.key.id());
         this.state = new WorkingState(node, activation.kind, entity, activation.state);
@@ -169,9 +170,12 @@ final class Handler {
     private Consumer<PendingChanges> serialize(Effect effect) {
         return switch (effect) {
             case Effect.Send(Entity<?, ?> receiver, Object message) -> {
-                Key key = runtime.kinds().keyOf(receiver);
+                Address to = runtime.kinds().addressOf(receiver);
                 runtime.kinds().of(receiver.getClass()).requireHandles(message);
-                var stored = new Changes.Message(key, Payloads.write(node, message));
+                byte[] payload = Payloads.write(node, message);
+                Changes.Message stored = to.region().equals(address.region())
+                        ? new Changes.Message(to.key(), payload)
+                        : OutboxTurn.message(address, to, payload);
                 yield changes -> changes.messages.add(stored);
             }
             case Effect.SetTimer(String name, Instant due, Object message) -> {

@@ -17,7 +17,7 @@ import org.slf4j.event.Level;
 ///
 /// A sender wakes its receiver directly, so the poller only finds timers, retries, and messages whose wake-up was
 /// lost. A wake-up too many costs one read.
-record InboxPoller(EntityRuntime runtime) implements ProcessBody {
+record InboxPoller(Home home) implements ProcessBody {
 
     private static final Logger log = LoggerFactory.getLogger(InboxPoller.class);
 
@@ -37,17 +37,17 @@ record InboxPoller(EntityRuntime runtime) implements ProcessBody {
     public void run() {
         Self.trapExits(true);
         Optional<Position> after = Optional.empty();
-        long purgeNanos = runtime.nanos() + PURGE_INTERVAL.toNanos();
+        long purgeNanos = home.nanos() + PURGE_INTERVAL.toNanos();
         do {
             try {
-                Instant now = runtime.now();
-                if (runtime.runningTurns().get() < TURNS_MAX) {
-                    DuePage page = runtime.store().due(runtime.lease().holder(), now, after, PAGE_MAX);
-                    page.entities().forEach(runtime.shards()::wake);
+                Instant now = home.now();
+                if (home.runningTurns().get() < TURNS_MAX) {
+                    DuePage page = home.store().due(home.lease().holder(), now, after, PAGE_MAX);
+                    page.entities().forEach(home.shards()::wake);
                     after = page.next();
                 }
-                if (runtime.nanos() - purgeNanos > 0 && !runtime.store().purge(now, now.minus(TOMBSTONE_RETENTION))) {
-                    purgeNanos = runtime.nanos() + PURGE_INTERVAL.toNanos();
+                if (home.nanos() - purgeNanos > 0 && !home.store().purge(now, now.minus(TOMBSTONE_RETENTION))) {
+                    purgeNanos = home.nanos() + PURGE_INTERVAL.toNanos();
                 }
             } catch (StateStoreException e) {
                 // The lease keeper reports an outage.

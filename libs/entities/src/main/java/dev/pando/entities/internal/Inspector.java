@@ -1,13 +1,15 @@
 package dev.pando.entities.internal;
 
 import dev.pando.DeadLetter;
+import dev.pando.core.ExitException;
 import dev.pando.core.NodeName;
 import dev.pando.core.RemoteName;
-import dev.pando.core.StateStoreException;
+import dev.pando.entities.internal.HomeQuery.Figures;
 import dev.pando.horde.DistributedSupervisor;
-import dev.pando.sql.internal.entities.EntityStore;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +17,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,13 +40,15 @@ public final class Inspector {
     /// A renewal can be this late because of a pause of the JVM, or one lost connection.
     private static final Duration SILENCE_MAX = Duration.ofSeconds(2);
 
-    /// The whole cluster at one time.
+    /// The whole cluster at one time, without the regions that are unreachable.
     ///
+    /// @param shardsTotal of all homes, also those that no node holds
     /// @param lateness for each type, how long its oldest item has been due. Dead letters do not count
     /// @param shards the number of shards of each node with a lease
     /// @param active for each node that has answered, its entities in memory by kind
     /// @param unknownKinds those that are stored, and that no node knows
     public record Survey(
+            int shardsTotal,
             SortedMap<DeadLetter.Type, Duration> lateness,
             long deadLetters,
             SortedMap<String, Integer> shards,
@@ -60,6 +66,7 @@ public final class Inspector {
     }
 
     private final EntityRuntime runtime;
+    private final AtomicInteger surveys = new AtomicInteger();
     private volatile Optional<Survey> latest = Optional.empty();
     private @Nullable Attempt attempt;
 
@@ -67,11 +74,21 @@ public final class Inspector {
         this.runtime = runtime;
     }
 
-    /// The supervisor of the shards.
-    public DistributedSupervisor supervisor() {
-        return runtime.shards().supervisor();
+    /// The supervisors of this node's shards: one for its region, and one for the entities without a region.
+    public List<DistributedSupervisor> supervisors() {
+        return runtime.homes().stream().map(home -> home.shards().supervisor()).toList();
     }
 
+    /// Those of the [#supervisors] that the node needs to be ready.
+    public List<DistributedSupervisor> essentialSupervisors() {
+        return essentialHomes().map(home -> home.shards().supervisor()).toList();
+    }
+
+    private Stream<Home> essentialHomes() {
+        return runtime.homes().stream().filter(runtime::isEssential);
+    }
+
+    /// The number of shards in each home.
     public int shards() {
         return runtime.settings().shards;
     }
@@ -90,23 +107,60 @@ public final class Inspector {
 
     /// How often the database became unavailable.
     public long outages() {
-        return runtime.lease().outages();
+        return essentialHomes().mapToLong(home -> home.lease().outages()).max().orElse(0);
     }
 
     /// For how long the database has not renewed this node's lease; zero while the lease is current.
     public Duration silence() {
-        long now = runtime.nanos();
-        return runtime.lease().isCurrent(now) ? Duration.ZERO : runtime.lease().age(now);
+        return essentialHomes()
+                .map(this::silence)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
     }
 
-    /// Why the database is unavailable; empty if it is not.
+    private Duration silence(Home home) {
+        long now = runtime.nanos();
+        return home.lease().isCurrent(now) ? Duration.ZERO : home.lease().age(now);
+    }
+
+    /// Why the database is unavailable; empty if it is not. With a regional database, this is about that one.
     public Optional<String> databaseProblem() {
-        Duration silence = silence();
+        return essentialHomes().flatMap(home -> problem(home).stream()).findFirst();
+    }
+
+    /// Why the shared database is unavailable, on a node that has a regional one as well.
+    public Optional<String> sharedDatabaseProblem() {
+        return runtime.homes().stream()
+                .filter(home -> !runtime.isEssential(home))
+                .flatMap(home -> problem(home).stream())
+                .findFirst()
+                .or(this::sharedDiscoveryProblem);
+    }
+
+    public boolean hasRegionalDatabase() {
+        return runtime.hasRegionalDatabase();
+    }
+
+    /// A node whose entities are all regional uses the shared database only to find the other regions.
+    private Optional<String> sharedDiscoveryProblem() {
+        try {
+            return runtime.topologies()
+                    .filter(_ -> hasRegionalDatabase())
+                    .flatMap(topologies -> topologies.status().getLast().error())
+                    .map(error -> "the shared database is unavailable: " + error);
+        } catch (ExitException e) {
+            log.debug("the discovery does not answer: {}", e.reason());
+            return Optional.empty();
+        }
+    }
+
+    private Optional<String> problem(Home home) {
+        Duration silence = silence(home);
         if (silence.compareTo(SILENCE_MAX) < 0) {
             return Optional.empty();
         }
-        return Optional.of("the database of the entities has been unavailable for " + silence.toSeconds() + " s: "
-                + runtime.lease().outage().orElse("it does not answer"));
+        return Optional.of("the database of " + home + " has been unavailable for " + silence.toSeconds() + " s: "
+                + home.lease().outage().orElse("it does not answer"));
     }
 
     /// The latest survey. It is about 2 seconds old at most, unless the database or a peer is slow.
@@ -139,32 +193,71 @@ public final class Inspector {
 
     private void run(Attempt running) {
         try {
-            latest = Optional.of(read());
-        } catch (StateStoreException e) {
-            log.debug("the entities cannot be surveyed: {}", e.getMessage());
-            latest = Optional.empty();
+            latest = read();
         } finally {
             running.ended = true;
         }
     }
 
-    private Survey read() {
-        Instant now = runtime.now();
-        EntityStore.Backlog backlog = runtime.store().backlog(now);
+    private Optional<Survey> read() {
+        List<HomeQuery.Result> results = new ArrayList<>();
+        for (Home home : runtime.homes()) {
+            boolean isEssential = runtime.isEssential(home);
+            if (isEssential || silence(home).isZero()) {
+                results.add(new HomeQuery.Survey().runOn(home));
+                if (isEssential && results.getLast() instanceof HomeQuery.Failed(String cause)) {
+                    log.debug("{} cannot be surveyed: {}", home, cause);
+                    return Optional.empty();
+                }
+            }
+        }
+        results.addAll(surveyOtherRegions());
+        return Optional.of(merge(results.stream()
+                .filter(Figures.class::isInstance)
+                .map(Figures.class::cast)
+                .toList()));
+    }
+
+    /// The connected regions whose home this node does not run.
+    SortedSet<String> otherRegions() {
+        SortedSet<String> regions = runtime.gateways().connectedRegions();
+        regions.removeIf(
+                region -> !runtime.kinds().hasRegional() || runtime.home(region).isPresent());
+        return regions;
+    }
+
+    private Collection<HomeQuery.Result> surveyOtherRegions() {
+        int choice = surveys.incrementAndGet();
+        List<RemoteName> gateways = otherRegions().stream()
+                .flatMap(region -> runtime.gateways().choose(region, choice).stream())
+                .toList();
+        return runtime.node()
+                .multiCall(gateways, new Gateway.Query(new HomeQuery.Survey()), PEER_TIMEOUT)
+                .replies()
+                .values();
+    }
+
+    private Survey merge(List<Figures> homes) {
         SortedMap<DeadLetter.Type, Duration> lateness = new TreeMap<>();
         for (DeadLetter.Type type : DeadLetter.Type.values()) {
             lateness.put(type, Duration.ZERO);
         }
-        backlog.oldest().forEach((type, due) -> {
-            // The sender's clock may be ahead.
-            if (due.isBefore(now)) {
-                lateness.put(DeadLetter.Type.valueOf(type.name()), Duration.between(due, now));
-            }
-        });
-        SortedSet<String> unknown = new TreeSet<>(runtime.store().kinds());
+        SortedMap<String, Integer> shards = new TreeMap<>();
+        SortedSet<String> unknown = new TreeSet<>();
+        for (Figures home : homes) {
+            home.lateness().forEach((type, late) -> lateness.merge(type, late, (a, b) -> a.compareTo(b) > 0 ? a : b));
+            home.shardsByNode().forEach((node, count) -> shards.merge(node, count, Integer::sum));
+            unknown.addAll(home.kinds());
+        }
         SortedMap<NodeName, Map<String, Long>> active = census();
         active.values().forEach(byKind -> unknown.removeAll(byKind.keySet()));
-        return new Survey(lateness, backlog.deadLetters(), backlog.shards(), active, unknown);
+        return new Survey(
+                homes.stream().mapToInt(Figures::shards).sum(),
+                lateness,
+                homes.stream().mapToLong(Figures::deadLetters).sum(),
+                shards,
+                active,
+                unknown);
     }
 
     private SortedMap<NodeName, Map<String, Long>> census() {

@@ -19,6 +19,7 @@ final class Kind {
     final Class<?> type;
     final String name;
     final boolean inMemory;
+    final boolean regional;
     final EntityId id;
 
     /// How many entities of this kind are in this node's memory.
@@ -30,8 +31,21 @@ final class Kind {
     private final Class<?> requests;
     private final StateFormat<Object> format;
 
+    private record NoId() {}
+
+    /// A kind of the runtime's own, which has rows and inboxes but no handler.
+    Kind(String name) {
+        this.type = NoId.class;
+        this.name = name;
+        this.inMemory = false;
+        this.regional = false;
+        this.id = new EntityId(type);
+        this.requests = Void.class;
+        this.format = new StateFormat<>(type, Entity.class, 1);
+    }
+
     /// @throws IllegalArgumentException if the class cannot be an entity
-    Kind(Class<?> type) {
+    Kind(Class<?> type, boolean regional) {
         if (!type.isRecord()) {
             throw new IllegalArgumentException(type.getName() + " is an entity, so its components are its id. Declare"
                     + " it as a record (with @JvmRecord in Kotlin), such as record Cart(String id)");
@@ -39,6 +53,7 @@ final class Kind {
         this.type = type;
         this.name = nameOf(type);
         this.inMemory = InMemoryEntity.class.isAssignableFrom(type);
+        this.regional = regional;
         this.id = new EntityId(type);
         this.requests = TypeArguments.classOf(type, Entity.class, 0)
                 .orElseThrow(() -> new IllegalArgumentException(

@@ -3,6 +3,7 @@ package dev.pando.entities.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pando.Entity;
+import dev.pando.RegionalEntity;
 import dev.pando.core.Protocols;
 import dev.pando.core.wire.ValueCodec;
 import dev.pando.sql.internal.entities.Key;
@@ -22,6 +23,8 @@ final class Kinds {
     private final Map<Class<?>, Kind> byType = new LinkedHashMap<>();
     private final List<Class<?>> protocols = new ArrayList<>();
     private final List<ValueCodec<?>> valueCodecs;
+    private final Map<String, Kind> internal =
+            Map.of(OutboxTurn.KIND, new Kind(OutboxTurn.KIND), InletTurn.KIND, new Kind(InletTurn.KIND));
     private final int shards;
 
     /// @throws IllegalArgumentException if an entity is invalid, or two have the same name
@@ -30,7 +33,7 @@ final class Kinds {
         this.valueCodecs = settings.valueCodecs;
         for (Class<?> type : new LinkedHashSet<>(settings.types)) {
             if (Entity.class.isAssignableFrom(type)) {
-                add(new Kind(type));
+                add(new Kind(type, RegionalEntity.class.isAssignableFrom(type) && !settings.regionsIgnored));
             } else {
                 protocols.add(type);
             }
@@ -55,9 +58,22 @@ final class Kinds {
         return byName.values();
     }
 
+    boolean hasRegional() {
+        return all().stream().anyMatch(kind -> kind.regional);
+    }
+
+    boolean hasGlobal() {
+        return all().stream().anyMatch(kind -> !kind.regional);
+    }
+
+    boolean isInternal(String name) {
+        return internal.containsKey(name);
+    }
+
     @Nullable
     Kind named(String name) {
-        return byName.get(name);
+        Kind kind = byName.get(name);
+        return kind != null ? kind : internal.get(name);
     }
 
     /// @throws IllegalArgumentException if the node was started without this kind
@@ -71,14 +87,21 @@ final class Kinds {
         return kind;
     }
 
-    /// The hash is part of the stored format.
-    ///
-    /// @throws IllegalArgumentException if the kind is unknown, or the id is invalid
-    Key keyOf(Entity<?, ?> entity) {
+    /// @throws IllegalArgumentException if the kind is unknown, or the id or the region is invalid
+    Address addressOf(Entity<?, ?> entity) {
         Kind kind = of(entity.getClass());
-        String id = kind.id.write(entity);
+        Key key = keyOf(kind.name, kind.id.write(entity));
+        if (entity instanceof RegionalEntity<?, ?> regional) {
+            String region = Settings.regionName(regional.region());
+            return new Address(kind.regional ? region : Home.GLOBAL, key);
+        }
+        return new Address(Home.GLOBAL, key);
+    }
+
+    /// The hash is part of the stored format.
+    Key keyOf(String kind, String id) {
         CRC32C hash = new CRC32C();
-        hash.update((kind.name + "/" + id).getBytes(UTF_8));
-        return new Key((int) (hash.getValue() % shards), kind.name, id);
+        hash.update((kind + "/" + id).getBytes(UTF_8));
+        return new Key((int) (hash.getValue() % shards), kind, id);
     }
 }

@@ -10,10 +10,7 @@ import dev.pando.core.Strategy;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
 import dev.pando.sql.DatabaseCluster;
-import dev.pando.sql.SqlEntityStore;
-import dev.pando.sql.SqlLeaseStore;
 import dev.pando.sql.SqliteDatabase;
-import dev.pando.sql.internal.entities.EntityStore;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -32,12 +29,18 @@ public final class Launcher {
     private static final String DATABASE_FILE = "pando.db";
     private static final Duration PEERS_TIMEOUT = Duration.ofSeconds(15);
 
-    /// A running cluster and a store that a test provides. Closing the [Pando] closes the node and the store.
-    public record Attachment(Cluster cluster, EntityStore store, Supplier<LeaseStore> leases) {}
+    /// A running cluster and the stores that a test provides. Closing the [Pando] closes the node and the stores.
+    ///
+    /// @param ignoresRegions whether the node runs regional entities as those without a region
+    public record Attachment(Cluster cluster, Stores stores, Supplier<LeaseStore> leases, boolean ignoresRegions) {}
+
+    static DataSource databaseIn(Path folder) {
+        return SqliteDatabase.at(folder.resolve(DATABASE_FILE));
+    }
 
     public static Pando start(Settings settings, Path folder, Function<Lifecycle, Pando> facade) {
         Kinds kinds = new Kinds(settings);
-        return start(settings, kinds, SqliteDatabase.at(folder.resolve(DATABASE_FILE)), facade);
+        return start(settings, kinds, databaseIn(folder), facade);
     }
 
     public static Pando start(Settings settings, DataSource database, Function<Lifecycle, Pando> facade) {
@@ -45,10 +48,14 @@ public final class Launcher {
     }
 
     public static Pando start(Settings settings, Attachment attachment, Function<Lifecycle, Pando> facade) {
-        Kinds kinds = new Kinds(settings);
-        requireShards(settings, attachment.store());
+        settings.regionsIgnored = attachment.ignoresRegions();
+        Stores given = attachment.stores();
+        var stores = new Stores(
+                () -> Databases.requireShards(settings, given.global().get()),
+                region -> Databases.requireShards(settings, given.regional().apply(region)),
+                given.regionalDatabaseId());
         var lifecycle = new Lifecycle(
-                new EntityRuntime(settings, kinds, attachment.cluster(), attachment.store(), Optional.empty()),
+                new EntityRuntime(settings, new Kinds(settings), attachment.cluster(), stores, Optional.empty()),
                 attachment.leases());
         return startTree(lifecycle, List.of(), facade);
     }
@@ -56,14 +63,12 @@ public final class Launcher {
     private static Pando start(Settings settings, Kinds kinds, DataSource database, Function<Lifecycle, Pando> facade) {
         // The node comes first, so that a type that is not serializable is reported before anything is created.
         Node node = Node.start(settings.nodeName.orElseGet(Launcher::randomName), kinds.protocols());
-        EntityStore store = null;
+        Databases databases = new Databases(settings, database);
         try {
-            store = SqlEntityStore.open(database, settings.name);
-            requireShards(settings, store);
-            DatabaseCluster discovery = DatabaseCluster.of(node, database, settings.name, settings.cluster);
+            DatabaseCluster discovery = databases.join(node);
             var lifecycle = new Lifecycle(
-                    new EntityRuntime(settings, kinds, discovery.cluster(), store, Optional.of(discovery.topologies())),
-                    () -> SqlLeaseStore.of(database));
+                    new EntityRuntime(settings, kinds, discovery.cluster(), databases.stores(), Optional.of(discovery)),
+                    databases::leases);
             // A node that believed itself alone would place all shards on itself, and the database would refuse it.
             ChildSpec peers = ChildSpec.of("peers", new StartGate(() -> discovery.awaitPeers(PEERS_TIMEOUT)));
             List<Supervisable> base = List.of(discovery.cluster(), discovery, peers);
@@ -74,24 +79,13 @@ public final class Launcher {
             return pando;
         } catch (RuntimeException | Error e) {
             node.close();
-            if (store != null) {
-                store.close();
-            }
+            databases.closeStores();
             throw e;
         }
     }
 
     private static String randomName() {
         return "node-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt());
-    }
-
-    private static void requireShards(Settings settings, EntityStore store) {
-        int stored = store.shards(settings.shards);
-        if (stored != settings.shards) {
-            throw new IllegalStateException("the cluster '" + settings.name + "' was created with " + stored
-                    + " shards, and this node has " + settings.shards + ". The number cannot change: set shards("
-                    + stored + ")");
-        }
     }
 
     private static Pando startTree(Lifecycle lifecycle, List<Supervisable> base, Function<Lifecycle, Pando> facade) {

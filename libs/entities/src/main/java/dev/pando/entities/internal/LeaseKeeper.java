@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// The lease can be as short as a failover should be, because a late renewal loses nothing: another node asks for a
 /// shard only after the supervisor has placed it there.
-record LeaseKeeper(EntityRuntime runtime) implements ProcessBody {
+record LeaseKeeper(Home home) implements ProcessBody {
 
     private static final Logger log = LoggerFactory.getLogger(LeaseKeeper.class);
 
@@ -23,10 +23,10 @@ record LeaseKeeper(EntityRuntime runtime) implements ProcessBody {
     public void run() {
         Self.trapExits(true);
         do {
-            renew(runtime.lease());
+            renew(home.lease());
         } while (Self.receive(Exit.class, RENEWAL_INTERVAL).isEmpty());
         try {
-            runtime.store().leave(runtime.lease().holder());
+            home.store().leave(home.lease().holder());
         } catch (StateStoreException e) {
             log.debug("the lease ends by itself: {}", e.getMessage());
         }
@@ -34,17 +34,17 @@ record LeaseKeeper(EntityRuntime runtime) implements ProcessBody {
 
     private void renew(Lease lease) {
         boolean wasUnavailable = lease.outage().isPresent();
-        long start = runtime.nanos();
+        long start = home.nanos();
         try {
-            Self.cast(Committer.NAME, new Committer.Holdings(runtime.store().renew(lease.holder()), start));
-            lease.renewed(runtime.nanos());
+            Self.cast(home.committer(), new Committer.Holdings(home.store().renew(lease.holder()), start));
+            lease.renewed(home.nanos());
             if (wasUnavailable) {
-                log.info("the database of the entities is available again");
+                log.info("the database of {} is available again", home);
             }
         } catch (StateStoreException e) {
             lease.failed(String.valueOf(e.getMessage()));
             if (!wasUnavailable) {
-                log.warn("the database of the entities is unavailable, and calls wait for it: {}", e.getMessage());
+                log.warn("the database of {} is unavailable, and calls wait for it: {}", home, e.getMessage());
             }
         }
     }

@@ -136,8 +136,7 @@ public final class Lifecycle {
 
     private void closeNow() {
         boolean interrupted = Thread.interrupted();
-        try (var _ = runtime.store();
-                var _ = node) {
+        try (var _ = node) {
             Pid tree = root;
             boolean isRunning = tree != null && node.isAlive(tree);
             runtime.client().close(isRunning ? CALLS_TIMEOUT : Duration.ZERO);
@@ -145,6 +144,7 @@ public final class Lifecycle {
                 var _ = node.stop(tree, TREE_TIMEOUT);
             }
         } finally {
+            runtime.closeStores();
             closed = true;
             removeHook();
             if (interrupted) {

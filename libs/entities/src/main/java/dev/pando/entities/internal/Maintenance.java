@@ -3,7 +3,6 @@ package dev.pando.entities.internal;
 import dev.pando.core.Call;
 import dev.pando.core.ExitException;
 import dev.pando.core.GenServer;
-import dev.pando.core.Name;
 import dev.pando.core.Notice;
 import dev.pando.core.RemoteName;
 import dev.pando.core.Self;
@@ -18,11 +17,9 @@ import org.slf4j.LoggerFactory;
 ///
 /// It drains only if another node does reach the database. In an outage of all nodes a move would gain nothing, and
 /// would reset the in-memory entities.
-record Maintenance(EntityRuntime runtime) implements GenServer<Maintenance.HasDatabase, Maintenance.State> {
+record Maintenance(Home home) implements GenServer<Maintenance.HasDatabase, Maintenance.State> {
 
     private static final Logger log = LoggerFactory.getLogger(Maintenance.class);
-
-    static final Name NAME = new Name("entities.maintenance");
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(5);
@@ -41,7 +38,7 @@ record Maintenance(EntityRuntime runtime) implements GenServer<Maintenance.HasDa
     @Override
     public State init() {
         var _ = Self.sendAfter(CHECK_INTERVAL, new Check());
-        Duration idleTimeout = runtime.settings().idleTimeout;
+        Duration idleTimeout = home.runtime().settings().idleTimeout;
         var _ = Self.sendEvery(
                 Duration.ofMillis(Math.clamp(idleTimeout.toMillis() / 2, 50, SWEEP_INTERVAL.toMillis())),
                 new Shard.Sweep());
@@ -50,13 +47,13 @@ record Maintenance(EntityRuntime runtime) implements GenServer<Maintenance.HasDa
 
     @Override
     public Step<State> handle(HasDatabase question, State state) {
-        return Step.reply(question, runtime.lease().isCurrent(runtime.nanos()), state);
+        return Step.reply(question, home.lease().isCurrent(home.nanos()), state);
     }
 
     @Override
     public Step<State> handleInfo(Signal signal, State state) {
         if (signal instanceof Shard.Sweep sweep) {
-            Self.cast(Committer.NAME, new Committer.Notify(sweep));
+            Self.cast(home.committer(), new Committer.Notify(sweep));
         } else if (signal instanceof Check) {
             State next = check(state);
             var _ = Self.sendAfter(CHECK_INTERVAL, signal);
@@ -66,7 +63,7 @@ record Maintenance(EntityRuntime runtime) implements GenServer<Maintenance.HasDa
     }
 
     private State check(State state) {
-        if (runtime.lease().isCurrent(runtime.nanos())) {
+        if (home.lease().isCurrent(home.nanos())) {
             return new State(0, state.drained() && !undrain());
         }
         if (state.drained()) {
@@ -80,16 +77,15 @@ record Maintenance(EntityRuntime runtime) implements GenServer<Maintenance.HasDa
     }
 
     private boolean peerHasDatabase() {
-        List<RemoteName> peers = runtime.cluster().peers().stream()
-                .map(peer -> new RemoteName(peer.node(), NAME))
-                .toList();
+        List<RemoteName> peers =
+                home.peers().stream().map(home.maintenance()::on).toList();
         return Self.multiCall(peers, new HasDatabase(), PEER_TIMEOUT).replies().containsValue(true);
     }
 
     private void drain() {
-        log.warn("other nodes reach the database and this one does not, so it hands its shards over");
+        log.warn("other nodes reach the database of {} and this one does not, so it hands its shards over", home);
         try {
-            var _ = runtime.shards().supervisor().drain(PEER_TIMEOUT);
+            var _ = home.shards().supervisor().drain(PEER_TIMEOUT);
         } catch (ExitException e) {
             log.debug("the shards keep moving: {}", e.reason());
         }
@@ -97,7 +93,7 @@ record Maintenance(EntityRuntime runtime) implements GenServer<Maintenance.HasDa
 
     private boolean undrain() {
         try {
-            runtime.shards().supervisor().undrain(PEER_TIMEOUT);
+            home.shards().supervisor().undrain(PEER_TIMEOUT);
             return true;
         } catch (ExitException | IllegalStateException e) {
             log.debug("this node cannot take shards yet: {}", e.getMessage());

@@ -92,7 +92,8 @@ final class SendQueue {
         do {
             batch = take(lane);
             try {
-                delivery.accept(new Request(first.subject(), first.key(), first.mode(), batch, first.idempotencyKey()));
+                delivery.accept(
+                        new Request(first.subject(), first.address(), first.mode(), batch, first.idempotencyKey()));
             } catch (EntityException e) {
                 log.error("{} one-way requests have failed: {}", batch.size(), e.getMessage());
             }

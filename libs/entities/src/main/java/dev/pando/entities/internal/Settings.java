@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.pando.Pando;
 import dev.pando.cluster.ClusterConfig;
+import dev.pando.cluster.Location;
 import dev.pando.core.BackOff;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitReason;
@@ -11,6 +12,7 @@ import dev.pando.core.Node;
 import dev.pando.core.Resources;
 import dev.pando.core.Supervisable;
 import dev.pando.core.wire.ValueCodec;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,12 +20,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /// The values of a [Pando.Builder]. A node has a copy that nobody changes.
 public final class Settings {
 
     private static final int SHARDS_MAX = 16_384;
+    private static final int REGION_CHARS_MAX = 63;
     private static final BackOff RETRIES = new BackOff(Duration.ofMillis(200), Duration.ofMinutes(10));
 
     final List<Class<?>> types;
@@ -31,6 +37,11 @@ public final class Settings {
     Optional<String> nodeName = Optional.empty();
     boolean entitiesDeferred;
     UnaryOperator<ClusterConfig> cluster = UnaryOperator.identity();
+    Optional<Supplier<DataSource>> regionalDatabase = Optional.empty();
+
+    /// Whether regional entities run as all others do, for a test on one node.
+    boolean regionsIgnored;
+
     int shards = 1024;
     Duration callTimeout = Duration.ofSeconds(15);
     Duration idleTimeout = Duration.ofMinutes(2);
@@ -54,6 +65,7 @@ public final class Settings {
         copy.nodeName = nodeName;
         copy.cluster = cluster;
         copy.entitiesDeferred = entitiesDeferred;
+        copy.regionalDatabase = regionalDatabase;
         copy.shards = shards;
         copy.callTimeout = callTimeout;
         copy.idleTimeout = idleTimeout;
@@ -85,6 +97,38 @@ public final class Settings {
         requireNonNull(change, "change");
         UnaryOperator<ClusterConfig> earlier = cluster;
         cluster = config -> change.apply(earlier.apply(config));
+    }
+
+    public void region(String region) {
+        String checked = regionName(region);
+        cluster(config -> config.label(Location.REGION, checked));
+    }
+
+    public void zone(String zone) {
+        if (requireNonNull(zone, "zone").isBlank()) {
+            throw new IllegalArgumentException("the zone is blank: give a name such as 'eu-west-1a'");
+        }
+        cluster(config -> config.label(Location.ZONE, zone));
+    }
+
+    public void regionalDatabase(DataSource database) {
+        requireNonNull(database, "database");
+        regionalDatabase = Optional.of(() -> database);
+    }
+
+    public void regionalDatabase(Path folder) {
+        requireNonNull(folder, "folder");
+        regionalDatabase = Optional.of(() -> Launcher.databaseIn(folder));
+    }
+
+    /// @throws IllegalArgumentException if the text cannot be the name of a region
+    static String regionName(@Nullable String region) {
+        if (region == null || region.isBlank() || region.length() > REGION_CHARS_MAX) {
+            throw new IllegalArgumentException(
+                    "the region is " + (region == null ? "null" : "'" + StoredText.error(region) + "'")
+                            + ": give a name of at most " + REGION_CHARS_MAX + " characters, such as 'eu-west'");
+        }
+        return region;
     }
 
     public void shards(int shards) {

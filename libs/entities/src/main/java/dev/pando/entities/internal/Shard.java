@@ -11,7 +11,9 @@ import dev.pando.entities.internal.ShardProtocol.Invoke;
 import dev.pando.entities.internal.ShardProtocol.Wake;
 
 /// The process of one shard: a child of the distributed supervisor. It never blocks, and hands over no state.
-record Shard(int number) implements GenServer<ShardProtocol, ShardState> {
+///
+/// @param region of its [Home]
+record Shard(String region, int number) implements GenServer<ShardProtocol, ShardState> {
 
     /// The database says that this node no longer holds the shard.
     record Lost() implements Notice {}
@@ -22,7 +24,7 @@ record Shard(int number) implements GenServer<ShardProtocol, ShardState> {
     @Override
     public ShardState init() {
         Self.trapExits(true);
-        return new ShardState(Self.resource(EntityRuntime.class), number);
+        return new ShardState(Self.resource(EntityRuntime.class).home(region).orElseThrow(), number);
     }
 
     @Override

@@ -22,7 +22,12 @@ sealed interface ShardProtocol {
             Optional<String> idempotencyKey,
             List<String> callers,
             long timeoutNanos)
-            implements ShardProtocol, Call<Answer> {}
+            implements ShardProtocol, Call<Answer> {
+
+        Invoke with(Key otherKey, long otherTimeoutNanos) {
+            return new Invoke(otherKey, mode, requests, id, idempotencyKey, callers, otherTimeoutNanos);
+        }
+    }
 
     /// The entity may have available items in its inbox.
     record Wake(Key key) implements ShardProtocol, Cast {}

@@ -40,9 +40,10 @@ final class ShardState {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(4);
 
     private final EntityRuntime runtime;
+    private final Home home;
     private final int number;
     private final ActivationTable table;
-    private final Map<Pid, Turn> turns = new LinkedHashMap<>();
+    private final Map<Pid, FencedTurn> turns = new LinkedHashMap<>();
 
     /// The entities that have work, and wait for a token.
     private final Set<Activation> parked = new LinkedHashSet<>();
@@ -51,8 +52,9 @@ final class ShardState {
     private long lastToken;
     private boolean acquiring;
 
-    ShardState(EntityRuntime runtime, int number) {
-        this.runtime = runtime;
+    ShardState(Home home, int number) {
+        this.runtime = home.runtime();
+        this.home = home;
         this.number = number;
         this.table = new ActivationTable(runtime);
         Node node = Self.node();
@@ -96,7 +98,11 @@ final class ShardState {
             parked.add(activation);
             acquire();
         } else {
-            Turn turn = new Turn(runtime, activation, hold, activation.takeRequests(), activation.woken);
+            FencedTurn turn = switch (activation.key.kind()) {
+                case OutboxTurn.KIND -> new OutboxTurn(home, activation, hold);
+                case InletTurn.KIND -> new InletTurn(home, activation, hold, activation.takeRequests());
+                default -> new Turn(home, activation, hold, activation.takeRequests(), activation.woken);
+            };
             activation.woken = false;
             activation.running = true;
             turns.put(Self.spawnLink(turn), turn);
@@ -106,7 +112,7 @@ final class ShardState {
     private void acquire() {
         if (!acquiring) {
             acquiring = true;
-            Committer.submit(new Operation.Acquire(number));
+            Committer.submit(home, new Operation.Acquire(number));
         }
     }
 
@@ -131,21 +137,21 @@ final class ShardState {
     }
 
     void turnEnded(Exit exit) {
-        Turn turn = turns.remove(exit.from());
+        FencedTurn turn = turns.remove(exit.from());
         if (turn != null) {
             finish(turn, exit.reason());
             schedule(turn.activation());
         }
     }
 
-    private void finish(Turn turn, ExitReason reason) {
+    private void finish(FencedTurn turn, ExitReason reason) {
         Activation activation = turn.activation();
         activation.running = false;
         activation.woken |= turn.hasLeftItems();
-        Turn.Aborted aborted = turn.aborted();
+        FencedTurn.Aborted aborted = turn.aborted();
         if (aborted == null && !turn.isComplete()) {
             log.warn("the process of {} has ended in a request: {}", activation.key, reason);
-            aborted = new Turn.Aborted("its process has ended (" + reason + ")", true, true);
+            aborted = new FencedTurn.Aborted("its process has ended (" + reason + ")", true, true);
         }
         if (aborted != null) {
             var unavailable = new Unavailable(aborted.cause, aborted.inDoubt);
@@ -173,7 +179,7 @@ final class ShardState {
 
     void sweep() {
         table.passivate();
-        turns.values().forEach(Turn::reportIfStuck);
+        turns.values().forEach(FencedTurn::reportIfStuck);
     }
 
     /// Lets the running turns commit and answer. All other requests go back to their callers.
@@ -181,6 +187,13 @@ final class ShardState {
         String cause = "its shard is moving";
         refuse(List.copyOf(parked), cause);
         turns.values().forEach(turn -> refuse(List.of(turn.activation()), cause));
+        // An outbox may be waiting for a region that is unreachable, and its successor repeats the attempt.
+        for (Pid pid : List.copyOf(turns.keySet())) {
+            if (turns.get(pid) instanceof OutboxTurn) {
+                turns.remove(pid);
+                Self.exit(pid, ExitReason.killed());
+            }
+        }
         long deadline = runtime.nanos() + STOP_TIMEOUT.toNanos();
         while (!turns.isEmpty()) {
             Duration left = Duration.ofNanos(Math.max(deadline - runtime.nanos(), 0));

@@ -1,10 +1,11 @@
 package dev.pando.entities.internal;
 
 import dev.pando.cluster.Cluster;
-import dev.pando.cluster.PeerInfo;
+import dev.pando.cluster.Location;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitException;
 import dev.pando.core.Node;
+import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.horde.DistributedSupervisor;
@@ -16,11 +17,12 @@ import dev.pando.sql.internal.entities.Key;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds the process of a shard anywhere in the cluster. A shard starts at its first use.
+/// Finds the process of a shard anywhere in its [Home]. A shard starts at its first use.
 final class Shards {
 
     private static final Logger log = LoggerFactory.getLogger(Shards.class);
@@ -30,20 +32,18 @@ final class Shards {
     private static final Duration MEMBERS_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration MEMBERS_POLL_INTERVAL = Duration.ofMillis(10);
 
-    private final Cluster cluster;
     private final Node node;
     private final DistributedSupervisor supervisor;
     private final List<ChildSpec> specs;
 
-    Shards(Cluster cluster, int count) {
-        this.cluster = cluster;
+    Shards(Cluster cluster, String name, String region, int count) {
         this.node = cluster.node();
+        SupervisorOptions options =
+                SupervisorOptions.of(Placement.consistentHash()).redistribution(REBALANCING);
         this.supervisor = DistributedSupervisor.of(
-                cluster,
-                "entities",
-                SupervisorOptions.of(Placement.consistentHash()).redistribution(REBALANCING));
+                cluster, name, region.equals(Home.GLOBAL) ? options : options.scope(Location.REGION));
         this.specs = IntStream.range(0, count)
-                .mapToObj(number -> ChildSpec.of("shard-" + number, new Shard(number)))
+                .mapToObj(number -> ChildSpec.of("shard-" + number, new Shard(region, number)))
                 .toList();
     }
 
@@ -54,12 +54,11 @@ final class Shards {
     /// Waits until the supervisor has met those of the connected nodes. A shard that started before would move
     /// seconds later, which resets its in-memory entities. The wait is short, because a peer may not run entities
     /// yet.
-    boolean awaitMembers() {
+    boolean awaitMembers(Supplier<List<NodeName>> peers) {
         long deadline = node.host().clock().nanos() + MEMBERS_TIMEOUT.toNanos();
         while (node.host().clock().nanos() - deadline < 0) {
             SupervisorMembers members = supervisor.members(Node.FOREVER);
-            if (cluster.peers().stream()
-                    .map(PeerInfo::node)
+            if (peers.get().stream()
                     .allMatch(peer ->
                             members.active().contains(peer) || members.drained().contains(peer))) {
                 return true;

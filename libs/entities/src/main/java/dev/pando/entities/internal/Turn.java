@@ -5,8 +5,6 @@ import static java.util.Objects.requireNonNull;
 import dev.pando.Ask;
 import dev.pando.InMemoryEntity;
 import dev.pando.core.ExitReason;
-import dev.pando.core.ProcessBody;
-import dev.pando.core.Self;
 import dev.pando.entities.internal.Activation.Queued;
 import dev.pando.entities.internal.ShardProtocol.Answer;
 import dev.pando.entities.internal.ShardProtocol.Failure;
@@ -19,7 +17,6 @@ import dev.pando.entities.internal.ShardProtocol.Unavailable;
 import dev.pando.entities.internal.ShardProtocol.Value;
 import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Item;
-import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Row;
@@ -48,8 +45,8 @@ import org.slf4j.LoggerFactory;
  *            has committed every change that the answer may depend on.
  */
 
-/// The process that works for one entity, from a load to a commit.
-final class Turn implements ProcessBody {
+/// A turn of a user's entity: it runs the handler.
+final class Turn extends FencedTurn {
 
     private static final Logger log = LoggerFactory.getLogger(Turn.class);
 
@@ -69,28 +66,7 @@ final class Turn implements ProcessBody {
     /// A handler that is running.
     private record Running(Thread thread, Class<?> request, long startNanos) {}
 
-    /// Ends a turn whose operation has failed.
-    static final class Aborted extends RuntimeException {
-
-        private static final long serialVersionUID = 1;
-
-        final String cause;
-        final boolean inDoubt;
-        final boolean needsNewToken;
-
-        Aborted(String cause, boolean inDoubt, boolean needsNewToken) {
-            super(cause, null, false, false);
-            this.cause = cause;
-            this.inDoubt = inDoubt;
-            this.needsNewToken = needsNewToken;
-        }
-    }
-
     private final EntityRuntime runtime;
-    private final Activation activation;
-    private final Key key;
-    private final Result.Acquired hold;
-    private final List<Queued> requests;
     private final boolean woken;
     private final IdempotentAnswers idempotent;
 
@@ -99,24 +75,12 @@ final class Turn implements ProcessBody {
     private PendingChanges pending = new PendingChanges();
     private List<String> callers = List.of();
 
-    /// Whether the database has accepted the token in this turn, and so after all its requests arrived.
-    private boolean verified;
-
     /// The shard takes it to report it, once.
     private final AtomicReference<@Nullable Running> running = new AtomicReference<>();
 
-    // The shard reads these once the process has ended.
-    private int answered;
-    private boolean leftItems;
-    private boolean complete;
-    private @Nullable Aborted aborted;
-
-    Turn(EntityRuntime runtime, Activation activation, Result.Acquired hold, List<Queued> requests, boolean woken) {
-        this.runtime = runtime;
-        this.activation = activation;
-        this.key = activation.key;
-        this.hold = hold;
-        this.requests = requests;
+    Turn(Home home, Activation activation, Result.Acquired hold, List<Queued> requests, boolean woken) {
+        super(home, activation, hold, requests);
+        this.runtime = home.runtime();
         this.woken = woken;
         this.idempotent = new IdempotentAnswers(runtime, activation);
     }
@@ -124,8 +88,9 @@ final class Turn implements ProcessBody {
     /// Prepares a call that the current thread is about to make. A handler commits the requests before its own first,
     /// because the callee may be waiting for one of their answers.
     ///
-    /// @return the entities that will wait for the call
-    static List<String> beforeCall() {
+    /// @param region of the callee
+    /// @return the entities that will wait for the call; as pseudonyms if the call leaves a region
+    static List<String> beforeCall(String region) {
         if (!CURRENT.isBound()) {
             return List.of();
         }
@@ -133,27 +98,22 @@ final class Turn implements ProcessBody {
         turn.commit();
         List<String> waiting = new ArrayList<>(turn.callers);
         waiting.add(turn.key.toString());
+        if (turn.home.isRegional() && !turn.home.region().equals(region)) {
+            waiting.replaceAll(Address::pseudonym);
+        }
         return waiting;
     }
 
     @Override
-    public void run() {
-        runtime.runningTurns().incrementAndGet();
-        try {
-            ScopedValue.where(CURRENT, this).run(this::work);
-            complete = true;
-        } catch (Aborted e) {
-            aborted = e;
-        } finally {
-            runtime.runningTurns().decrementAndGet();
-        }
+    void work() {
+        ScopedValue.where(CURRENT, this).run(this::handleAll);
     }
 
-    private void work() {
+    private void handleAll() {
         List<Item> inbox = load();
         try {
             header = Header.read(activation.header);
-            handler = new Handler(runtime, activation, header, () -> pending);
+            handler = new Handler(home, activation, header, () -> pending);
         } catch (IllegalArgumentException | IllegalStateException e) {
             refuseAll(inbox, e);
             return;
@@ -179,11 +139,6 @@ final class Turn implements ProcessBody {
         if (handler().hasStopped()) {
             passivate();
         }
-    }
-
-    /// Requests are answered in their order.
-    private void reply(Answer answer) {
-        requests.get(answered++).from().reply(answer);
     }
 
     private List<Item> load() {
@@ -217,7 +172,7 @@ final class Turn implements ProcessBody {
 
     /// Fails all work of an entity whose id or row this build cannot read.
     private void refuseAll(List<Item> inbox, RuntimeException cause) {
-        inbox.forEach(item -> pending.settled.add(runtime.failed(key, item, cause)));
+        inbox.forEach(item -> pending.settled.add(home.failed(key, item, cause)));
         var failure = new Failure(false, key + " cannot start: " + cause.getMessage(), "");
         requests.forEach(_ -> pending.afterCommit.add(() -> reply(failure)));
         commit();
@@ -230,7 +185,7 @@ final class Turn implements ProcessBody {
             case TIMER -> handler().hasChangedTimer(item.name());
             case ACTION -> {
                 pending.settled.add(ActionRunner.claim(item, runtime.now()));
-                pending.afterCommit.add(() -> ActionRunner.start(key, item));
+                pending.afterCommit.add(() -> ActionRunner.start(home, key, item));
                 yield true;
             }
         };
@@ -244,7 +199,7 @@ final class Turn implements ProcessBody {
             pending.settled.add(new Settlement.Done(item.number()));
         } catch (Exception | Error e) {
             checkNotAborted();
-            pending.settled.add(runtime.failed(key, item, e));
+            pending.settled.add(home.failed(key, item, e));
             if (item.type() == Item.Type.MESSAGE) {
                 blockedSenders.add(item.name());
             }
@@ -339,7 +294,7 @@ final class Turn implements ProcessBody {
         }
     }
 
-    /// Logs where a handler is that has run for too long. The shard's process calls this.
+    @Override
     void reportIfStuck() {
         Running current = running.get();
         if (current != null
@@ -356,13 +311,6 @@ final class Turn implements ProcessBody {
         }
     }
 
-    private void checkNotAborted() {
-        Self.checkpoint();
-        if (aborted != null) {
-            throw aborted;
-        }
-    }
-
     /// Makes everything so far durable, and then runs what waits for that.
     private void commit() {
         checkNotAborted();
@@ -376,7 +324,7 @@ final class Turn implements ProcessBody {
         List<Changes.Answer> answers = isDurable ? changes.answers : List.of();
         if (row.isPresent() || changes.hasEffects() || !answers.isEmpty()) {
             var _ = execute(new Operation.Commit(key, hold.token(), changes.toChanges(row, answers)));
-        } else if (isDurable && changes.needsCurrentState && !verified) {
+        } else if (isDurable && changes.needsCurrentState && !isVerified()) {
             var _ = execute(new Operation.Check(key.shard(), hold.token()));
         }
         activation.state = state;
@@ -389,29 +337,14 @@ final class Turn implements ProcessBody {
 
     private void wakeReceivers(PendingChanges changes) {
         if (!changes.messages.isEmpty()) {
-            changes.messages.stream().map(Changes.Message::receiver).distinct().forEach(runtime.shards()::wake);
+            changes.messages.stream().map(Changes.Message::receiver).distinct().forEach(home.shards()::wake);
         }
         leftItems |= !changes.actions.isEmpty();
         for (Optional<Changes.Timer> timer : changes.timers.values()) {
             timer.map(set -> Duration.between(runtime.now(), set.due()))
                     .filter(delay -> delay.compareTo(NEAR_TIMER) < 0)
-                    .ifPresent(delay -> runtime.shards().wakeAfter(delay, key));
+                    .ifPresent(delay -> home.shards().wakeAfter(delay, key));
         }
-    }
-
-    private Result execute(Operation operation) {
-        switch (Committer.execute(operation)) {
-            case Committer.Succeeded(Result.Fenced _) -> aborted = new Aborted("its shard has moved", false, true);
-            case Committer.Succeeded(Result result) -> {
-                verified = true;
-                return result;
-            }
-            case Committer.Failed(String cause, boolean mayHaveRun) -> {
-                boolean inDoubt = mayHaveRun && operation instanceof Operation.Commit;
-                aborted = new Aborted(cause, inDoubt, inDoubt);
-            }
-        }
-        throw aborted;
     }
 
     private long idleNanos() {
@@ -436,31 +369,5 @@ final class Turn implements ProcessBody {
 
     private Handler handler() {
         return requireNonNull(handler);
-    }
-
-    Activation activation() {
-        return activation;
-    }
-
-    long token() {
-        return hold.token();
-    }
-
-    boolean isComplete() {
-        return complete;
-    }
-
-    @Nullable
-    Aborted aborted() {
-        return aborted;
-    }
-
-    /// Whether the inbox may have available items that no poll needs to find.
-    boolean hasLeftItems() {
-        return leftItems;
-    }
-
-    List<Queued> unanswered() {
-        return requests.subList(answered, requests.size());
     }
 }

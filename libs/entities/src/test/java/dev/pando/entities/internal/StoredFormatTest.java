@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pando.entities.internal.ShardProtocol.RequestId;
 import dev.pando.entities.internal.ShardProtocol.Value;
 import dev.pando.moved.Cart;
+import dev.pando.sql.internal.entities.Changes;
+import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -39,11 +41,39 @@ final class StoredFormatTest {
 
         assertThat(new EntityId(Seat.class).write(seat))
                 .isEqualTo("a%002fb/00000000-0000-0001-0000-000000000002/5%0025/-7/2026-01-02/MONDAY/true");
-        assertThat(new Kinds(new Settings(List.of(Cart.class))).keyOf(new Cart("ada")))
+        assertThat(new Kinds(new Settings(List.of(Cart.class)))
+                        .addressOf(new Cart("ada"))
+                        .key())
                 .isEqualTo(new Key(368, "Cart", "ada"));
         assertThat(HexFormat.of().formatHex(header.write()))
                 .isEqualTo("0100" + "0000000000000000" + "0000000000000001" + "0000000000000002" + "0000000000000004"
                         + "00000001" + "0000000000000003" + "00000002" + "0009");
+    }
+
+    @Test
+    void messagesBetweenRegionsKeepTheirStoredForm() {
+        var from = new Address("eu", new Key(7, "Cart", "ada"));
+        Changes.Message message = OutboxTurn.message(from, new Address("u/s", new Key(1, "C", "b")), new byte[] {9});
+        byte[] envelope = new Envelope("C", "b", "s", new byte[] {9}).write();
+
+        assertThat(message.receiver()).isEqualTo(new Key(7, "%outbox", "u%002fs/7"));
+        assertThat(Envelope.read(message.payload()).sender())
+                .isEqualTo("an entity in eu #c60b59a2ab882459dcce2f4a62c3ad57");
+        assertThat(HexFormat.of().formatHex(envelope))
+                .isEqualTo("01" + "0000000143" + "0000000162" + "0000000173" + "0000000109");
+        assertThat(HexFormat.of().formatHex(new Batch(5, List.of(3L), List.of(new byte[] {8})).write()))
+                .isEqualTo("01" + "0000000000000005" + "0000000000000003" + "0000000108");
+    }
+
+    @Test
+    void anOutboxThatHasLostItsRowContinuesAboveItsFormerSequenceNumbers() {
+        Instant now = Instant.parse("2026-01-01T00:00:00Z");
+        List<Item> inbox = List.of(new Item(1, Item.Type.MESSAGE, "", now, new byte[0], 0));
+        Batch before = Batch.read(null).next(inbox, now).next(inbox, now.minusSeconds(60));
+
+        assertThat(before.sequence())
+                .isGreaterThan(Batch.read(null).next(inbox, now).sequence());
+        assertThat(Batch.read(null).next(inbox, now.plusSeconds(1)).sequence()).isGreaterThan(before.sequence());
     }
 
     @Test

@@ -26,7 +26,7 @@ record ConsoleSource(Pando pando) implements EntitySource {
                         inspector.databaseProblem().orElse("the database of the entities has not answered yet")));
         Map<String, Long> lateness = new TreeMap<>();
         survey.lateness().forEach((type, late) -> lateness.put(label(type), late.toMillis()));
-        return new Summary(inspector.shards(), nodes(survey), kinds(survey), lateness, survey.deadLetters());
+        return new Summary(survey.shardsTotal(), nodes(survey), kinds(survey), lateness, survey.deadLetters());
     }
 
     /// A node on the other side of a partition has shards and does not answer.

@@ -4,6 +4,7 @@ import dev.pando.DeadLetter;
 import dev.pando.Pando;
 import dev.pando.entities.internal.Inspector;
 import dev.pando.entities.internal.Inspector.Survey;
+import dev.pando.horde.DistributedSupervisor;
 import dev.pando.observer.http.HealthChecks;
 import dev.pando.observer.http.HealthProblem.Severity;
 import dev.pando.observer.http.ReadinessCheck;
@@ -21,15 +22,20 @@ final class EntityChecks {
 
     static HealthChecks of(Pando pando) {
         Inspector inspector = pando.runtime().inspector();
-        HealthChecks checks = HealthChecks.of(pando.node())
-                .check("database", inspector::databaseProblem)
-                .supervisor(inspector.supervisor())
-                .check("entities.kinds", Severity.WARNING, surveyed(inspector, EntityChecks::unknownKinds))
+        HealthChecks own = HealthChecks.of(pando.node()).check("database", inspector::databaseProblem);
+        for (DistributedSupervisor supervisor : inspector.essentialSupervisors()) {
+            own = own.supervisor(supervisor);
+        }
+        if (inspector.hasRegionalDatabase()) {
+            own = own.check("entities.shared-database", Severity.WARNING, inspector::sharedDatabaseProblem);
+        }
+        HealthChecks checks = own.check(
+                        "entities.kinds", Severity.WARNING, surveyed(inspector, EntityChecks::unknownKinds))
                 .check("entities.dead-letters", Severity.WARNING, surveyed(inspector, EntityChecks::deadLetters))
                 .check("entities.lateness", Severity.WARNING, surveyed(inspector, EntityChecks::lateness))
                 .inhibit("database", "entities");
         return pando.runtime()
-                .topologies()
+                .essentialTopologies()
                 .map(topologies -> checks.check("cluster", ReadinessCheck.joined(topologies))
                         .inhibit("database", "cluster"))
                 .orElse(checks);
@@ -62,7 +68,8 @@ final class EntityChecks {
                 .flatMap(type -> Stream.of(survey.lateness().getOrDefault(type, Duration.ZERO))
                         .filter(late -> late.compareTo(LATENESS_MAX) > 0)
                         .map(late -> "a " + ConsoleSource.label(type) + " has been due for " + late.toMinutes()
-                                + " min. Its handler fails, a dead letter holds it back, or its node is overloaded"))
+                                + " min. Its handler fails, a dead letter holds it back, its node is overloaded,"
+                                + " or its region is unreachable"))
                 .findFirst();
     }
 }

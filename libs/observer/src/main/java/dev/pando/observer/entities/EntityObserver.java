@@ -7,6 +7,7 @@ import dev.pando.core.ChildSpec;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
+import dev.pando.horde.DistributedSupervisor;
 import dev.pando.observer.CallMeters;
 import dev.pando.observer.ClusterMonitor;
 import dev.pando.observer.MonitorConfig;
@@ -30,8 +31,8 @@ import org.slf4j.LoggerFactory;
 /// ```
 ///
 /// The node then answers on `/console/`, `/metrics`, `/live` and `/ready`, from the start of its entities until it
-/// shuts down. Without [#tokens] the console is read-only, and an address that other machines can reach has only the
-/// probes. There is no TLS.
+/// shuts down. Without [#tokens] the console is read-only, and an address that other machines can reach has only
+/// the probes. There is no TLS.
 ///
 /// For a server or a registry of your own, use [#checks], [#meters] and [#console]. This class needs
 /// `pando-entities`, which `pando-observer` does not bring along.
@@ -107,6 +108,10 @@ public final class EntityObserver implements Function<Pando, Supervisable> {
     /// | `entities.kinds` | warning | the database has entities of a kind that no node knows |
     /// | `entities.dead-letters` | warning | there are dead letters |
     /// | `entities.lateness` | warning | a message or a timer has been due for over a minute |
+    /// | `entities.shared-database` | warning | a node with a regional database cannot reach the shared one |
+    ///
+    /// With a regional database, the critical checks depend only on the node's own region. The shards of a region
+    /// have the checks `entities.regional.placement` and `entities.regional.drained`.
     public static HealthChecks checks(Pando pando) {
         return EntityChecks.of(pando);
     }
@@ -132,10 +137,10 @@ public final class EntityObserver implements Function<Pando, Supervisable> {
 
     /// A console that also shows entities, shards and dead letters. Run it as a child of the node.
     public static Console console(Pando pando) {
-        Console console = Console.of(pando.cluster())
-                .supervisor(pando.runtime().inspector().supervisor())
-                .health(checks(pando))
-                .entities(new ConsoleSource(pando));
+        Console console = Console.of(pando.cluster()).health(checks(pando)).entities(new ConsoleSource(pando));
+        for (DistributedSupervisor supervisor : pando.runtime().inspector().supervisors()) {
+            console = console.supervisor(supervisor);
+        }
         return pando.runtime().topologies().map(console::topologies).orElse(console);
     }
 }

@@ -10,6 +10,7 @@ import dev.pando.DeadLetter;
 import dev.pando.Entity;
 import dev.pando.EntityException;
 import dev.pando.Pando;
+import dev.pando.RegionalEntity;
 import dev.pando.browser.Browser;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
@@ -97,6 +98,24 @@ final class EntityObserverIT {
         }
     }
 
+    record Visits(String region, String id) implements RegionalEntity<Visits.Count, Long> {
+        record Count(boolean later) implements Ask<Visits, Void> {}
+
+        @Override
+        public Long init() {
+            return 0L;
+        }
+
+        @Override
+        public Step<Long> handle(Count count, Long visits) {
+            if (!count.later()) {
+                throw new IllegalStateException("the counter is broken");
+            }
+            effects().setTimer("count", Duration.ZERO, new Count(false));
+            return Step.reply(count, visits + 1);
+        }
+    }
+
     private final int port = FreePorts.take(1).getFirst();
     private final AtomicBoolean open = new AtomicBoolean();
     private final HttpClient client = HttpClient.newHttpClient();
@@ -169,6 +188,36 @@ final class EntityObserverIT {
                     .isNotEmpty()
                     .allSatisfy(name -> assertThat(meters).contains("\n" + name.group() + "{"));
         }
+    }
+
+    @Test
+    @Tag("thorough")
+    void theConsoleShowsAnotherRegionAndALostSharedDatabaseIsOnlyAWarning() throws Exception {
+        Path tokens = Files.writeString(folder.resolve("tokens"), "operate ada " + ADA + "\nread ben " + BEN);
+        var _ = start(
+                "n2", Pando.builder(Account.class, Visits.class).region("us").regionalDatabase(folder.resolve("us")));
+        Pando eu = start(
+                "n1",
+                Pando.builder(Account.class, Visits.class)
+                        .region("eu")
+                        .regionalDatabase(folder.resolve("eu"))
+                        .child(EntityObserver.on(port).tokens(Tokens.ofFile(tokens, Role.class))));
+        eu.call(new Visits("us", "home"), new Visits.Count(true));
+
+        await(() -> failingChecks(eu), List.of("entities.dead-letters")::equals);
+        assertThat(json("entities").get("shards").asInt()).isEqualTo(3 * 8);
+        JsonNode letter = json("dead-letters").at("/deadLetters/0");
+        assertThat(letter.get("entity").asText()).isEqualTo("Visits/us/home");
+        assertThat(act("discard-dead-letter", "{\"number\":" + letter.get("number") + "}", ADA)
+                        .statusCode())
+                .isEqualTo(200);
+
+        try (Connection connection = database().getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("alter table pando_entity_shard rename to lost");
+        }
+        await(() -> failingChecks(eu), List.of("entities.shared-database")::equals);
+        assertThat(get("/ready").statusCode()).isEqualTo(200);
     }
 
     @Test

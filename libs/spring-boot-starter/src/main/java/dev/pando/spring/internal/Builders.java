@@ -49,6 +49,8 @@ public final class Builders {
                 .onFailure(onFailure);
         set("name", properties.name(), builder::name);
         set("node-name", properties.nodeName(), builder::nodeName);
+        set("region", properties.region(), builder::region);
+        set("zone", properties.zone(), builder::zone);
         set("shards", properties.shards(), builder::shards);
         set("call-timeout", properties.callTimeout(), builder::callTimeout);
         set("idle-timeout", properties.idleTimeout(), builder::idleTimeout);

@@ -3,10 +3,13 @@ package dev.pando.spring.internal;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.pando.Pando;
 import java.util.List;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.jdbc.DataSourceUnwrapper;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.util.ClassUtils;
@@ -22,22 +25,41 @@ public final class Database implements AutoCloseable {
     private static final boolean HAS_HIKARI =
             ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource", Database.class.getClassLoader());
 
-    private final DataSource source;
-    private final Runnable close;
+    private record Pool(DataSource source, Runnable close) {}
 
-    private Database(DataSource source, Runnable close) {
-        this.source = source;
-        this.close = close;
+    private final Pool shared;
+    private final Optional<Pool> regional;
+
+    private Database(Pool shared, Optional<Pool> regional) {
+        this.shared = shared;
+        this.regional = regional;
     }
 
     public static Database of(ListableBeanFactory beans, PandoProperties properties) {
         DataSource shared = find(beans, properties.dataSource());
+        Optional<Pool> regional = Optional.ofNullable(properties.regionalDataSource())
+                .map(name -> pool(findRegional(beans, name), "pando-regional", properties.poolSize(), true));
+        return new Database(pool(shared, "pando", properties.poolSize(), regional.isEmpty()), regional);
+    }
+
+    /// @param isRequired whether the start fails without the database
+    private static Pool pool(DataSource bean, String name, int size, boolean isRequired) {
+        DataSource source = bean;
         // Pando commits by itself, so it must not join the transaction of a calling thread.
-        while (shared instanceof TransactionAwareDataSourceProxy proxy && proxy.getTargetDataSource() != null) {
-            shared = proxy.getTargetDataSource();
+        while (source instanceof TransactionAwareDataSourceProxy proxy && proxy.getTargetDataSource() != null) {
+            source = proxy.getTargetDataSource();
         }
-        Database own = HAS_HIKARI && properties.poolSize() > 0 ? Hikari.copy(shared, properties.poolSize()) : null;
-        return own != null ? own : new Database(shared, () -> {});
+        Pool own = HAS_HIKARI && size > 0 ? Hikari.copy(source, name, size, isRequired) : null;
+        return own != null ? own : new Pool(source, () -> {});
+    }
+
+    private static DataSource findRegional(ListableBeanFactory beans, String name) {
+        List<String> names = List.of(beans.getBeanNamesForType(DataSource.class));
+        if (!names.contains(name)) {
+            throw new InvalidConfigurationPropertyValueException(
+                    "pando.regional-data-source", name, "The DataSource beans are " + names + ". Name one of them.");
+        }
+        return beans.getBean(name, DataSource.class);
     }
 
     private static DataSource find(ListableBeanFactory beans, @Nullable String name) {
@@ -53,19 +75,22 @@ public final class Database implements AutoCloseable {
         return unique;
     }
 
-    public DataSource source() {
-        return source;
+    /// Starts a node on these databases.
+    public Pando start(Pando.Builder builder) {
+        regional.map(Pool::source).ifPresent(builder::regionalDatabase);
+        return builder.start(shared.source());
     }
 
     @Override
     public void close() {
-        close.run();
+        regional.ifPresent(pool -> pool.close().run());
+        shared.close().run();
     }
 
     /// Loaded only if HikariCP is present.
     private static final class Hikari {
 
-        static @Nullable Database copy(DataSource shared, int size) {
+        static @Nullable Pool copy(DataSource shared, String name, int size, boolean isRequired) {
             HikariDataSource original =
                     DataSourceUnwrapper.unwrap(shared, HikariConfigMXBean.class, HikariDataSource.class);
             if (original == null) {
@@ -73,13 +98,16 @@ public final class Database implements AutoCloseable {
             }
             HikariConfig config = new HikariConfig();
             original.copyStateTo(config);
-            config.setPoolName("pando");
+            config.setPoolName(name);
+            if (!isRequired) {
+                config.setInitializationFailTimeout(-1);
+            }
             config.setMaximumPoolSize(size);
             config.setMinimumIdle(size);
             config.setAutoCommit(true);
             config.setTransactionIsolation(null);
             HikariDataSource pool = new HikariDataSource(config);
-            return new Database(pool, pool::close);
+            return new Pool(pool, pool::close);
         }
     }
 }

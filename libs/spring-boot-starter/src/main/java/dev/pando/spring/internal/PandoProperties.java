@@ -15,8 +15,12 @@ import org.springframework.util.unit.DataSize;
 /// @param name Name of the cluster, under which its entities are stored. A cluster that is renamed starts empty.
 ///     Different applications on one database schema need different names.
 /// @param nodeName Name of this instance in logs and in the console, unique in the cluster. Random by default.
+/// @param region Region of this instance. It runs the regional entities of that region.
+/// @param zone Availability zone of this instance.
 /// @param packages Packages to scan for entities and actions, besides that of the application class.
 /// @param dataSource Name of the DataSource bean to use. By default the only or the primary one.
+/// @param regionalDataSource Name of the DataSource bean that stores the entities of this instance's region. By
+///     default they are in the shared database.
 /// @param poolSize Maximum size of Pando's own connection pool, which copies the settings of the application's
 ///     HikariCP pool. 0 shares the application's pool.
 /// @param shards Number of shards, 1024 by default. It cannot change after the first start.
@@ -32,8 +36,11 @@ public record PandoProperties(
         @DefaultValue("true") boolean enabled,
         @DefaultValue("pando") String name,
         @Nullable String nodeName,
+        @Nullable String region,
+        @Nullable String zone,
         @DefaultValue List<String> packages,
         @Nullable String dataSource,
+        @Nullable String regionalDataSource,
         @DefaultValue("5") int poolSize,
         @Nullable Integer shards,
         @Nullable Duration callTimeout,
@@ -58,7 +65,7 @@ public record PandoProperties(
     ///
     /// @param host Address at which other instances reach this one. Detected by default.
     /// @param port Port for other instances. Any free one by default.
-    /// @param labels Labels of this node, such as its region.
+    /// @param labels Further labels of this node.
     /// @param failureTimeout How long an instance may be silent before the others treat it as lost.
     /// @param crossRegionFailureTimeout The same for an instance of another region.
     public record Cluster(

@@ -119,7 +119,8 @@ public final class MemoryEntityStore implements EntityStore {
             inboxes.add(key, Item.Type.TIMER, timer.name(), timer.due(), timer.payload());
         }
         for (Changes.Message message : changes.messages()) {
-            inboxes.add(message.receiver(), Item.Type.MESSAGE, key.toString(), now, message.payload());
+            String sender = message.sender().orElseGet(key::toString);
+            inboxes.add(message.receiver(), Item.Type.MESSAGE, sender, now, message.payload());
         }
         for (Changes.Action action : changes.actions()) {
             inboxes.add(key, Item.Type.ACTION, action.id(), now, action.payload());

@@ -1,5 +1,7 @@
 package dev.pando.entities.testkit.internal;
 
+import dev.pando.core.Self;
+import dev.pando.core.StateStoreException;
 import dev.pando.core.TimerStore.Position;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Operation;
@@ -15,7 +17,9 @@ import java.util.function.Supplier;
 /// Runs each method of a store as a transaction of a [SimulatedDatabase], with its latency and its faults.
 ///
 /// @param tables never waits
-public record SimulatedEntityStore(SimulatedDatabase database, EntityStore tables, Interceptor interceptor)
+/// @param roundTrip from the node to the database's region; empty while they are partitioned
+public record SimulatedEntityStore(
+        SimulatedDatabase database, EntityStore tables, Interceptor interceptor, Supplier<Optional<Duration>> roundTrip)
         implements EntityStore {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -35,17 +39,17 @@ public record SimulatedEntityStore(SimulatedDatabase database, EntityStore table
     private List<Result> transact(Holder holder, Instant now, List<Operation> sent) {
         Supplier<List<Result>> work = () -> tables.execute(holder, now, sent);
         boolean reads = sent.stream().allMatch(one -> one instanceof Operation.Load || one instanceof Operation.Check);
-        return reads ? database.read(TIMEOUT, work) : database.commit(TIMEOUT, work);
+        return reads ? read(work) : commit(work);
     }
 
     @Override
     public SortedSet<Integer> renew(Holder holder) {
-        return database.commit(TIMEOUT, () -> tables.renew(holder));
+        return commit(() -> tables.renew(holder));
     }
 
     @Override
     public void leave(Holder holder) {
-        var _ = database.commit(TIMEOUT, () -> {
+        var _ = commit(() -> {
             tables.leave(holder);
             return true;
         });
@@ -53,42 +57,71 @@ public record SimulatedEntityStore(SimulatedDatabase database, EntityStore table
 
     @Override
     public DuePage due(Holder holder, Instant now, Optional<Position> after, int max) {
-        return database.read(TIMEOUT, () -> tables.due(holder, now, after, max));
+        return read(() -> tables.due(holder, now, after, max));
     }
 
     @Override
     public List<String> ids(String kind, Optional<String> after, int max) {
-        return database.read(TIMEOUT, () -> tables.ids(kind, after, max));
+        return read(() -> tables.ids(kind, after, max));
     }
 
     @Override
     public SortedSet<String> kinds() {
-        return database.read(TIMEOUT, tables::kinds);
+        return read(tables::kinds);
     }
 
     @Override
     public List<Dead> deadLetters(long after, int max) {
-        return database.read(TIMEOUT, () -> tables.deadLetters(after, max));
+        return read(() -> tables.deadLetters(after, max));
     }
 
     @Override
     public boolean retryDeadLetter(long number) {
-        return database.commit(TIMEOUT, () -> tables.retryDeadLetter(number));
+        return commit(() -> tables.retryDeadLetter(number));
     }
 
     @Override
     public boolean discardDeadLetter(long number) {
-        return database.commit(TIMEOUT, () -> tables.discardDeadLetter(number));
+        return commit(() -> tables.discardDeadLetter(number));
     }
 
     @Override
     public boolean purge(Instant now, Instant rowsBefore) {
-        return database.commit(TIMEOUT, () -> tables.purge(now, rowsBefore));
+        return commit(() -> tables.purge(now, rowsBefore));
     }
 
     @Override
     public Backlog backlog(Instant now) {
-        return database.read(TIMEOUT, () -> tables.backlog(now));
+        return read(() -> tables.backlog(now));
+    }
+
+    private <T> T read(Supplier<T> work) {
+        cross();
+        T result = database.read(TIMEOUT, work);
+        cross();
+        return result;
+    }
+
+    private <T> T commit(Supplier<T> work) {
+        cross();
+        T result = database.commit(TIMEOUT, work);
+        cross();
+        return result;
+    }
+
+    /// Carries a request or its answer over the network between the node and the database.
+    private void cross() {
+        if (!Self.inProcess()) {
+            return;
+        }
+        Optional<Duration> time = roundTrip.get();
+        if (time.isEmpty()) {
+            Self.sleep(TIMEOUT);
+            throw new StateStoreException("the store is on the other side of a partition", true, null);
+        }
+        if (time.get().isPositive()) {
+            Self.sleep(time.get().dividedBy(2));
+        }
     }
 
     @Override

@@ -26,8 +26,16 @@ public record Changes(
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
     public record Timer(String name, Instant due, byte[] payload) {}
 
+    /// A message for the inbox of an entity in the same store.
+    ///
+    /// @param sender its [Item#name]; empty for that of the committing entity
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-    public record Message(Key receiver, byte[] payload) {}
+    public record Message(Key receiver, Optional<String> sender, byte[] payload) {
+
+        public Message(Key receiver, byte[] payload) {
+            this(receiver, Optional.empty(), payload);
+        }
+    }
 
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
     public record Action(String id, byte[] payload) {}

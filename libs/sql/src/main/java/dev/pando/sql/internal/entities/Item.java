@@ -13,7 +13,7 @@ import java.time.Instant;
 ///   failed or was postponed, a store may let it wait until that one is gone.
 ///
 /// @param number unique, never reused, and rising in the order in which one entity creates items
-/// @param name the sender of a message as [Key#toString], the name of a timer, or the id of an action
+/// @param name the sender of a message, usually as [Key#toString], the name of a timer, or the id of an action
 /// @param due the due time of a timer; otherwise the time of the commit
 /// @param attempts how many attempts have failed
 @SuppressWarnings("ArrayRecordComponent") // nobody compares them

@@ -17,7 +17,8 @@ record NewItem(Key key, byte[] owner, Item.Type type, String name, long due, byt
             items.add(of(cluster, key, Item.Type.TIMER, timer.name(), Columns.micros(timer.due()), timer.payload()));
         }
         for (Changes.Message message : changes.messages()) {
-            items.add(of(cluster, message.receiver(), Item.Type.MESSAGE, key.toString(), now, message.payload()));
+            String sender = message.sender().orElseGet(key::toString);
+            items.add(of(cluster, message.receiver(), Item.Type.MESSAGE, sender, now, message.payload()));
         }
         for (Changes.Action action : changes.actions()) {
             items.add(of(cluster, key, Item.Type.ACTION, action.id(), now, action.payload()));

@@ -1,0 +1,17 @@
+package dev.pando.entities.internal;
+
+import dev.pando.sql.internal.entities.EntityStore;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// Opens the stores of a node's homes.
+///
+/// @param global is asked only if the node runs entities without a region
+/// @param regional gets the node's region, and is asked only if the node runs regional entities
+/// @param regionalDatabaseId is the same on all nodes that use one regional database; empty if there is none. A
+///     process asks for it
+public record Stores(
+        Supplier<EntityStore> global,
+        Function<String, EntityStore> regional,
+        Optional<Supplier<String>> regionalDatabaseId) {}

@@ -1,0 +1,169 @@
+package dev.pando;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.pando.core.Node;
+import dev.pando.core.ProcessBody;
+import dev.pando.core.Self;
+import dev.pando.core.Step;
+import dev.pando.sql.SqliteDatabase;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Real nodes with TLS, on a shared SQLite file and a folder for each region.
+@Timeout(120)
+final class PandoRegionsTest {
+
+    record Wallet(String region, String id) implements RegionalEntity<Wallet.Request, Long> {
+        sealed interface Request {}
+
+        record Add(long cents) implements Request, Ask<Wallet, Long> {}
+
+        record Pay(Wallet to, long cents, int times) implements Request, Ask<Wallet, Void> {}
+
+        @Override
+        public Long init() {
+            return 0L;
+        }
+
+        @Override
+        public Step<Long> handle(Request request, Long balance) {
+            return switch (request) {
+                case Add add -> Step.reply(add, balance + add.cents(), balance + add.cents());
+                case Pay pay -> {
+                    IntStream.range(0, pay.times()).forEach(_ -> effects().send(pay.to(), new Add(pay.cents())));
+                    yield Step.reply(pay, balance - pay.cents() * pay.times());
+                }
+            };
+        }
+    }
+
+    record Total(String id) implements Entity<Total.Add, Long> {
+        record Add(long n) implements Ask<Total, Long> {}
+
+        @Override
+        public Long init() {
+            return 0L;
+        }
+
+        @Override
+        public Step<Long> handle(Add add, Long sum) {
+            return Step.reply(add, sum + add.n(), sum + add.n());
+        }
+    }
+
+    private static final Wallet EU = new Wallet("eu", "marker-of-eu");
+    private static final Wallet US = new Wallet("us", "marker-of-us");
+
+    private final AtomicBoolean sharedIsReachable = new AtomicBoolean(true);
+
+    @TempDir
+    Path folder;
+
+    private Pando.Builder in(String region) {
+        return Pando.builder(Wallet.class, Total.class).shards(8).region(region).zone(region + "-a");
+    }
+
+    private DataSource shared() {
+        DataSource real = SqliteDatabase.at(folder.resolve("shared").resolve("pando.db"));
+        InvocationHandler unlessPartitioned = (_, method, arguments) -> {
+            if (method.getName().equals("getConnection") && !sharedIsReachable.get()) {
+                throw new SQLException("no route to host", "08001");
+            }
+            try {
+                return method.invoke(real, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getTargetException();
+            }
+        };
+        return (DataSource) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {DataSource.class}, unlessPartitioned);
+    }
+
+    private Pando startEu() {
+        return in("eu").regionalDatabase(folder.resolve("eu"))
+                .singleton("one", (ProcessBody) () -> Self.sleep(Node.FOREVER))
+                .start(shared());
+    }
+
+    @Test
+    void aRegionStartsAndWorksWithoutTheSharedDatabaseAndJoinsTheOthersLater() throws Exception {
+        try (Pando us = in("us").regionalDatabase(folder.resolve("us")).start(folder.resolve("shared"))) {
+            sharedIsReachable.set(false);
+            try (Pando first = startEu();
+                    Pando second = startEu()) {
+                assertThat(second.cluster().nodes())
+                        .containsExactly(first.node().name());
+                first.call(EU, new Wallet.Pay(US, 1, 250));
+                assertThat(second.call(EU, new Wallet.Add(0))).isEqualTo(-250);
+                assertThat(second.runtime().inspector().databaseProblem()).isEmpty();
+
+                sharedIsReachable.set(true);
+
+                while (us.call(US, new Wallet.Add(0)) < 250) {
+                    Thread.sleep(20);
+                }
+                assertThat(us.call(EU, new Wallet.Add(0))).isEqualTo(-250);
+                assertThat(first.call(US, new Wallet.Add(0))).isEqualTo(250);
+                assertThat(first.call(new Total("all"), new Total.Add(1))).isOne();
+                assertThat(us.ids(Wallet.class)).containsExactly(EU, US);
+            }
+        }
+        assertThat(contentOf("eu")).contains(EU.id());
+        assertThat(contentOf("us") + contentOf("shared")).doesNotContain(EU.id());
+    }
+
+    @Test
+    @Tag("thorough")
+    void regionsCanShareOneDatabase() throws Exception {
+        try (Pando eu = in("eu").start(folder);
+                Pando us = in("us").start(folder)) {
+            us.call(EU, new Wallet.Pay(US, 5, 1));
+            while (eu.call(US, new Wallet.Add(0)) < 5) {
+                Thread.sleep(20);
+            }
+            assertThat(eu.runtime().activeByKind()).containsEntry("Wallet", 1L);
+            assertThat(us.runtime().activeByKind()).containsEntry("Wallet", 1L);
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void aNodeWithAnotherDatabaseThanItsRegionRefusesToStart() {
+        try (Pando _ = startEu()) {
+            assertThatThrownBy(() -> in("eu").start(shared())).hasMessageContaining("in a regional database");
+            assertThatThrownBy(() ->
+                            in("eu").regionalDatabase(folder.resolve("typo")).start(shared()))
+                    .hasMessageContaining("in another database");
+            assertThatThrownBy(() -> Pando.builder(Wallet.class)
+                            .regionalDatabase(folder.resolve("eu"))
+                            .start(shared()))
+                    .hasMessageContaining("has a regional database, but no region");
+        }
+    }
+
+    private String contentOf(String database) throws IOException {
+        StringBuilder content = new StringBuilder();
+        try (Stream<Path> files = Files.list(folder.resolve(database))) {
+            for (Path file : files.toList()) {
+                content.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+            }
+        }
+        return content.toString();
+    }
+}
