@@ -33,6 +33,9 @@ final class RegionStream {
         /// It has acknowledged the messages up to this number, or was sent them directly.
         long settled;
 
+        /// 0 until its first acknowledgement. A node that runs no topics sends none.
+        long acknowledged;
+
         long progressNanos;
     }
 
@@ -54,6 +57,13 @@ final class RegionStream {
 
     synchronized boolean isEmpty() {
         return window.isEmpty();
+    }
+
+    /// Whether the window is empty, and the retransmissions have arrived as well.
+    synchronized boolean isDelivered() {
+        return window.isEmpty()
+                && receivers.values().stream()
+                        .allMatch(receiver -> receiver.acknowledged == 0 || receiver.acknowledged == last);
     }
 
     /// @param connected the nodes of the region; not empty
@@ -79,8 +89,9 @@ final class RegionStream {
 
     synchronized void acknowledged(NodeName node, long number, long nowNanos) {
         Receiver receiver = receivers.get(node);
-        if (receiver != null && number > receiver.settled) {
-            receiver.settled = number;
+        if (receiver != null && number > receiver.acknowledged) {
+            receiver.acknowledged = number;
+            receiver.settled = Math.max(receiver.settled, number);
             receiver.progressNanos = nowNanos;
             trim();
         }

@@ -147,7 +147,7 @@ final class Relay {
         long deadline = nanos() + FLUSH_TIMEOUT.toNanos();
         while (nanos() - deadline < 0
                 && !byRegion.values().stream()
-                        .allMatch(outbound -> outbound.messages().isEmpty())) {
+                        .allMatch(outbound -> outbound.messages().isDelivered())) {
             Self.sleep(WINDOW_POLL_INTERVAL);
         }
     }
