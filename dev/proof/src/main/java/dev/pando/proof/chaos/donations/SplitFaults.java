@@ -68,8 +68,8 @@ final class SplitFaults {
         List<String> violations = new ArrayList<>();
         try (Partition partition = new Partition(cutOff, cycle.fault().refuses())) {
             violations.addAll(awaitAnswers(cutOff, partition.since));
-            Optional<Integer> erased = eraseDonorOf(victim, partition.since);
             Thread.sleep(cycle.cut().dividedBy(2));
+            Optional<Integer> erased = eraseDonorOf(victim, partition.since);
 
             int before = sample(victim).map(Pending::count).orElse(0);
             long killed = System.nanoTime();
