@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Centre implements AutoCloseable {
 
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
-    private static final Duration SCRAPE_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration SCRAPE_INTERVAL = Duration.ofMillis(400);
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
     private static final int WAITING_MAX = 4;
     private static final int OK = 200;
@@ -36,12 +36,15 @@ final class Centre implements AutoCloseable {
             .version(HttpClient.Version.HTTP_1_1)
             .proxy(HttpClient.Builder.NO_PROXY)
             .build();
-    private final ExecutorService donors = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService tasks = Executors.newVirtualThreadPerTaskExecutor();
     private final Queue<Donation> receipts = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger waiting = new AtomicInteger();
+    private final AtomicInteger admitted = new AtomicInteger();
     private final AtomicInteger recorded = new AtomicInteger();
     private final AtomicInteger journaled = new AtomicInteger();
-    private Meters meters = new Meters(false, 0, 0);
+    private volatile Scrape scrape = new Scrape(new Meters(false, 0, 0), 0);
+
+    /// @param takenBefore donations that had their answer before the scrape began
+    private record Scrape(Meters meters, int takenBefore) {}
 
     /// The node's own view, from `/metrics`.
     ///
@@ -65,17 +68,23 @@ final class Centre implements AutoCloseable {
 
     /// @param recorded donations that were answered with 200 or 201 so far
     /// @param journaled donations that were answered with 202 so far
-    /// @param waiting donations without such an answer yet
-    record State(String city, Meters meters, int recorded, int journaled, int waiting) {
+    /// @param unsettled donations that the meters may not include yet
+    record State(String city, Meters meters, int recorded, int journaled, int unsettled) {
 
         int taken() {
             return recorded + journaled;
         }
     }
 
-    Centre(String city, NodeProcess process) {
+    private Centre(String city, NodeProcess process) {
         this.city = city;
         this.process = process;
+    }
+
+    static Centre of(String city, NodeProcess process) {
+        Centre centre = new Centre(city, process);
+        centre.tasks.execute(centre::scrapeForever);
+        return centre;
     }
 
     String city() {
@@ -95,21 +104,39 @@ final class Centre implements AutoCloseable {
         return List.copyOf(receipts);
     }
 
-    /// Has the meters of an earlier call if the node does not answer.
-    State state() throws InterruptedException {
-        send(HttpRequest.newBuilder(address().resolve("metrics"))
-                        .timeout(SCRAPE_TIMEOUT)
-                        .build())
-                .filter(response -> response.statusCode() == OK)
-                .ifPresent(response -> meters = Meters.parse(response.body()));
-        return new State(city, meters, recorded.get(), journaled.get(), waiting.get());
+    /// Never waits. The meters are those of the last scrape that the node has answered.
+    State state() {
+        Scrape last = scrape;
+        return new State(city, last.meters(), recorded.get(), journaled.get(), admitted.get() - last.takenBefore());
+    }
+
+    /// Runs in the background, because `/metrics` waits up to 2 s for a silent ledger.
+    private void scrapeForever() {
+        HttpRequest request = HttpRequest.newBuilder(address().resolve("metrics"))
+                .timeout(REQUEST_TIMEOUT)
+                .build();
+        try {
+            while (true) {
+                int taken = taken();
+                send(request)
+                        .filter(response -> response.statusCode() == OK)
+                        .ifPresent(response -> scrape = new Scrape(Meters.parse(response.body()), taken));
+                Thread.sleep(SCRAPE_INTERVAL);
+            }
+        } catch (InterruptedException _) {
+            // The demo has ended.
+        }
+    }
+
+    private int taken() {
+        return recorded.get() + journaled.get();
     }
 
     /// Lets a donor give in the background, unless the queue is full. So a slow machine gets fewer donors.
     void admit(Donation donation) {
-        if (waiting.get() < WAITING_MAX) {
-            waiting.incrementAndGet();
-            donors.execute(() -> give(donation));
+        if (admitted.get() - taken() < WAITING_MAX) {
+            admitted.incrementAndGet();
+            tasks.execute(() -> give(donation));
         }
     }
 
@@ -119,7 +146,6 @@ final class Centre implements AutoCloseable {
             while (!offer(donation)) {
                 Thread.sleep(RETRY_INTERVAL);
             }
-            waiting.decrementAndGet();
         } catch (InterruptedException _) {
             // The demo has ended.
         }
@@ -159,7 +185,7 @@ final class Centre implements AutoCloseable {
 
     @Override
     public void close() {
-        donors.shutdownNow();
+        tasks.shutdownNow();
         http.shutdownNow();
         process.close();
     }

@@ -2,6 +2,7 @@ package dev.pando.cli.demo;
 
 import java.io.Console;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -65,7 +66,7 @@ final class LiveView implements SplitView {
 
     private List<String> chart(Sample now) {
         List<String> lines = new ArrayList<>(List.of(""));
-        lines.add(row("network", LiveView::link) + (now.partitioned() ? paint(RED, "split") : "connected"));
+        lines.add(row("network", (_, to) -> link(to)) + (now.partitioned() ? paint(RED, "split") : "connected"));
         for (int i = 0; i < now.centres().size(); i++) {
             int index = i;
             Centre.State centre = now.centres().get(i);
@@ -78,26 +79,30 @@ final class LiveView implements SplitView {
         lines.add(level("journals", YELLOW, Sample::pending) + count(now.pending()) + " pending");
         lines.add(level("ledger", GREEN, Sample::inLedger) + count(now.inLedger()) + " recorded");
         lines.add(" ".repeat(10)
-                + paint(GREEN, "▇")
+                + paint(GREEN, "■")
                 + paint(DIM, " 201: in the ledger   ")
-                + paint(YELLOW, "▇")
+                + paint(YELLOW, "■")
                 + paint(DIM, " 202: in the centre's journal"));
         return lines;
     }
 
-    /// Each column spans the time between two samples. A long run is compressed to fit.
+    /// A column shows the two samples around its time. A long run is compressed to fit.
     private String row(String label, BiFunction<Sample, Sample, String> cell) {
-        int intervals = samples.size() - 1;
-        int columns = Math.min(intervals, CHART_COLUMNS);
+        Duration total = samples.getLast().time();
+        int columns = Math.clamp(total.dividedBy(SplitDemo.SAMPLE_INTERVAL), 0, CHART_COLUMNS);
         StringBuilder row = new StringBuilder(String.format(Locale.ROOT, "%-10s", label));
+        int next = 1;
         for (int column = 0; column < columns; column++) {
-            row.append(cell.apply(
-                    samples.get(column * intervals / columns), samples.get((column + 1) * intervals / columns)));
+            Duration middle = total.multipliedBy(2L * column + 1).dividedBy(2L * columns);
+            while (samples.get(next).time().compareTo(middle) < 0) {
+                next++;
+            }
+            row.append(cell.apply(samples.get(next - 1), samples.get(next)));
         }
         return row.append(" ".repeat(CHART_COLUMNS - columns + 1)).toString();
     }
 
-    private static String link(Sample from, Sample to) {
+    private static String link(Sample to) {
         return to.partitioned() ? paint(RED, "×") : paint(GREEN, "━");
     }
 

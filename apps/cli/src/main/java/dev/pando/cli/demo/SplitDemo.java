@@ -43,13 +43,17 @@ final class SplitDemo implements AutoCloseable {
     /// The time between two donors at one centre.
     static final Duration DONOR_INTERVAL = Duration.ofMillis(100);
 
-    private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(500);
+    static final Duration SAMPLE_INTERVAL = Duration.ofMillis(500);
+
     /// How long each state stays on the screen before the next step.
-    private static final Duration VIEWING_TIME = Duration.ofSeconds(3);
+    private static final Duration VIEWING_TIME = Duration.ofSeconds(5);
 
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration STEP_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration CLEAN_UP_TIMEOUT = Duration.ofSeconds(20);
+
+    /// The default of 15 s would double the length of the demo.
+    private static final String CONFIG = "pando.cross_region_failure_timeout = 5s";
 
     private static final List<Site> SITES = List.of(
             new Site("New York", "new-york", "us-east"),
@@ -106,7 +110,7 @@ final class SplitDemo implements AutoCloseable {
         List<Centre.State> before = stage.states();
         stage.say("The network splits: no centre reaches another one, or the ledger.");
         stage.await("accepted a donation without the ledger", centre -> hasJournaledSince(before, centre));
-        stage.say("All centres go on. Each one forces its donations to its own disk.");
+        stage.say("All centres go on: after a timeout of 2 s, each writes to its journal.");
         stage.await("noticed the loss of its peers", centre -> centre.meters().peers() == 0);
         stage.say("The cluster has fallen apart into three.");
         stage.watch(VIEWING_TIME);
@@ -118,8 +122,7 @@ final class SplitDemo implements AutoCloseable {
         stage.watch(VIEWING_TIME.dividedBy(2));
 
         arrivals.close();
-        stage.await("answered its last donor", centre -> centre.waiting() == 0);
-        stage.await("emptied its journal", centre -> centre.meters().pending() == 0);
+        stage.await("recorded its last donation", centre -> centre.unsettled() == 0 && isInSync(centre));
         return SplitReport.of(
                 centres.stream().flatMap(centre -> centre.receipts().stream()).toList(),
                 stage.states().stream().mapToInt(Centre.State::journaled).sum(),
@@ -148,6 +151,7 @@ final class SplitDemo implements AutoCloseable {
 
         List<String> serve = new ArrayList<>(List.of(
                 "serve",
+                "--config=" + Files.writeString(folder.resolve("centre.conf"), CONFIG),
                 "--ledger=" + ledger.url(),
                 "--ledger-user=" + ledger.user(),
                 "--ledger-password-file=" + Files.writeString(folder.resolve("password"), ledger.password()),
@@ -168,7 +172,7 @@ final class SplitDemo implements AutoCloseable {
                     "--http=127.0.0.1:" + httpPorts.get(i)));
             ProcessBuilder jvm = jvm(site, network, folder, arguments);
             centres.add(
-                    own(new Centre(site.city(), NodeProcess.start(NodeName.of(site.node()), httpPorts.get(i), jvm))));
+                    own(Centre.of(site.city(), NodeProcess.start(NodeName.of(site.node()), httpPorts.get(i), jvm))));
         }
         return network;
     }
@@ -264,7 +268,7 @@ final class SplitDemo implements AutoCloseable {
             }
         }
 
-        /// Takes and shows the next sample. Samples are evenly spaced, since each is a column of the chart.
+        /// Takes and shows a sample at the next multiple of the interval.
         private Sample sample() throws IOException, InterruptedException, FailedException {
             Thread.sleep(SAMPLE_INTERVAL.minusNanos(time().toNanos() % SAMPLE_INTERVAL.toNanos()));
             Sample sample = new Sample(time(), network.isPartitioned(), states(), rows());

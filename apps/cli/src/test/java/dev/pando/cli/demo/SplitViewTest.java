@@ -39,10 +39,10 @@ final class SplitViewTest {
                 .startsWith(
                         "The network splits.",
                         "",
-                        "network ━━×××× split",
-                        "Dublin ▇▇▇▇▇▇ 120 taken, alone",
-                        "journals ▂▄▆▇ 80 pending",
-                        "ledger ▄▇▇▇▇▇ 40 recorded")
+                        "network ━━━━×××××××× split",
+                        "Dublin ▇▇▇▇▇▇▇▇▇▇▇▇ 120 taken, alone",
+                        "journals ▂▂▄▄▆▆▇▇ 80 pending",
+                        "ledger ▄▄▇▇▇▇▇▇▇▇▇▇ 40 recorded")
                 .hasSize(7);
     }
 
