@@ -2,6 +2,7 @@ package dev.pando.observer.console;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.pando.cluster.Cluster;
+import dev.pando.cluster.Location;
 import dev.pando.core.Crash;
 import dev.pando.core.Dest;
 import dev.pando.core.DynamicSupervisor;
@@ -17,6 +18,7 @@ import dev.pando.core.Supervisor;
 import dev.pando.global.GlobalRegistry;
 import dev.pando.global.GlobalStatus;
 import dev.pando.horde.DistributedSupervisor;
+import dev.pando.horde.Scope;
 import dev.pando.horde.SupervisorMembers;
 import dev.pando.observer.http.HealthChecks;
 import dev.pando.observer.http.HealthProblem;
@@ -24,6 +26,7 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -34,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// Collects the facts that a node reports about itself.
 record NodeFacts(Parts parts, HealthChecks checks) {
@@ -46,26 +50,56 @@ record NodeFacts(Parts parts, HealthChecks checks) {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
     private static final int STATE_MAX = 4_000;
 
-    NodeHealth health(long crashesAfter) {
+    NodeHealth health(long crashesAfter, NodeName asker) {
         NodeName self = parts.node().name();
         List<HealthProblem> problems = problems();
         Map<String, SupervisorMembers> members = members();
         return new NodeHealth(
-                report(crashesAfter, problems, members),
+                report(crashes(crashesAfter, asker), problems, members),
                 problems,
                 members.values().stream().anyMatch(one -> one.drained().contains(self)),
                 parts.meters().map(registry -> Load.read(registry, self)).orElse(Map.of()));
     }
 
-    private NodeReport report(long crashesAfter, List<HealthProblem> problems, Map<String, SupervisorMembers> members) {
+    /// Consoles poll all nodes, also while nobody watches. That must not carry ids across a border.
+    private List<Crash> crashes(long after, NodeName asker) {
+        boolean isForeign = isAcrossBorder(asker);
+        return parts.node().crashes().stream()
+                .filter(crash -> crash.number() > after)
+                .map(crash -> isForeign ? withoutIds(crash) : crash)
+                .toList();
+    }
+
+    private boolean isAcrossBorder(NodeName other) {
+        Map<String, String> own = parts.cluster().labels();
+        Map<String, String> theirs = parts.cluster().labels(other).orElseGet(Collections::emptySortedMap);
+        Stream<String> scopes = parts.supervisors().stream()
+                .flatMap(supervisor -> supervisor.scope().stream())
+                .map(Scope::label);
+        return Stream.concat(Stream.of(Location.REGION), scopes)
+                .anyMatch(label -> own.containsKey(label) && !Objects.equals(own.get(label), theirs.get(label)));
+    }
+
+    /// Keeps the process's class, and the reason if that is only the class of an exception.
+    private static Crash withoutIds(Crash crash) {
+        int id = crash.label().indexOf(" '");
+        return new Crash(
+                crash.number(),
+                crash.time(),
+                crash.pid(),
+                id < 0 ? crash.label() : crash.label().substring(0, id),
+                crash.reason().chars().allMatch(Character::isJavaIdentifierPart)
+                        ? crash.reason()
+                        : "see the console of " + crash.pid().node());
+    }
+
+    private NodeReport report(
+            List<Crash> crashes, List<HealthProblem> problems, Map<String, SupervisorMembers> members) {
         Cluster cluster = parts.cluster();
         Node node = parts.node();
         Runtime jvm = Runtime.getRuntime();
         double cpu =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuLoad();
-        List<Crash> crashes = node.crashes().stream()
-                .filter(crash -> crash.number() > crashesAfter)
-                .toList();
         return new NodeReport(
                 node.host().clock().now(),
                 Optional.ofNullable(Console.class.getPackage().getImplementationVersion()),

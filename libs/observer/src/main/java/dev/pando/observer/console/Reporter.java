@@ -5,6 +5,7 @@ import dev.pando.core.ExitException;
 import dev.pando.core.From;
 import dev.pando.core.GenServer;
 import dev.pando.core.Name;
+import dev.pando.core.NodeName;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
 import java.util.function.Supplier;
@@ -27,9 +28,14 @@ record Reporter(NodeFacts facts) implements GenServer<Question, NodeFacts> {
     @Override
     public Step<NodeFacts> handle(Question question, NodeFacts state) {
         switch (question) {
-            case Question.Report report ->
-                answer(report, () -> facts.health(report.crashesAfter()).report());
-            case Question.Health health -> answer(health, () -> facts.health(health.crashesAfter()));
+            case Question.Report report -> {
+                NodeName asker = Self.from(report).ref().node();
+                answer(report, () -> facts.health(report.crashesAfter(), asker).report());
+            }
+            case Question.Health health -> {
+                NodeName asker = Self.from(health).ref().node();
+                answer(health, () -> facts.health(health.crashesAfter(), asker));
+            }
             case Question.SetDrained set ->
                 answer(set, () -> set.drained() ? Draining.drain(facts.parts()) : Draining.undrain(facts.parts()));
             case Question.Tree tree -> answer(tree, facts::tree);
