@@ -36,6 +36,9 @@ enum SimulationSuite {
     /// Entities that transfer money through the outbox and by timers, while handlers, nodes, network and database
     /// fail: the sum is constant, the history is linearizable, and all is delivered in the end.
     ENTITIES,
+    /// A supervisor that is scoped to the region, always on nine nodes: regional requests do not depend on other
+    /// regions, regional data stays in its region, and the loss of a zone loses no confirmed child.
+    REGIONS,
     /// A small, correct registry into which bugs can be injected.
     FIXTURE,
     /// A small, correct session protocol into which a bug can be injected.
@@ -67,6 +70,10 @@ enum SimulationSuite {
         SEND_AFTER_COMMIT(ENTITIES),
         /// An inbox whose items are deleted after the receiver's commit.
         CONSUME_AFTER_COMMIT(ENTITIES),
+        /// A placement that keeps children in their region, but no scope.
+        NO_SCOPE(REGIONS),
+        /// Nodes that all have the same zone label, so that a witness may be lost with the owner.
+        IGNORE_ZONES(REGIONS),
         /// Voters whose disks do not keep what they say they have.
         FORGETFUL_DISKS(GLOBAL),
         /// A node where what a holder does goes on when its lease is over.
@@ -113,6 +120,7 @@ enum SimulationSuite {
             case CROSSING -> new SimulatedCrossing().run(trial);
             case SINGLETON -> new SimulatedSingletons(trial).run();
             case ENTITIES -> new SimulatedBank(trial).run();
+            case REGIONS -> new SimulatedRegions(trial).run();
             case FIXTURE -> new SimulatedNames().runFixture(trial);
             case RELAY -> new SimulatedSessions(FixtureRelay::start, false).run(trial);
         }
