@@ -8,6 +8,7 @@ import dev.pando.proof.chaos.entities.EntitiesScenario;
 import dev.pando.proof.chaos.grants.GlobalScenario;
 import dev.pando.proof.chaos.names.RegistryScenario;
 import dev.pando.proof.chaos.network.NetworkScenario;
+import dev.pando.proof.chaos.regions.RegionsScenario;
 import dev.pando.proof.chaos.scale.ScaleScenario;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Spec;
             DonationsScenario.class,
             DurableScenario.class,
             EntitiesScenario.class,
+            RegionsScenario.class,
             ScaleScenario.class
         })
 public final class ChaosCommand implements Subcommand, Runnable {

@@ -32,6 +32,7 @@ final class ChaosCommandTest {
         entities,  --seconds,         0
         entities,  --per-second,      0
         entities,  --faults,          kill
+        regions,   --seconds,         0 121
         scale,     --nodes,           3 251
         scale,     --entries,         0 100001
         scale,     --idle-seconds,    0

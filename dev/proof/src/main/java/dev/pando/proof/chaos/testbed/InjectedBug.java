@@ -43,6 +43,8 @@ public enum InjectedBug implements Choice {
     STALE_READ("global", "entities"),
     /// The fence ignores tokens.
     FORGET_FENCE("global"),
+    /// Placement keeps children in their region, but their supervisor has no scope.
+    NO_SCOPE("regions"),
     /// The service answers before it has recorded the donation.
     ANSWER_EARLY("donations"),
     /// The database says that it has committed what is not in its file yet.

@@ -134,6 +134,17 @@ public final class Network implements AutoCloseable {
                 .toList();
     }
 
+    /// Wraps a command so that it runs in the namespace of the bridge.
+    public List<String> insideSwitch(List<String> command) {
+        return Stream.concat(Stream.of("ip", "netns", "exec", hub), command.stream())
+                .toList();
+    }
+
+    /// Leaves the forwarding of frames to a program [inside the switch][#insideSwitch]. Add all nodes first.
+    public void removeBridge() {
+        batch(hub, "link del " + BRIDGE);
+    }
+
     public static String address(int node) {
         return "10.77.0." + node;
     }
@@ -256,11 +267,13 @@ public final class Network implements AutoCloseable {
         return "neigh replace " + address(node) + " lladdr " + hardware + " dev eth0 nud permanent";
     }
 
-    private static String hardware(int node) {
+    /// The Ethernet address of a node.
+    public static String hardware(int node) {
         return "02:00:00:00:00:" + HexFormat.of().toHexDigits((byte) node);
     }
 
-    private static String port(int node) {
+    /// The device in the switch's namespace that leads to a node.
+    public static String port(int node) {
         return PORT + node;
     }
 
