@@ -75,7 +75,7 @@ public final class Router<K> {
     ///
     /// ```java
     /// Router<String> carts = Router.byScope(
-    ///         regional, key -> key.substring(0, key.indexOf('/')), key -> ChildSpec.of(key, new Counter()));
+    ///         workers, key -> key.substring(0, key.indexOf('/')), key -> ChildSpec.of(key, new Counter()));
     /// int sum = carts.call("eu/ada", new Counter.Next(), Duration.ofSeconds(10));
     /// ```
     ///
