@@ -91,6 +91,25 @@ class ScopeTest {
     }
 
     @Test
+    void aNodeThatRejoinsStartsNoSecondCopyOfTheChildrenThatItHandedOver() {
+        try (Continents world = new Continents(Regions.of("eu"), 3, _ -> SCOPED)) {
+            for (int i = 0; i < 20; i++) {
+                world.put("n1", "eu/" + i, i);
+            }
+            world.nodes.shutDown("n1");
+            world.nodes.runFor(SECOND);
+            int births = world.census.births().size();
+
+            world.nodes.simulation().slow("n3", "n1", ROUND_TRIP);
+            world.nodes.restart("n1");
+            world.nodes.runFor(Duration.ofSeconds(5));
+
+            assertThat(world.on("n1").children()).hasSize(20);
+            assertThat(world.census.births()).hasSize(births);
+        }
+    }
+
+    @Test
     void eachRegionHasItsOwnQuorum() {
         try (Continents world = new Continents(TWO, 6, ScopeTest::withRegionalVoters)) {
             world.nodes.partitionRegion("eu");

@@ -119,7 +119,10 @@ final class Failover {
             return offers;
         }
         for (Entry orphan : orphans) {
-            if (isKept(orphan) || orphan.isTemporary() || !mayClaim(Optional.of(orphan))) {
+            if (isKept(orphan)
+                    || orphan.isTemporary()
+                    || peers.isAboutToMeet(orphan.claim().owner())
+                    || !mayClaim(Optional.of(orphan))) {
                 continue;
             }
             ChildSpec spec = orphan.spec();

@@ -27,6 +27,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -38,6 +39,8 @@ final class Peers {
 
     private static final int CHUNK = 500;
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(5);
+    /// How long after its first peer a joining server expects to meet the others.
+    private static final Duration JOIN_TIME = Duration.ofSeconds(2);
 
     private final Node node;
     private final Name name;
@@ -62,6 +65,10 @@ final class Peers {
 
     private final long awaitedUntilNanos;
     private final Set<Pid> left = new HashSet<>();
+    /// The nodes whose servers this one has met within the [#JOIN_TIME].
+    private final Set<NodeName> metWhileJoining = new HashSet<>();
+
+    private OptionalLong firstMetNanos = OptionalLong.empty();
     private boolean leaving;
 
     /// @param listsAllChildren whether the first update to a new peer also lists the children of other nodes
@@ -169,6 +176,17 @@ final class Peers {
         return awaited.isEmpty() || node.host().clock().nanos() - awaitedUntilNanos >= 0;
     }
 
+    /// Whether this server is joining, and has yet to meet the server of a node. Peers report the children that
+    /// have moved to that node as ownerless, see [#mentionable], although they are running.
+    boolean isAboutToMeet(NodeName other) {
+        return isJoining() && !other.equals(node.name()) && !metWhileJoining.contains(other);
+    }
+
+    private boolean isJoining() {
+        return firstMetNanos.isPresent()
+                && node.host().clock().nanos() - firstMetNanos.getAsLong() < JOIN_TIME.toNanos();
+    }
+
     /// A token for a change of a child. It is higher than all known tokens of the child, and its timestamp is
     /// later than this server's start.
     Token token(Payload key) {
@@ -201,6 +219,10 @@ final class Peers {
         }
         able.clear();
         labels.met(server);
+        firstMetNanos = OptionalLong.of(firstMetNanos.orElse(node.host().clock().nanos()));
+        if (isJoining()) {
+            metWhileJoining.add(server.node());
+        }
         if (introduction.leaving()) {
             left.add(server);
         }
