@@ -117,7 +117,7 @@ abstract sealed class FencedTurn implements ProcessBody permits Turn, OutboxTurn
         }
         var loaded = (Result.Loaded) execute(new Operation.Load(key, hold.token(), needsRow, inbox, List.of()));
         if (needsRow) {
-            activation.state = loaded.row().map(Row::state).orElse(null);
+            activation.state = loaded.row().isPresent() ? loaded.row().get().state() : null;
             activation.token = hold.token();
             activation.idleNanos = home.runtime().settings().idleTimeout.toNanos();
         }

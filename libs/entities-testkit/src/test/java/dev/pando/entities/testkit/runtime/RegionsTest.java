@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -116,6 +117,7 @@ final class RegionsTest extends RuntimeFixture {
     }
 
     @Test
+    @Tag("thorough")
     void aWrongRegionAndADeadlockAcrossRegionsAreExplained() {
         startRegions();
 
@@ -272,6 +274,7 @@ final class RegionsTest extends RuntimeFixture {
     }
 
     @Test
+    @Tag("thorough")
     void aRegionRestartsDuringAPartitionAndItsMessagesArriveAfterTheHeal() {
         startRegions();
         cluster.nodes().partitionRegion("ap");
