@@ -23,14 +23,14 @@ final class Kinds {
     private final Map<Class<?>, Kind> byType = new LinkedHashMap<>();
     private final List<Class<?>> protocols = new ArrayList<>();
     private final List<ValueCodec<?>> valueCodecs;
-    private final Map<String, Kind> internal =
-            Map.of(OutboxTurn.KIND, new Kind(OutboxTurn.KIND), InletTurn.KIND, new Kind(InletTurn.KIND));
+    private final Map<String, Kind> internal = new LinkedHashMap<>();
     private final int shards;
 
     /// @throws IllegalArgumentException if an entity is invalid, or two have the same name
     Kinds(Settings settings) {
         this.shards = settings.shards;
         this.valueCodecs = settings.valueCodecs;
+        List.of(OutboxTurn.KIND, InletTurn.KIND).forEach(name -> internal.put(name, new Kind(name)));
         for (Class<?> type : new LinkedHashSet<>(settings.types)) {
             if (Entity.class.isAssignableFrom(type)) {
                 add(new Kind(type, RegionalEntity.class.isAssignableFrom(type) && !settings.regionsIgnored));
