@@ -1,13 +1,17 @@
 package dev.pando.entities.internal;
 
+import dev.pando.core.Node;
+import dev.pando.core.spi.Scheduler;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /// Lets one of a node's requests at a time probe a shard that is unavailable. Thread-safe.
 ///
-/// Requests pile up during an outage. If each retried on its own, the retries would take the processors that the
-/// recovery needs, and the outage would sustain itself.
+/// Requests pile up during an outage. If each retried or polled on its own, they would take the processors that the
+/// recovery needs, and the outage would sustain itself. So they wait in a queue, and only its head has a timer.
 final class RetryThrottle {
 
     private static final Duration PROBE_INTERVAL_MAX = Duration.ofMillis(500);
@@ -15,37 +19,90 @@ final class RetryThrottle {
     /// The interval grows with the outage, and so delays the end of a short one by at most this fraction.
     private static final int OUTAGE_PER_INTERVAL = 8;
 
-    /// A request retries after this time in any case, because the probes may fail for a cause that it does not share.
-    private static final Duration WAIT_MAX = Duration.ofSeconds(2);
-
-    private record Outage(long sinceNanos, long nextProbeNanos) {}
-
+    private final Node node;
+    private final Scheduler scheduler;
     private final AtomicReferenceArray<@Nullable Outage> outages;
 
-    RetryThrottle(int shards) {
+    RetryThrottle(Node node, int shards) {
+        this.node = node;
+        this.scheduler = node.host().scheduler();
         this.outages = new AtomicReferenceArray<>(shards);
     }
 
-    void unavailable(int shard, long nowNanos) {
-        var _ = outages.compareAndSet(shard, null, new Outage(nowNanos, nowNanos));
-    }
-
+    /// Releases all requests that wait for the shard.
     void answered(int shard) {
-        if (outages.get(shard) != null) {
-            outages.set(shard, null);
+        Outage outage = outages.get(shard);
+        if (outage != null && outages.compareAndSet(shard, outage, null)) {
+            outage.end();
         }
     }
 
-    /// Whether a request may retry now. If so, it is the shard's probe for the next interval.
-    ///
-    /// @param failedNanos when its last attempt has failed
-    boolean tryAcquire(int shard, long failedNanos, long nowNanos) {
-        Outage outage = outages.get(shard);
-        if (outage == null || nowNanos - failedNanos >= WAIT_MAX.toNanos()) {
-            return true;
+    /// Waits after a failed attempt, until the caller is the shard's next probe or the shard has answered. Also
+    /// returns at the deadline, after an interrupt, and soon after the node has closed.
+    void awaitTurn(int shard, long deadlineNanos) {
+        Outage fresh = new Outage(nanos());
+        Outage known = outages.compareAndExchange(shard, null, fresh);
+        Outage outage = known == null ? fresh : known;
+        Thread caller = Thread.currentThread();
+        try {
+            while (!caller.isInterrupted() && !node.isClosed()) {
+                long now = nanos();
+                long wait = outage.remainingWait(caller, now, deadlineNanos - now);
+                if (wait <= 0) {
+                    return;
+                }
+                scheduler.parkUntil(now + wait);
+            }
+        } finally {
+            outage.leave(caller);
         }
-        long interval = Math.min((nowNanos - outage.sinceNanos()) / OUTAGE_PER_INTERVAL, PROBE_INTERVAL_MAX.toNanos());
-        return nowNanos - outage.nextProbeNanos() >= 0
-                && outages.compareAndSet(shard, outage, new Outage(outage.sinceNanos(), nowNanos + interval));
+    }
+
+    private long nanos() {
+        return node.host().clock().nanos();
+    }
+
+    private final class Outage {
+
+        private final long sinceNanos;
+        private final SequencedSet<Thread> queue = new LinkedHashSet<>();
+        private long nextProbeNanos;
+        private boolean isOver;
+
+        Outage(long sinceNanos) {
+            this.sinceNanos = sinceNanos;
+            this.nextProbeNanos = sinceNanos;
+        }
+
+        /// Queues the caller if it is new. Zero makes it the probe of this interval, unless the outage is over.
+        synchronized long remainingWait(Thread caller, long nowNanos, long maxNanos) {
+            if (isOver) {
+                return 0;
+            }
+            queue.add(caller);
+            if (!queue.getFirst().equals(caller)) {
+                return maxNanos;
+            }
+            if (nextProbeNanos - nowNanos > 0) {
+                return Math.min(nextProbeNanos - nowNanos, maxNanos);
+            }
+            nextProbeNanos =
+                    nowNanos + Math.min((nowNanos - sinceNanos) / OUTAGE_PER_INTERVAL, PROBE_INTERVAL_MAX.toNanos());
+            return 0;
+        }
+
+        synchronized void leave(Thread caller) {
+            boolean wasHead = !queue.isEmpty() && queue.getFirst().equals(caller);
+            queue.remove(caller);
+            if (wasHead && !queue.isEmpty()) {
+                scheduler.unpark(queue.getFirst());
+            }
+        }
+
+        synchronized void end() {
+            isOver = true;
+            queue.forEach(scheduler::unpark);
+            queue.clear();
+        }
     }
 }

@@ -35,7 +35,10 @@ final class Route {
     private static final Duration ATTEMPT_TIMEOUT_MIN = Duration.ofMillis(50);
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(2);
-    private static final int PAUSES_PER_WARNING = 300;
+    private static final Duration WARNING_INTERVAL = Duration.ofSeconds(45);
+
+    /// A request retries after this time in any case, because the probes may fail for a cause that it does not share.
+    private static final BackOff THROTTLE_TIMEOUTS = new BackOff(Duration.ofSeconds(2), Duration.ofSeconds(8));
 
     private final EntityRuntime runtime;
     private final Node node;
@@ -47,7 +50,7 @@ final class Route {
         this.runtime = runtime;
         this.node = runtime.node();
         this.numbers = numbers;
-        this.throttle = new RetryThrottle(runtime.settings().shards);
+        this.throttle = new RetryThrottle(node, runtime.settings().shards);
         this.sends = new SendQueue(node, request -> invoke(request, List.of(), Node.FOREVER));
     }
 
@@ -80,6 +83,7 @@ final class Route {
         try {
             int attempts = 0;
             int pauses = 0;
+            long warnedNanos = runtime.nanos();
             while (true) {
                 long left = Math.max(deadline - runtime.nanos(), 1);
                 var invoke = new Invoke(
@@ -103,11 +107,11 @@ final class Route {
                     }
                     case Unavailable(String cause, boolean inDoubt) -> {
                         id = new RequestId(id.caller(), id.number(), id.lowestOpen(), id.inDoubt() || inDoubt);
-                        long failed = runtime.nanos();
-                        throttle.unavailable(key.shard(), failed);
-                        do {
-                            backOff(request, cause, id.inDoubt(), pauses++, deadline);
-                        } while (!throttle.tryAcquire(key.shard(), failed, runtime.nanos()));
+                        backOff(request, cause, id.inDoubt(), pauses++, deadline);
+                        if (runtime.nanos() - warnedNanos >= WARNING_INTERVAL.toNanos()) {
+                            warnedNanos = runtime.nanos();
+                            log.warn("a request to {} still waits: {}", key, cause);
+                        }
                     }
                 }
             }
@@ -151,6 +155,11 @@ final class Route {
 
     /// Waits before the next attempt, or throws if there is none.
     private void backOff(Request request, String cause, boolean inDoubt, int pauses, long deadline) {
+        long now = runtime.nanos();
+        long wait = Math.min(
+                deadline - now - ATTEMPT_TIMEOUT_MIN.toNanos(),
+                THROTTLE_TIMEOUTS.delay(pauses).toNanos());
+        throttle.awaitTurn(request.key().shard(), now + wait);
         if (node.isClosed()) {
             throw closed(node, request, inDoubt ? Reason.UNKNOWN_OUTCOME : Reason.UNAVAILABLE);
         }
@@ -158,9 +167,6 @@ final class Route {
         long pause = base / 2 + node.host().entropy().random().nextLong(base);
         if (deadline - runtime.nanos() < pause + ATTEMPT_TIMEOUT_MIN.toNanos()) {
             throw unavailable(request, cause, inDoubt);
-        }
-        if (pauses > 0 && pauses % PAUSES_PER_WARNING == 0) {
-            log.warn("a request to {} still waits: {}", request.key(), cause);
         }
         if (!runtime.sleep(Duration.ofNanos(pause))) {
             throw unavailable(request, "the calling thread was interrupted", inDoubt);
