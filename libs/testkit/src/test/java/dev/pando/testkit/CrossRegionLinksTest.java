@@ -10,6 +10,7 @@ import dev.pando.cluster.Cluster;
 import dev.pando.cluster.NodeDown;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
+import dev.pando.core.Pid;
 import dev.pando.core.Protocols;
 import dev.pando.core.Resources;
 import dev.pando.core.Self;
@@ -20,6 +21,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Round trips and failure detection between regions.
@@ -64,6 +66,30 @@ class CrossRegionLinksTest {
 
             assertThat(downs.getFirst().reason()).isEqualTo(NodeDown.Reason.UNREACHABLE);
             assertThat(nodes.until(nodes::isWhole, ofMinutes(1))).isTrue();
+        }
+    }
+
+    @Test
+    void aGracefulShutdownLosesNoMessageThatIsOnASlowLink() {
+        try (SimulatedNodes<Cluster> nodes = start(3, Regions.threeContinents())) {
+            Node sender = nodes.member("n1").node();
+            AtomicInteger received = new AtomicInteger();
+            Pid receiver = nodes.simulation()
+                    .call(
+                            nodes.member("n3").node(),
+                            () -> Self.spawn(() -> {
+                                while (true) {
+                                    received.addAndGet(Self.receive(Integer.class));
+                                }
+                            }));
+            nodes.runFor(ofSeconds(1));
+
+            nodes.simulation().run(sender, () -> IntStream.range(0, 20).forEach(_ -> Self.send(receiver, 1)));
+            nodes.shutDown("n1");
+            nodes.runFor(ofSeconds(1));
+
+            assertThat(received).hasValue(20);
+            assertThat(downs).extracting(NodeDown::reason).containsOnly(NodeDown.Reason.LEFT);
         }
     }
 

@@ -7,6 +7,7 @@ import dev.pando.core.Node;
 import dev.pando.core.Self;
 import dev.pando.core.spi.Clock;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -143,6 +144,7 @@ final class CurrentEngine {
                 log.info("{} leaves its cluster", node.name());
             }
             long deadline = clock.nanos() + LEAVE_TIMEOUT.toNanos();
+            Duration inTransit = longestRoundTrip();
             awaitSent(deadline);
             synchronized (turn) {
                 if (is(mine)) {
@@ -150,6 +152,8 @@ final class CurrentEngine {
                 }
             }
             awaitSent(deadline);
+            // A peer that learns of the departure from a nearer node would drop what is still on a slow link.
+            pauseUntil(Math.min(deadline, clock.nanos() + inTransit.toNanos()));
             synchronized (turn) {
                 listeners.apply(mine).view(new Engine.View(List.of()));
                 engine.compareAndSet(mine, null);
@@ -161,6 +165,19 @@ final class CurrentEngine {
     private void awaitSent(long deadlineNanos) {
         for (PeerLink link : links.all()) {
             link.outbox().awaitSent(clock, deadlineNanos);
+        }
+    }
+
+    private Duration longestRoundTrip() {
+        return links.all().stream()
+                .flatMap(link -> link.roundTrip().stream())
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+    }
+
+    private void pauseUntil(long deadlineNanos) {
+        while (deadlineNanos - clock.nanos() > 0 && !Thread.currentThread().isInterrupted()) {
+            node.host().scheduler().parkUntil(deadlineNanos);
         }
     }
 
