@@ -53,8 +53,8 @@ final class PandoRegionsTest {
         }
     }
 
-    record Total(String id) implements Entity<Total.Add, Long> {
-        record Add(long n) implements Ask<Total, Long> {}
+    record Total(String id) implements Entity<Total.Count, Long> {
+        record Count(long n) implements Ask<Total, Long> {}
 
         @Override
         public Long init() {
@@ -62,8 +62,8 @@ final class PandoRegionsTest {
         }
 
         @Override
-        public Step<Long> handle(Add add, Long sum) {
-            return Step.reply(add, sum + add.n(), sum + add.n());
+        public Step<Long> handle(Count count, Long sum) {
+            return Step.reply(count, sum + count.n(), sum + count.n());
         }
     }
 
@@ -120,7 +120,7 @@ final class PandoRegionsTest {
                 }
                 assertThat(us.call(EU, new Wallet.Add(0))).isEqualTo(-250);
                 assertThat(first.call(US, new Wallet.Add(0))).isEqualTo(250);
-                assertThat(first.call(new Total("all"), new Total.Add(1))).isOne();
+                assertThat(first.call(new Total("all"), new Total.Count(1))).isOne();
                 assertThat(us.ids(Wallet.class)).containsExactly(EU, US);
             }
         }

@@ -19,7 +19,7 @@ public record Conflicts(Ledger ledger) {
     /// A conflict, and the donation that the ledger has under its key.
     public record Listed(Conflict conflict, Optional<Entry> existing) {}
 
-    /// @param hash [Submission.Key#hash]
+    /// What the ledger has under a [key's hash][Submission.Key#hash].
     public OfKey ofKey(String hash) {
         return ledger.run("cannot be read", handle -> {
             // In this order, because a conflict over a key commits with or after the key's donation.

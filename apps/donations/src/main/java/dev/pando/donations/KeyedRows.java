@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
@@ -26,8 +26,8 @@ final class KeyedRows {
     private final Handle handle;
     private final Map<String, Row> rows = new HashMap<>();
     private final List<Entry> added = new ArrayList<>();
-    private final SortedMap<String, Submission.Key> addedKeys = new TreeMap<>();
-    private final SortedMap<String, String> aliases = new TreeMap<>();
+    private final NavigableMap<String, Submission.Key> addedKeys = new TreeMap<>();
+    private final NavigableMap<String, String> aliases = new TreeMap<>();
 
     /// @param keys at least one
     KeyedRows(Handle handle, List<Submission.Key> keys) {

@@ -103,7 +103,7 @@ final class Continents implements AutoCloseable {
         return call(node, () -> on(node).startOrGet(Purse.spec(id), TIMEOUT).pid());
     }
 
-    /// @return the number of coins in the purse
+    /// Returns the number of coins in the purse.
     int put(String node, String id, int coin) {
         return call(node, () -> router(node).call(id, new Purse.Put(coin), TIMEOUT));
     }

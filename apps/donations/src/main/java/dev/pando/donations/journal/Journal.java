@@ -182,7 +182,7 @@ public final class Journal implements Supervisable, AutoCloseable {
         return forwarder.isForeign() ? Optional.of("the journal belongs to another ledger") : pending.refusal();
     }
 
-    /// @param hash [Submission.Key#hash]
+    /// The pending donation with a [key's hash][Submission.Key#hash].
     public Optional<Submission> find(String hash) {
         return pending.find(hash);
     }

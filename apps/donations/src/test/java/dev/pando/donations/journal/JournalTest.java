@@ -17,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -79,7 +80,8 @@ class JournalTest {
                 .toList();
         try (PendingDonations pending = open(folder);
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Callable<Submission>> twice = Stream.concat(all.stream(), all.stream())
+            List<Callable<Submission>> twice = Collections.nCopies(2, all).stream()
+                    .flatMap(List::stream)
                     .<Callable<Submission>>map(one -> () -> pending.add(one))
                     .toList();
             for (Future<Submission> added : threads.invokeAll(twice)) {

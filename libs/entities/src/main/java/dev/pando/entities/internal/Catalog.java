@@ -9,9 +9,9 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
@@ -72,7 +72,7 @@ public final class Catalog {
         if (!storedKind(type).regional) {
             return ids(type, List.of(Home.GLOBAL), after, max);
         }
-        SortedSet<String> regions = runtime.gateways().seenRegions();
+        NavigableSet<String> regions = runtime.gateways().seenRegions();
         runtime.cluster().location().region().ifPresent(regions::add);
         if (regions.isEmpty()) {
             throw unavailable("the ids of " + type.getSimpleName(), new HomeQuery.Failed("no node has a region"), "");
@@ -129,8 +129,8 @@ public final class Catalog {
                 .toList();
     }
 
-    private SortedSet<String> reachableHomes() {
-        SortedSet<String> regions = runtime.inspector().otherRegions();
+    private NavigableSet<String> reachableHomes() {
+        NavigableSet<String> regions = runtime.inspector().otherRegions();
         runtime.homes().stream()
                 .filter(home -> runtime.isEssential(home) || home.lease().isCurrent(runtime.nanos()))
                 .forEach(home -> regions.add(home.region()));
@@ -147,7 +147,7 @@ public final class Catalog {
 
     private boolean change(long number, LongFunction<HomeQuery> query) {
         long stored = number % NUMBERS_PER_HOME;
-        SortedSet<String> regions = runtime.gateways().seenRegions();
+        NavigableSet<String> regions = runtime.gateways().seenRegions();
         runtime.homes().forEach(home -> regions.add(home.region()));
         regions.removeIf(region -> numberBase(region) != number - stored);
         for (String region : regions) {

@@ -7,8 +7,8 @@ import dev.pando.core.NodeName;
 import dev.pando.core.RemoteName;
 import java.time.Duration;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,7 +23,7 @@ final class Gateways {
     private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
 
     private final Cluster cluster;
-    private final SortedSet<String> seen = new ConcurrentSkipListSet<>();
+    private final NavigableSet<String> seen = new ConcurrentSkipListSet<>();
     private final AtomicLong nextWarningNanos;
 
     Gateways(Cluster cluster) {
@@ -51,15 +51,15 @@ final class Gateways {
     }
 
     /// The regions of the other nodes that are connected.
-    SortedSet<String> connectedRegions() {
-        SortedSet<String> regions = new TreeSet<>();
+    NavigableSet<String> connectedRegions() {
+        NavigableSet<String> regions = new TreeSet<>();
         cluster.nodes().forEach(peer -> regionOf(peer).ifPresent(regions::add));
         seen.addAll(regions);
         return regions;
     }
 
     /// The regions that [#connectedRegions] has found so far. A list that omitted one would be silently incomplete.
-    SortedSet<String> seenRegions() {
+    NavigableSet<String> seenRegions() {
         var _ = connectedRegions();
         return new TreeSet<>(seen);
     }
@@ -68,7 +68,7 @@ final class Gateways {
         if (region.equals(Home.GLOBAL)) {
             return "this node knows no entity without a region";
         }
-        SortedSet<String> known = seenRegions();
+        NavigableSet<String> known = seenRegions();
         cluster.location().region().ifPresent(known::add);
         return "no node of region '" + region + "' is connected"
                 + (known.contains(region)

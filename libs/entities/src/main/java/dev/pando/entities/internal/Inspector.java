@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -219,8 +220,8 @@ public final class Inspector {
     }
 
     /// The connected regions whose home this node does not run.
-    SortedSet<String> otherRegions() {
-        SortedSet<String> regions = runtime.gateways().connectedRegions();
+    NavigableSet<String> otherRegions() {
+        NavigableSet<String> regions = runtime.gateways().connectedRegions();
         regions.removeIf(
                 region -> !runtime.kinds().hasRegional() || runtime.home(region).isPresent());
         return regions;

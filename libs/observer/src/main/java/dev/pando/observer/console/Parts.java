@@ -205,7 +205,7 @@ record Parts(
 
     /// The voters of all supervisors and registries.
     SortedSet<NodeName> voters() {
-        SortedSet<NodeName> voters = new TreeSet<>();
+        var voters = new TreeSet<NodeName>();
         voterSets().values().forEach(voters::addAll);
         return voters;
     }

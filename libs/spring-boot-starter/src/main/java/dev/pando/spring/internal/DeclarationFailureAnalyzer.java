@@ -5,10 +5,8 @@ import dev.pando.Entity;
 import dev.pando.Pando;
 import dev.pando.core.wire.WireException;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanInstantiationException;
-import org.springframework.beans.factory.InjectionPoint;
 import org.springframework.beans.factory.UnsatisfiedDependencyException;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
@@ -24,18 +22,19 @@ final class DeclarationFailureAnalyzer implements FailureAnalyzer {
     public @Nullable FailureAnalysis analyze(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof UnsatisfiedDependencyException unsatisfied
-                    && unsatisfied.getInjectionPoint() instanceof InjectionPoint point
-                    && point.getMember() instanceof Constructor<?> constructor
+                    && unsatisfied.getInjectionPoint() != null
+                    && unsatisfied.getInjectionPoint().getMember() instanceof Constructor<?> constructor
                     && isEntityOrAction(constructor.getDeclaringClass())) {
                 return new FailureAnalysis(
                         EntityScanner.notABean(constructor.getDeclaringClass()),
                         "Remove the annotation that makes it a bean, such as @Component.",
                         cause);
             }
+            Throwable refusal = cause.getCause();
             if (cause instanceof BeanInstantiationException creation
-                    && creation.getConstructingMethod() instanceof Method factory
-                    && factory.getReturnType() == Pando.class
-                    && creation.getCause() instanceof Throwable refusal
+                    && creation.getConstructingMethod() != null
+                    && creation.getConstructingMethod().getReturnType() == Pando.class
+                    && refusal != null
                     && isRefusalByPando(refusal)) {
                 return new FailureAnalysis("Pando cannot start: " + refusal.getMessage(), null, refusal);
             }

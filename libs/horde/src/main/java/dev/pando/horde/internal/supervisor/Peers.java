@@ -350,7 +350,7 @@ final class Peers {
         return withheld.contains(claim);
     }
 
-    /// @return whether the child was withheld, and so must be sent again
+    /// Returns whether the child was withheld, and so must be sent again.
     boolean release(Token claim) {
         return withheld.remove(claim);
     }
