@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +116,26 @@ class PartitionedRegistryTest {
                                 () -> council.registry(one).register("key", holder, "value", Duration.ofSeconds(30))))
                         .isInstanceOf(Registered.class);
             }
+        }
+    }
+
+    /// A link so slow that the request is repeated before its answer comes, so the lease counts from the first try.
+    @Test
+    void aFirstRegistrationOutlastsAnOutageThatIsLongerThanTheLease() {
+        try (Council council = new Council(1, 4, 3)) {
+            Pid holder = council.holder(4);
+            council.nodes.partition(List.of("n4"));
+            CompletableFuture<Object> outcome = new CompletableFuture<>();
+            council.node(4).spawn(() -> outcome.complete(council.registry(4).register("key", holder, "value", LIMIT)));
+            council.nodes.runFor(Council.LEASE.multipliedBy(2));
+
+            council.nodes.heal();
+            for (int voter = 1; voter <= 3; voter++) {
+                council.simulation.slow("n" + voter, "n4", Duration.ofMillis(1_200));
+            }
+            council.nodes.runFor(LIMIT);
+
+            assertThat(outcome.getNow("none")).isInstanceOf(Registered.class);
         }
     }
 

@@ -332,6 +332,11 @@ final class RegistryClient {
 
     private void begun(Result result, long asked) {
         if (result instanceof Result.Begun(long session)) {
+            if (now() - asked > leaseNanos / 2) {
+                // The lease has run while the voters had no leader, and might end before its first renewal. The
+                // waiting requests begin another session, which replaces this one.
+                return;
+            }
             SessionLease next = new SessionLease(node, session, asked + leaseNanos);
             lease = next;
             view.setLease(next);
