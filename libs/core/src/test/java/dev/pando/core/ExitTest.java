@@ -651,6 +651,24 @@ final class ExitTest {
     }
 
     @Test
+    void aHandlerCanSpawnWhileItsNodeShutsDown() {
+        Pid server = node.start(new Pliable(true));
+        CompletableFuture<Void> handling = new CompletableFuture<>();
+        CompletableFuture<Pid> worker = new CompletableFuture<>();
+        node.cast(server, new Tell((_, state) -> {
+            handling.complete(null);
+            Steps.until("the shutdown to begin", node::isClosed);
+            worker.complete(Self.spawn(() -> {}));
+            return Step.noReply(state);
+        }));
+        Steps.until("the handler to run", handling::isDone);
+
+        node.close();
+
+        assertThat(worker).isCompleted();
+    }
+
+    @Test
     void nothingStartedDuringCloseSurvivesIt() {
         for (int i = 0; i < 50; i++) {
             Node closing = Node.start("closing");

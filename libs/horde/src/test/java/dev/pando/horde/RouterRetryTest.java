@@ -156,17 +156,19 @@ class RouterRetryTest {
     }
 
     @Test
-    void aHandlerCanSpawnWhileItsNodeShutsDown() {
+    void openRequestsOutlastAGracefulShutdownAndApplyOnce() {
         String key = wallets.keyOn("n2");
-        var _ = wallets.begin(() -> router.call(key, new Wallet.AddSlowly(1, Duration.ofSeconds(2)), TIMEOUT));
+        var running = wallets.begin(() -> router.call(key, new Wallet.AddSlowly(1, Duration.ofSeconds(2)), TIMEOUT));
         wallets.nodes.runFor(Duration.ofSeconds(1));
-        var answer = wallets.begin(() -> router.call(key, new Wallet.AddByWorker(2, Duration.ZERO), TIMEOUT));
+        var queued = wallets.begin(() -> router.call(key, new Wallet.AddByWorker(2, Duration.ZERO), TIMEOUT));
         wallets.nodes.runFor(Duration.ofMillis(100));
 
         wallets.nodes.shutDown("n2");
         wallets.nodes.runFor(TIMEOUT);
 
-        assertThat(answer).isCompletedWithValue(2);
+        // The callers retry independently, so either may come first on the other node.
+        assertThat(List.of(running.getNow("none"), queued.getNow("none"))).containsExactlyInAnyOrder(1, 2);
+        assertThat(wallets.coins(key)).containsExactlyInAnyOrder(1, 2);
     }
 
     @Test
