@@ -78,6 +78,38 @@ class FallbackTest {
     }
 
     @Test
+    void aRollingRestartDuringAnOutageDoesNotRestartTheDelay() {
+        try (Continents world = world(EU_THEN_AP)) {
+            world.nodes.crash("n1");
+            world.nodes.runFor(DELAY.plus(DETECTION));
+            for (String node : List.of("n2", "n3")) {
+                world.nodes.shutDown(node);
+                world.nodes.restart(node);
+                world.nodes.runFor(MARGIN);
+
+                assertThat(world.region(world.start(node, "after " + node))).isEqualTo("ap");
+            }
+        }
+    }
+
+    @Test
+    void aNodeThatStartsDuringTheDelayWaitsForTheRestOfIt() {
+        try (Continents world = world(EU_THEN_AP)) {
+            world.start("n2", "ada");
+            world.nodes.runFor(DELAY.multipliedBy(2));
+            world.nodes.crash("n1");
+            world.nodes.runFor(DELAY.dividedBy(2));
+            world.nodes.shutDown("n3");
+            world.nodes.restart("n3");
+
+            assertThat(world.nodes.until(() -> world.births("ada").size() > 1, DELAY.dividedBy(3)))
+                    .isFalse();
+            world.nodes.runFor(DELAY.dividedBy(3));
+            assertThat(world.births("ada")).containsExactly("eu", "ap");
+        }
+    }
+
+    @Test
     void aGracefulShutdownHandsTheStateToTheNextRegionWithoutDelay() {
         try (Continents world = world(EU_THEN_AP)) {
             world.put("n1", "ada", 1);

@@ -6,6 +6,7 @@ import dev.pando.horde.Placement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A placement that may wait for missing nodes before it falls back to others, or that wraps one that may.
 ///
@@ -24,6 +25,13 @@ interface DelayedPlacement extends Placement {
     }
 
     Optional<NodeName> place(String id, long draw, List<Candidate> candidates, Absence absence);
+
+    /// The labels whose [Absence] matters.
+    Stream<String> delayedLabels();
+
+    static Stream<String> delayedLabels(Placement placement) {
+        return placement instanceof DelayedPlacement delayed ? delayed.delayedLabels() : Stream.empty();
+    }
 
     /// Asks any placement, with the absence if it takes one.
     static Optional<NodeName> ask(

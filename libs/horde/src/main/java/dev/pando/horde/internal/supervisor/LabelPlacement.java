@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// A placement among the nodes that have the first of some values of a label.
 ///
@@ -59,6 +60,11 @@ public record LabelPlacement(
         return otherwise == Otherwise.ANYWHERE
                 ? DelayedPlacement.ask(among, id, draw, candidates, absence)
                 : Optional.empty();
+    }
+
+    @Override
+    public Stream<String> delayedLabels() {
+        return Stream.concat(delay.isZero() ? Stream.empty() : Stream.of(label), DelayedPlacement.delayedLabels(among));
     }
 
     @Override

@@ -5,12 +5,14 @@ import dev.pando.cluster.Distance;
 import dev.pando.cluster.Location;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
+import dev.pando.horde.Placement;
 import dev.pando.horde.Scope;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -27,17 +29,21 @@ final class PeerLabels {
     private record Peer(Pid server, SortedMap<String, String> labels, Distance distance) {}
 
     private final Cluster cluster;
-    private final long startedNanos;
+    private final List<String> delayedLabels;
     private final Map<NodeName, Peer> peers = new TreeMap<>();
-    /// When a node with each label last stopped taking children.
-    private final Map<Scope, Long> departedNanos = new HashMap<>();
+    /// When a node with each value of the delayed labels last stopped taking children.
+    private final Map<Scope, Long> departedNanos = new LinkedHashMap<>();
+
+    /// The start of this server, or of the oldest one whose observations it has inherited.
+    private long observedSinceNanos;
 
     private List<Pid> witnesses = List.of();
     private boolean excludesZone;
 
-    PeerLabels(Cluster cluster) {
+    PeerLabels(Cluster cluster, Placement placement) {
         this.cluster = cluster;
-        this.startedNanos = now();
+        this.delayedLabels = DelayedPlacement.delayedLabels(placement).toList();
+        this.observedSinceNanos = now();
     }
 
     void met(Pid server) {
@@ -87,14 +93,43 @@ final class PeerLabels {
 
     /// Notes that a node, this one or a peer, takes no more children.
     void departed(NodeName node) {
-        Peer peer = peers.get(node);
-        (peer == null ? cluster.labels() : peer.labels())
-                .forEach((label, value) -> departedNanos.put(new Scope(label, value), now()));
+        delayedValues(node).forEach(value -> departedNanos.put(value, now()));
     }
 
-    /// How long ago the last node with a label departed; the age of this server if none has.
+    private Stream<Scope> delayedValues(NodeName node) {
+        Peer peer = peers.get(node);
+        return (peer == null ? cluster.labels() : peer.labels())
+                .entrySet().stream()
+                        .filter(label -> delayedLabels.contains(label.getKey()))
+                        .map(label -> new Scope(label.getKey(), label.getValue()));
+    }
+
+    /// The report for a younger server; empty if the placement has no delay. Without it, each node that starts
+    /// during an outage would wait for the whole delay again.
+    ///
+    /// @param candidates the nodes that take children
+    Optional<Sync.Absences> absences(Pid self, List<NodeName> candidates) {
+        if (delayedLabels.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<Scope, Long> nanos = new LinkedHashMap<>();
+        departedNanos.forEach((value, departed) -> nanos.put(value, now() - departed));
+        candidates.stream().flatMap(this::delayedValues).forEach(value -> nanos.put(value, 0L));
+        return Optional.of(new Sync.Absences(self, nanos, now() - observedSinceNanos));
+    }
+
+    /// Takes over the observations of an older server. The latest sighting of a value counts.
+    void inherit(Sync.Absences report) {
+        long now = now();
+        observedSinceNanos = now - Math.max(now - observedSinceNanos, report.otherwiseNanos());
+        report.nanos()
+                .forEach((value, nanos) -> departedNanos.merge(
+                        value, now - nanos, (own, theirs) -> now - Math.min(now - own, now - theirs)));
+    }
+
+    /// How long ago the last node with a label departed; the whole time of observation if none has.
     Duration absence(String label, String value) {
-        return Duration.ofNanos(now() - departedNanos.getOrDefault(new Scope(label, value), startedNanos));
+        return Duration.ofNanos(now() - departedNanos.getOrDefault(new Scope(label, value), observedSinceNanos));
     }
 
     private long now() {

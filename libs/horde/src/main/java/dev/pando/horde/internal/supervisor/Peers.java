@@ -15,6 +15,7 @@ import dev.pando.core.Token;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.ChildState;
+import dev.pando.horde.Placement;
 import dev.pando.horde.Scope;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,6 +78,7 @@ final class Peers {
             Cluster cluster,
             Name name,
             Optional<Scope> scope,
+            Placement placement,
             Replica replica,
             boolean listsAllChildren,
             Function<Sync, Cast> envelope) {
@@ -86,7 +88,7 @@ final class Peers {
         this.replica = replica;
         this.listsAllChildren = listsAllChildren;
         this.envelope = envelope;
-        this.labels = new PeerLabels(cluster);
+        this.labels = new PeerLabels(cluster, placement);
         this.since = node.hybridClock().nextAfter(node.hybridClock().highest());
         this.ours = node.resources().types();
         this.awaitedUntilNanos = node.host().clock().nanos() + SYNC_TIMEOUT.toNanos();
@@ -225,6 +227,10 @@ final class Peers {
         }
         if (introduction.leaving()) {
             left.add(server);
+        }
+        if (!isOlder(introduction) && node.understands(server.node(), Feature.SCOPES)) {
+            labels.absences(Self.pid(), with(List.of()))
+                    .ifPresent(absences -> Self.cast(server, envelope.apply(absences)));
         }
         tell(List.of(server), whole(), replica.tombstones());
         Self.cast(server, envelope.apply(new Sync.Told(Self.pid())));

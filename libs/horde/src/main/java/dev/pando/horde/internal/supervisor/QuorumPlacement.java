@@ -6,6 +6,7 @@ import dev.pando.horde.Placement;
 import dev.pando.horde.Quorum;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A placement that applies only while this node sees a majority of the voters.
 public record QuorumPlacement(Placement among, Quorum quorum) implements DelayedPlacement {
@@ -23,6 +24,11 @@ public record QuorumPlacement(Placement among, Quorum quorum) implements Delayed
     @Override
     public Optional<Quorum> required() {
         return Optional.of(quorum);
+    }
+
+    @Override
+    public Stream<String> delayedLabels() {
+        return DelayedPlacement.delayedLabels(among);
     }
 
     @Override

@@ -90,7 +90,13 @@ final class SupervisorState implements Moves.Context {
         String supervisor = directory.supervisor();
         Optional<Quorum> quorum = options.placement().required();
         this.peers = new Peers(
-                cluster, server, gateways.scope(), replica, quorum.isPresent(), SupervisorProtocol.Synced::new);
+                cluster,
+                server,
+                gateways.scope(),
+                options.placement(),
+                replica,
+                quorum.isPresent(),
+                SupervisorProtocol.Synced::new);
         this.otherScopes = new OtherScopes(node, server, supervisor, quorum, peers, gateways);
         this.guard = quorum.isPresent() ? new QuorumGuard(quorum.get(), cluster, peers, replica) : Guard.NONE;
         this.records = new RecordStore(node, replica, peers, directory, guard.isVoter());
@@ -181,6 +187,8 @@ final class SupervisorState implements Moves.Context {
                 peers.leaves(server);
                 settleAll();
             }
+            case SupervisorProtocol.Synced(Sync.Absences absences) ->
+                peers.labels().inherit(absences);
             case SupervisorProtocol.Synced(Sync.Undrained(Pid server)) -> {
                 peers.undrained(server);
                 capacityChanged();

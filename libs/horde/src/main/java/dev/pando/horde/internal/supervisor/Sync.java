@@ -6,6 +6,7 @@ import dev.pando.core.wire.Requires;
 import dev.pando.core.wire.WireName;
 import dev.pando.horde.Scope;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The messages with which the servers of one supervisor replicate their records.
@@ -32,6 +33,13 @@ sealed interface Sync {
     /// Reverts [Leaving]: the sender takes children again.
     @Requires(Feature.HEALTH)
     record Undrained(Pid server) implements Sync {}
+
+    /// For how long the values of labels have had no node, as an older server reports it to a younger one.
+    ///
+    /// @param nanos 0 for a value that has a node
+    /// @param otherwiseNanos for all other values
+    @Requires(Feature.SCOPES)
+    record Absences(Pid server, Map<Scope, Long> nanos, long otherwiseNanos) implements Sync {}
 
     /// An update with tombstones, and records of the sender's children and of ownerless children. The initial sync
     /// sends all of them, and later updates only the changes. The receiver applies the tombstones first.
