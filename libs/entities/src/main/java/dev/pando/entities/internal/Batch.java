@@ -2,10 +2,9 @@ package dev.pando.entities.internal;
 
 import dev.pando.sql.internal.entities.Item;
 import java.nio.ByteBuffer;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// The row of an outbox or an inlet: the sequence number of the last batch of messages between them. An outbox also
@@ -15,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 record Batch(long sequence, List<Long> items, List<byte[]> envelopes) {
 
     private static final byte FORMAT = 1;
+
+    /// At 1,000 batches a second, the numbers last for over 100 years.
+    private static final long STEP_MAX = 1 << 22;
 
     /// A batch that has been delivered.
     static Batch closed(long sequence) {
@@ -52,11 +54,10 @@ record Batch(long sequence, List<Long> items, List<byte[]> envelopes) {
 
     /// The following batch, with the first items of an inbox.
     ///
-    /// Its number is at least the time in microseconds. So an outbox whose database was restored from a backup, or
-    /// created anew, still continues above the numbers that its inlet has seen.
-    Batch next(List<Item> inbox, Instant now) {
-        long number = Math.max(sequence + 1, ChronoUnit.MICROS.between(Instant.EPOCH, now));
-        var next = new Batch(number, new ArrayList<>(), new ArrayList<>());
+    /// The numbers grow in random steps. Otherwise an outbox that was restored from a backup could reuse the last
+    /// number that its inlet has seen, and a new batch would pass for a duplicate.
+    Batch next(List<Item> inbox, RandomGenerator random) {
+        var next = new Batch(sequence + random.nextLong(1, STEP_MAX), new ArrayList<>(), new ArrayList<>());
         long bytes = 0;
         for (int i = 0; i < inbox.size() && bytes < Payloads.BYTES_MAX; i++) {
             next.items.add(inbox.get(i).number());
@@ -64,5 +65,10 @@ record Batch(long sequence, List<Long> items, List<byte[]> envelopes) {
             bytes += inbox.get(i).payload().length;
         }
         return next;
+    }
+
+    /// The same messages, as the batch after one with another number.
+    Batch after(long number) {
+        return new Batch(number + 1, items, envelopes);
     }
 }

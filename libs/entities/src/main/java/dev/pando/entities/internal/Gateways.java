@@ -11,6 +11,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +26,7 @@ final class Gateways {
     private final Cluster cluster;
     private final NavigableSet<String> seen = new ConcurrentSkipListSet<>();
     private final AtomicLong nextWarningNanos;
+    private final AtomicBoolean reportedRestore = new AtomicBoolean();
 
     Gateways(Cluster cluster) {
         this.cluster = cluster;
@@ -101,6 +103,17 @@ final class Gateways {
         long next = nextWarningNanos.get();
         if (now - next >= 0 && nextWarningNanos.compareAndSet(next, now + WARNING_INTERVAL.toNanos())) {
             log.warn("messages to {} wait in the database, and are retried: {}", Home.describe(region), cause);
+        }
+    }
+
+    /// Logs once that an outbox was behind its inlet. After a restore, the outboxes of all shards may be.
+    void restored(String region, String otherRegion) {
+        if (!reportedRestore.getAndSet(true)) {
+            log.warn(
+                    "the database of {} was restored or replaced: {} have received messages that it has no record of."
+                            + " Messages that were waiting in a backup are delivered again",
+                    Home.describe(region),
+                    Home.describe(otherRegion));
         }
     }
 

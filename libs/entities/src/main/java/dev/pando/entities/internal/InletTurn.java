@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Puts the batches of one outbox in another [Home] into the inboxes of their receivers, each batch once.
-/// [OutboxTurn] has the design note.
+/// It answers with its row. [OutboxTurn] has the design note.
 final class InletTurn extends FencedTurn {
 
     static final String KIND = "%inlet";
@@ -30,7 +30,7 @@ final class InletTurn extends FencedTurn {
                 commitInternal(Batch.closed(sequence).write(), List.of(), messages);
                 messages.stream().map(Changes.Message::receiver).distinct().forEach(home.shards()::wake);
             }
-            reply(Value.NONE);
+            reply(new Value(Batch.read(activation.state).write()));
         }
     }
 

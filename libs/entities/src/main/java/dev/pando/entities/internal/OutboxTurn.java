@@ -14,6 +14,7 @@ import dev.pando.sql.internal.entities.Settlement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 
 /*
  * Problem.   No transaction spans two homes, so a message between them is sent again until it is acknowledged. The
@@ -24,6 +25,8 @@ import java.util.Optional;
  *            messages in their receivers' inboxes, and ignores a number that it has seen.
  * Invariant. A batch never changes once it is committed, and the next one begins only after its acknowledgement. Its
  *            items stay in the inbox until then, so the poller finds an outbox that has work.
+ *            So an inlet is ahead of its outbox only if the outbox's database was restored or replaced. The inlet has
+ *            then ignored the batch, and the outbox sends it again under a higher number.
  */
 
 /// Delivers one batch of a shard's messages to another [Home].
@@ -61,15 +64,13 @@ final class OutboxTurn extends FencedTurn {
         }
         Batch batch = Batch.read(activation.state);
         if (batch.isClosed()) {
-            batch = batch.next(inbox, home.now());
+            batch = batch.next(inbox, random());
             commitInternal(batch.write(), List.of(), List.of());
         }
         String region = StoredText.unescape(key.id().substring(0, key.id().indexOf('/')));
         Answer answer = send(batch, region);
-        if (answer instanceof Value) {
-            List<Settlement> done =
-                    batch.items().stream().<Settlement>map(Settlement.Done::new).toList();
-            commitInternal(Batch.closed(batch.sequence()).write(), done, List.of());
+        if (answer instanceof Value(byte[] inlet)) {
+            acknowledged(batch, Batch.read(inlet).sequence(), region);
             leftItems = true;
         } else {
             String cause = answer instanceof Unavailable unavailable ? unavailable.cause() : answer.toString();
@@ -78,6 +79,18 @@ final class OutboxTurn extends FencedTurn {
             var later = new Settlement.Postponed(
                     first.number(), first.attempts(), home.now().plus(RETRY_INTERVAL));
             commitInternal(null, List.of(later), List.of());
+        }
+    }
+
+    /// @param received the number of the inlet's last batch
+    private void acknowledged(Batch batch, long received, String region) {
+        if (received > batch.sequence()) {
+            commitInternal(batch.after(received).write(), List.of(), List.of());
+            home.runtime().gateways().restored(home.region(), region);
+        } else {
+            List<Settlement> done =
+                    batch.items().stream().<Settlement>map(Settlement.Done::new).toList();
+            commitInternal(Batch.closed(batch.sequence()).write(), done, List.of());
         }
     }
 
@@ -91,10 +104,10 @@ final class OutboxTurn extends FencedTurn {
                 Optional.empty(),
                 List.of(),
                 ATTEMPT_TIMEOUT.toNanos());
-        return Route.attempt(
-                runtime,
-                region,
-                invoke,
-                runtime.node().host().entropy().random().nextInt());
+        return Route.attempt(runtime, region, invoke, random().nextInt());
+    }
+
+    private RandomGenerator random() {
+        return home.runtime().node().host().entropy().random();
     }
 }

@@ -66,14 +66,14 @@ final class StoredFormatTest {
     }
 
     @Test
-    void anOutboxThatHasLostItsRowContinuesAboveItsFormerSequenceNumbers() {
-        Instant now = Instant.parse("2026-01-01T00:00:00Z");
-        List<Item> inbox = List.of(new Item(1, Item.Type.MESSAGE, "", now, new byte[0], 0));
-        Batch before = Batch.read(null).next(inbox, now).next(inbox, now.minusSeconds(60));
+    void aRestoredOutboxDoesNotReuseTheSequenceNumberOfAnotherBatch() {
+        List<Item> inbox = List.of(new Item(1, Item.Type.MESSAGE, "", Instant.EPOCH, new byte[0], 0));
+        Random random = new Random(1);
+        Batch backup = Batch.closed(5);
 
-        assertThat(before.sequence())
-                .isGreaterThan(Batch.read(null).next(inbox, now).sequence());
-        assertThat(Batch.read(null).next(inbox, now.plusSeconds(1)).sequence()).isGreaterThan(before.sequence());
+        assertThat(backup.next(inbox, random).sequence())
+                .isGreaterThan(backup.sequence())
+                .isNotEqualTo(backup.next(inbox, random).sequence());
     }
 
     @Test
