@@ -15,7 +15,9 @@ import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -154,6 +156,43 @@ final class PandoRegionsTest {
                             .regionalDatabase(folder.resolve("eu"))
                             .start(shared()))
                     .hasMessageContaining("has a regional database, but no region");
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void aRegionRestartsOnAnotherDatabaseOnlyOnRequestAndItsMessagesStillArrive() throws Exception {
+        try (Pando us = in("us").regionalDatabase(folder.resolve("us")).start(shared())) {
+            try (Pando eu = startEu()) {
+                // So many batches that a new outbox starts below the last number.
+                for (int paid = 1; paid <= 20; paid++) {
+                    eu.call(EU, new Wallet.Pay(US, 1, 1));
+                    awaitBalance(us, paid);
+                }
+            }
+            Pando.Builder replaced = in("eu").regionalDatabase(folder.resolve("empty"));
+
+            assertThatThrownBy(() -> in("eu").start(shared())).hasMessageContaining("this node has none");
+            String refusal = assertThatThrownBy(() -> replaced.start(shared()))
+                    .hasMessageContaining("another database than this node's")
+                    .actual()
+                    .getMessage();
+            try (Connection connection = shared().getConnection();
+                    Statement statement = connection.createStatement()) {
+                String advice = refusal.substring(refusal.indexOf("delete from"), refusal.lastIndexOf('\'') + 1);
+                assertThat(statement.executeUpdate(advice)).isOne();
+            }
+
+            try (Pando eu = replaced.start(shared())) {
+                eu.call(EU, new Wallet.Pay(US, 100, 1));
+                awaitBalance(us, 120);
+            }
+        }
+    }
+
+    private static void awaitBalance(Pando us, long cents) throws InterruptedException {
+        while (us.call(US, new Wallet.Add(0)) != cents) {
+            Thread.sleep(5);
         }
     }
 

@@ -19,7 +19,8 @@ import javax.sql.DataSource;
 /// then opens the shared stores once that answers.
 final class Databases {
 
-    /// A register in the regional database's table of leases, which no singleton uses.
+    /// A register in the table of leases, which no singleton uses. A regional database has its own id there, and the
+    /// shared one has that of each region.
     private static final String ID_REGISTER = "database id";
 
     private final Settings settings;
@@ -28,6 +29,7 @@ final class Databases {
     private Optional<DataSource> regional = Optional.empty();
     private Optional<Supplier<String>> regionalId = Optional.empty();
     private boolean sharedAnswers = true;
+    private volatile boolean regionChecked;
 
     Databases(Settings settings, DataSource shared) {
         this.settings = settings;
@@ -52,18 +54,52 @@ final class Databases {
     private static String identify(Node node, LeaseStore registers) {
         String proposed =
                 HexFormat.of().toHexDigits(node.host().entropy().random().nextLong());
-        var first = new LeaseStore.Row(1, 0, Optional.of(proposed), LeaseStore.DEFAULT_LEASE);
-        var _ = registers.compareAndSet("", ID_REGISTER, first);
-        return registers.read("", ID_REGISTER).flatMap(LeaseStore.Row::holder).orElseThrow();
+        return writeOnce(registers, "", ID_REGISTER, Optional.of(proposed)).orElseThrow();
+    }
+
+    /// Writes a value unless the register has one, and returns the register's value.
+    private static Optional<String> writeOnce(
+            LeaseStore registers, String cluster, String name, Optional<String> value) {
+        if (value.isPresent()) {
+            var _ = registers.compareAndSet(cluster, name, new LeaseStore.Row(1, 0, value, LeaseStore.DEFAULT_LEASE));
+        }
+        return registers.read(cluster, name).flatMap(LeaseStore.Row::holder);
+    }
+
+    /// The first node of a restarting region has no peer that would notice a wrong database. It would serve empty
+    /// entities, and take the messages that other regions have kept for the real ones. So the shared database
+    /// remembers the id of each region's database. A restart of the entities does not ask it again.
+    private void checkRegion(String region) {
+        if (regionChecked || !sharedAnswers) {
+            return;
+        }
+        String cluster = regionalCluster(region);
+        Optional<String> own = regionalId.map(Supplier::get);
+        Optional<String> registered = writeOnce(SqlLeaseStore.of(shared), cluster, ID_REGISTER, own);
+        if (!registered.equals(own)) {
+            throw new IllegalStateException(Home.describe(region) + " are stored in "
+                    + (own.isEmpty()
+                            ? "a regional database, and this node has none"
+                            : "another database than this node's")
+                    + ". Check its region and regionalDatabase. If their database is lost for good, run this in the"
+                    + " shared one: delete from pando_lease where cluster_name = '" + cluster.replace("'", "''")
+                    + "' and name = '" + ID_REGISTER + "'");
+        }
+        regionChecked = true;
     }
 
     /// A region has the tables of a cluster of its own, also in the shared database. That name is a stored format.
+    private String regionalCluster(String region) {
+        return settings.name + "/" + StoredText.escape(region);
+    }
+
     Stores stores() {
         Supplier<EntityStore> global = () -> open(shared, settings.name);
         return new Stores(
                 () -> track(sharedAnswers ? global.get() : new LateEntityStore(new Late<>(global))),
-                region -> track(open(regional.orElse(shared), settings.name + "/" + StoredText.escape(region))),
-                regionalId);
+                region -> track(open(regional.orElse(shared), regionalCluster(region))),
+                regionalId,
+                this::checkRegion);
     }
 
     private EntityStore open(DataSource database, String cluster) {

@@ -31,7 +31,7 @@ public final class EntityRuntime {
     private final Node node;
     private final Topics topics;
     private final Gateways gateways;
-    private final Optional<Supplier<String>> regionalDatabaseId;
+    private final Stores stores;
 
     /// The regional one first.
     private final List<Home> homes = new ArrayList<>();
@@ -51,7 +51,7 @@ public final class EntityRuntime {
         this.node = cluster.node();
         this.topics = Topics.of(cluster);
         this.gateways = new Gateways(cluster);
-        this.regionalDatabaseId = stores.regionalDatabaseId();
+        this.stores = stores;
         cluster.location()
                 .region()
                 .filter(_ -> kinds.hasRegional())
@@ -72,7 +72,7 @@ public final class EntityRuntime {
         List<Supervisable> children = new ArrayList<>();
         for (Home home : homes) {
             if (home.isRegional()) {
-                children.add(ChildSpec.of("regional-database", new StartGate(() -> Gateway.checkDatabase(home))));
+                children.add(ChildSpec.of("regional-database", new StartGate(() -> checkDatabase(home))));
                 children.addAll(home.children());
                 children.add(ChildSpec.of("gateway", new Gateway(home)).name(Gateway.NAME));
             } else {
@@ -81,6 +81,13 @@ public final class EntityRuntime {
         }
         children.add(ChildSpec.of("census", new Census(this)).name(Census.NAME));
         return children;
+    }
+
+    /// The running nodes come first, so that a node which they contradict registers nothing.
+    private boolean checkDatabase(Home home) {
+        Gateway.checkDatabase(home);
+        stores.checkRegion().accept(home.region());
+        return true;
     }
 
     public Settings settings() {
@@ -159,16 +166,16 @@ public final class EntityRuntime {
 
     /// Whether the node is of no use without this home. A region with a database of its own needs no other.
     boolean isEssential(Home home) {
-        return home.isRegional() || regionalDatabaseId.isEmpty() || homes.size() == 1;
+        return home.isRegional() || stores.regionalDatabaseId().isEmpty() || homes.size() == 1;
     }
 
     boolean hasRegionalDatabase() {
-        return regionalDatabaseId.isPresent();
+        return stores.regionalDatabaseId().isPresent();
     }
 
     /// The first call reads the database.
     Optional<String> regionalDatabaseId() {
-        return regionalDatabaseId.map(Supplier::get);
+        return stores.regionalDatabaseId().map(Supplier::get);
     }
 
     Gateways gateways() {

@@ -36,7 +36,7 @@ record Gateway(Home home) implements GenServer<Gateway.Message, Boolean> {
     /// Two databases in one region would give each entity two states, and no fencing token would notice it.
     ///
     /// @throws IllegalStateException if a running node of the region stores its entities elsewhere
-    static boolean checkDatabase(Home home) {
+    static void checkDatabase(Home home) {
         Optional<String> own = home.runtime().regionalDatabaseId();
         List<RemoteName> peers = home.peers().stream().map(NAME::on).toList();
         Self.multiCall(peers, new DatabaseId(), PEER_TIMEOUT).replies().forEach((peer, theirs) -> {
@@ -48,7 +48,6 @@ record Gateway(Home home) implements GenServer<Gateway.Message, Boolean> {
                         + ". Give all nodes of a region the same regionalDatabase, or none");
             }
         });
-        return true;
     }
 
     @Override

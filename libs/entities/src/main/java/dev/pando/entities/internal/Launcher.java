@@ -53,7 +53,8 @@ public final class Launcher {
         var stores = new Stores(
                 () -> Databases.requireShards(settings, given.global().get()),
                 region -> Databases.requireShards(settings, given.regional().apply(region)),
-                given.regionalDatabaseId());
+                given.regionalDatabaseId(),
+                given.checkRegion());
         var lifecycle = new Lifecycle(
                 new EntityRuntime(settings, new Kinds(settings), attachment.cluster(), stores, Optional.empty()),
                 attachment.leases());
