@@ -473,7 +473,7 @@ public final class Sessions implements Transport {
         Receiver receiver = door().up(peer, session);
         LinkTable.SessionChange change =
                 links.begun(link, peer, timeouts.ofSession(location, Location.of(link.labels()), link.timeouts()));
-        log.info("{} is connected to {}. Nodes in its cluster: {}", node.name(), peer.node(), change.nodes());
+        log.info("{} is connected to {}. Nodes in its cluster: {}", node.name(), describe(link, peer), change.nodes());
         tell(change, new NodeUp(NodeName.of(peer.node()), peer.incarnation()));
         return receiver;
     }
@@ -482,9 +482,23 @@ public final class Sessions implements Transport {
         LinkTable.SessionChange change = links.ended(link, peer);
         boolean ours = engine.isLeaving() && why == Reason.LEFT;
         log.atLevel(ours ? Level.DEBUG : SessionEnds.level(why))
-                .log(SessionEnds.text(why) + ". Nodes in its cluster: {}", node.name(), peer.node(), change.nodes());
+                .log(
+                        SessionEnds.text(why) + ". Nodes in its cluster: {}",
+                        node.name(),
+                        describe(link, peer),
+                        change.nodes());
         receiver.down();
         tell(change, new NodeDown(NodeName.of(peer.node()), peer.incarnation(), why));
+    }
+
+    /// Names a peer for the log, with its region if that is another one.
+    private String describe(PeerLink link, Peer peer) {
+        Location theirs = Location.of(link.labels());
+        if (location.sameRegion(theirs)) {
+            return peer.node();
+        }
+        return peer.node()
+                + theirs.region().map(region -> " (region '" + region + "')").orElse(" (no region)");
     }
 
     private void tell(LinkTable.SessionChange change, Notice notice) {

@@ -10,6 +10,8 @@ import dev.pando.cluster.Cluster;
 import dev.pando.cluster.NodeDown.Reason;
 import dev.pando.cluster.Waits;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
@@ -68,6 +70,26 @@ class SessionLogTest extends SessionsFixture {
                 .last()
                 .asString()
                 .startsWith("INFO ada@localhost sees that bob@localhost has left the cluster gracefully");
+    }
+
+    @Test
+    void aPeerOfAnotherRegionIsLoggedWithItsRegion() throws Exception {
+        Party a = join("ada");
+        BlockingQueue<Object> atA = notices(a);
+        Puppet b = new Puppet("bob@localhost", 1);
+        Map<String, String> labels = Map.of("region", "eu");
+
+        assertThat(logged(() -> {
+                    a.engine().sees(a.engine(), b.engine);
+                    b.says(a, new SessionFrame.Hello(1, 10, "bob@localhost", 1, false, labels, Set.of()));
+                    long theirs = b.hears(SessionFrame.Hello.class).mine();
+                    b.says(a, new SessionFrame.Ack(theirs, 10, "bob@localhost", 1, labels, Set.of()));
+                    Waits.next(atA);
+                    a.engine().sees(a.engine());
+                    return Waits.next(atA);
+                }))
+                .hasSize(2)
+                .allMatch(line -> line.contains("bob@localhost (region 'eu')"));
     }
 
     @Test
