@@ -16,6 +16,13 @@ final class Diagnosis {
 
     private record Key(Severity severity, String check, String reason) {}
 
+    /// Not a warning, because a cluster may label only some of its nodes on purpose.
+    private static final Key NO_REGION = new Key(
+            Severity.INFO,
+            "regions",
+            "has no label 'region', unlike other nodes, so it applies the short failure timeout to all regions. Set"
+                    + " the label");
+
     private Diagnosis() {}
 
     /// The worst first. Nodes with the same problem share an entry.
@@ -38,6 +45,10 @@ final class Diagnosis {
         }
         voterSets.forEach((owner, voters) ->
                 dominantZone(nodes, owner, voters).ifPresent(zone -> found.put(zone.getKey(), zone.getValue())));
+        List<NodeName> unlabelled = withoutRegion(nodes);
+        if (!unlabelled.isEmpty()) {
+            found.put(NO_REGION, unlabelled);
+        }
         return found.entrySet().stream()
                 .map(one -> new Overview.Finding(
                         one.getKey().severity(),
@@ -45,6 +56,18 @@ final class Diagnosis {
                         List.copyOf(one.getValue()),
                         one.getKey().reason()))
                 .sorted(Comparator.comparing(Overview.Finding::severity))
+                .toList();
+    }
+
+    /// The connected nodes without a region, if others have one.
+    private static List<NodeName> withoutRegion(List<Overview.OfNode> nodes) {
+        if (nodes.stream().noneMatch(node -> node.labels().containsKey(Location.REGION))) {
+            return List.of();
+        }
+        return nodes.stream()
+                .filter(node ->
+                        node.state() == Overview.State.UP && !node.labels().containsKey(Location.REGION))
+                .map(Overview.OfNode::name)
                 .toList();
     }
 

@@ -212,6 +212,19 @@ final class NodeTableTest {
     }
 
     @Test
+    void aNodeWithoutARegionIsReportedOnceAnotherNodeHasOne() {
+        table.up(A, new TreeMap<>(), NOW);
+        assertThat(Diagnosis.of(table.view(NOW, Set.of(), 1), Map.of())).isEmpty();
+
+        table.up(B, new TreeMap<>(Map.of("region", "eu")), NOW);
+
+        assertThat(Diagnosis.of(table.view(NOW, Set.of(), 1), Map.of()))
+                .singleElement()
+                .returns("regions", Overview.Finding::check)
+                .returns(List.of(A), Overview.Finding::nodes);
+    }
+
+    @Test
     void aZoneWithAMajorityOfOneSetOfVotersIsAWarning() {
         NodeName c = NodeName.of("c");
         NodeName d = NodeName.of("d");
@@ -230,6 +243,7 @@ final class NodeTableTest {
                 "registry 'single'", List.of(A));
 
         assertThat(Diagnosis.of(table.view(NOW, Set.of(), 1), voterSets))
+                .filteredOn(Overview.Finding::severity, HealthProblem.Severity.WARNING)
                 .containsExactly(new Overview.Finding(
                         HealthProblem.Severity.WARNING,
                         "zones",
