@@ -253,8 +253,8 @@ record Committer(Home home) implements GenServer<Committer.Message, Committer.St
             home.runtime().counters().setQueued(0);
         }
 
-        private static String unavailable(String cause) {
-            return "the database is unavailable: " + cause;
+        private String unavailable(String cause) {
+            return home.describeDatabase() + " is unavailable: " + cause;
         }
 
         private static void answer(Submit submit, Outcome outcome) {

@@ -147,6 +147,11 @@ final class Home {
         return new Settlement.Failed(item.number(), attempts, retryAt, StoredText.error(thrown.toString()));
     }
 
+    /// Names the home's database in a sentence. A node may have two.
+    String describeDatabase() {
+        return isRegional() || !runtime.hasRegionalDatabase() ? "the database of " + this : "the shared database";
+    }
+
     /// Names the entities of a home in a sentence.
     static String describe(String region) {
         return region.equals(GLOBAL) ? "the entities" : "the entities of region '" + region + "'";

@@ -160,7 +160,7 @@ public final class Inspector {
         if (silence.compareTo(SILENCE_MAX) < 0) {
             return Optional.empty();
         }
-        return Optional.of("the database of " + home + " has been unavailable for " + silence.toSeconds() + " s: "
+        return Optional.of(home.describeDatabase() + " has been unavailable for " + silence.toSeconds() + " s: "
                 + home.lease().outage().orElse("it does not answer"));
     }
 

@@ -39,12 +39,12 @@ record LeaseKeeper(Home home) implements ProcessBody {
             Self.cast(home.committer(), new Committer.Holdings(home.store().renew(lease.holder()), start));
             lease.renewed(home.nanos());
             if (wasUnavailable) {
-                log.info("the database of {} is available again", home);
+                log.info("{} is available again", home.describeDatabase());
             }
         } catch (StateStoreException e) {
             lease.failed(String.valueOf(e.getMessage()));
             if (!wasUnavailable) {
-                log.warn("the database of {} is unavailable, and calls wait for it: {}", home, e.getMessage());
+                log.warn("{} is unavailable, and calls that need it wait: {}", home.describeDatabase(), e.getMessage());
             }
         }
     }

@@ -83,7 +83,7 @@ record Maintenance(Home home) implements GenServer<Maintenance.HasDatabase, Main
     }
 
     private void drain() {
-        log.warn("other nodes reach the database of {} and this one does not, so it hands its shards over", home);
+        log.warn("other nodes reach {} and this one does not, so it hands its shards over", home.describeDatabase());
         try {
             var _ = home.shards().supervisor().drain(PEER_TIMEOUT);
         } catch (ExitException e) {

@@ -182,9 +182,10 @@ final class Route {
 
     private EntityException unavailable(Request request, String cause, boolean inDoubt) {
         String database = runtime.home(request.address().region())
-                .flatMap(home -> home.lease().outage())
-                .filter(outage -> !cause.contains(outage))
-                .map(outage -> ". This node cannot reach the database: " + outage)
+                .flatMap(home -> home.lease()
+                        .outage()
+                        .filter(outage -> !cause.contains(outage))
+                        .map(outage -> ". This node cannot reach " + home.describeDatabase() + ": " + outage))
                 .orElse("");
         return new EntityException(
                 inDoubt ? Reason.UNKNOWN_OUTCOME : Reason.UNAVAILABLE,

@@ -128,6 +128,11 @@ public final class Settings {
                     "the region is " + (region == null ? "null" : "'" + StoredText.error(region) + "'")
                             + ": give a name of at most " + REGION_CHARS_MAX + " characters, such as 'eu-west'");
         }
+        // A line break from a file would make another region, whose name looks the same in every log.
+        if (!region.equals(region.strip())) {
+            throw new IllegalArgumentException(
+                    "the region '" + StoredText.error(region) + "' starts or ends with whitespace: remove that");
+        }
         return region;
     }
 
