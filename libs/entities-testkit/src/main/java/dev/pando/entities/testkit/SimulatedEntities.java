@@ -32,6 +32,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /// A cluster of entities with its database, in virtual time. The same seed gives the same run.
 ///
@@ -69,6 +70,7 @@ public final class SimulatedEntities implements AutoCloseable {
     private final MemoryEntityStore tables;
     private final SimulatedNodes<Pando> nodes;
     private final Map<String, RegionalDatabase> regional = new TreeMap<>();
+    private final boolean ignoresRegions;
     private Duration skipped = Duration.ZERO;
 
     private SimulatedEntities(
@@ -81,6 +83,8 @@ public final class SimulatedEntities implements AutoCloseable {
         this.simulation = simulation;
         this.callers = simulation.random("callers");
         this.tables = new MemoryEntityStore(simulation::nanos);
+        this.ignoresRegions = IntStream.rangeClosed(1, count)
+                .noneMatch(number -> regions.labels("n" + number).containsKey(Location.REGION));
         SimulatedLeaseStore leases = SimulatedLeaseStore.of(simulation);
         this.nodes = SimulatedNodes.start(simulation, count, new Setup<>() {
             @Override
@@ -112,7 +116,7 @@ public final class SimulatedEntities implements AutoCloseable {
                                 () -> NEAR),
                         cluster.location().region().map(region -> () -> region));
                 return settings.apply(Pando.builder(types).shards(SHARDS))
-                        .start(new Launcher.Attachment(cluster, stores, () -> leases, false));
+                        .start(new Launcher.Attachment(cluster, stores, () -> leases, ignoresRegions));
             }
 
             @Override
@@ -122,7 +126,8 @@ public final class SimulatedEntities implements AutoCloseable {
         });
     }
 
-    /// Starts a cluster, and returns when its nodes see each other.
+    /// Starts a cluster, and returns when its nodes see each other. The nodes have no regions, so each of them runs
+    /// the [RegionalEntity] instances of all regions.
     ///
     /// @param types as for [Pando#builder]
     public static SimulatedEntities start(long seed, int nodes, Class<?>... types) {
@@ -234,7 +239,8 @@ public final class SimulatedEntities implements AutoCloseable {
     /// The node that holds the entity's shard in the database. Empty before the first request to that shard, and
     /// during a failover.
     public Optional<String> nodeOf(Entity<?, ?> entity) {
-        MemoryEntityStore home = entity instanceof RegionalEntity<?, ?> local ? tables(local.region()) : tables;
+        MemoryEntityStore home =
+                !ignoresRegions && entity instanceof RegionalEntity<?, ?> local ? tables(local.region()) : tables;
         return home.holder(booted(anyNode()).app().runtime().shardOf(entity))
                 .map(holder -> NodeName.of(holder).name());
     }

@@ -87,6 +87,18 @@ final class RegionsTest extends RuntimeFixture {
     }
 
     @Test
+    void aSimulationWithoutRegionsRunsTheEntitiesOfAllRegions() {
+        cluster = SimulatedEntities.start(1, 2, builder -> builder.resource(actions), Wallet.class);
+        add("n1", EU, 5);
+
+        cluster.call(EU, new Wallet.Pay(US, 2));
+        cluster.runFor(SECOND);
+
+        assertThat(List.of(add("n2", EU, 0), add("n2", US, 0))).containsExactly(3L, 2L);
+        assertThat(cluster.nodeOf(US)).isPresent();
+    }
+
+    @Test
     void everyKindOfRequestWorksFromAnotherRegion() {
         startRegions();
         cluster.runOn("n2", pando -> {
@@ -123,6 +135,7 @@ final class RegionsTest extends RuntimeFixture {
 
         assertThat(failure(() -> add("n1", new Wallet(" ", "ada"), 1)).reason())
                 .isEqualTo(EntityException.Reason.REJECTED);
+        assertThat(failure(() -> add("n1", new Wallet("eu ", "ada"), 1))).hasMessageContaining("whitespace");
         assertThat(failure(() ->
                         cluster.callOn("n1", pando -> pando.call(new Wallet("ue", "ada"), new Wallet.Read(), SECOND))))
                 .hasMessageContaining("no node of region 'ue'")
@@ -259,7 +272,8 @@ final class RegionsTest extends RuntimeFixture {
 
         assertThat(wallets.stream().map(cluster::nodeOf)).containsExactlyElementsOf(owners);
         cluster.runOn("n2", pando -> {
-            assertThat(pando.runtime().inspector().sharedDatabaseProblem()).isPresent();
+            assertThat(pando.runtime().inspector().sharedDatabaseProblem().orElseThrow())
+                    .startsWith("the shared database");
             assertThat(pando.deadLetters(0, 9)).isEmpty();
             assertThat(failure(() -> pando.call(EU, new Wallet.Read(), SECOND)).reason())
                     .isEqualTo(EntityException.Reason.UNAVAILABLE);
