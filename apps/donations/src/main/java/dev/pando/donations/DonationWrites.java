@@ -1,6 +1,7 @@
 package dev.pando.donations;
 
 import dev.pando.core.Token;
+import dev.pando.core.spi.Host;
 import dev.pando.donations.internal.imports.ErasedIds;
 import dev.pando.sql.Admission;
 import dev.pando.sql.FencedTable;
@@ -8,20 +9,35 @@ import dev.pando.sql.TokenFence;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Writes donations with their clients' keys, and recognizes a donation that the ledger has under another id: one of
 /// its [ClientKey], or the one that an erasure has given it ([ErasedIds]).
-record DonationWrites(DonationTable table) implements FencedTable<DonationWrites.Write, Recording> {
+///
+/// @param roundTrip gets a sample from each lookup and each probe, so it is current on busy and idle nodes
+record DonationWrites(DonationTable table, RoundTrip roundTrip)
+        implements FencedTable<DonationWrites.Write, Recording> {
+
+    private static final List<String> PROBES = Stream.concat(
+                    DonationTable.PROBES.stream(),
+                    Stream.of("insert into client_key (id) select id from client_key where 1 = 0"))
+            .toList();
 
     record Write(Entry entry, Optional<ClientKey> key) {
 
         String id() {
             return entry.donation().id();
+        }
+
+        /// The ids under which its row can be, unless an erasure has renamed it.
+        List<String> ids() {
+            return key.map(ClientKey::ids).orElseGet(() -> List.of(id()));
         }
 
         Entry under(String id) {
@@ -31,55 +47,72 @@ record DonationWrites(DonationTable table) implements FencedTable<DonationWrites
         }
     }
 
+    /// For a caller that needs no estimate of the round trip.
+    DonationWrites() {
+        this(new DonationTable(), new RoundTrip(Host.jvm().clock()));
+    }
+
     @Override
     public TokenFence fence() {
-        return table.fence();
+        return Ledger.FENCE;
     }
 
     @Override
     public String key(Write write) {
-        return table.key(write.entry());
+        return write.id();
     }
 
     @Override
     public Token token(Write write) {
-        return table.token(write.entry());
+        return write.entry().token();
     }
 
-    /// Other ids are looked up second, so a row that an erasure renames in between is found under one of the two.
+    /// What is in the table is a duplicate to every worker, so that trying again is harmless to a former one too.
+    ///
+    /// The ids of erased rows are looked up second, so a row that an erasure renames in between is found under one
+    /// of the two.
     @Override
     public Map<String, Recording> known(Connection connection, List<Write> writes, boolean again) throws SQLException {
-        SortedMap<String, Recording> known = new TreeMap<>(table.known(connection, entries(writes), again));
-        List<Write> open =
-                writes.stream().filter(write -> !known.containsKey(write.id())).toList();
-        Optional<ErasedIds> erased = open.stream().anyMatch(write -> ErasedIds.revealsDonor(write.id()))
-                ? ErasedIds.read(connection)
-                : Optional.empty();
-        List<Entry> aliases = new ArrayList<>();
-        open.forEach(write -> otherIds(write, erased).forEach(id -> aliases.add(write.under(id))));
-        Map<String, Recording> rows = aliases.isEmpty() ? Map.of() : table.known(connection, aliases, false);
-        if (rows.isEmpty()) {
-            return known;
+        List<String> ids =
+                writes.stream().flatMap(write -> write.ids().stream()).toList();
+        Map<String, Entry> rows = roundTrip.measure(() -> table.rows(connection, ids));
+        SortedMap<String, Recording> known = new TreeMap<>();
+        List<Write> maybeErased = new ArrayList<>();
+        for (Write write : writes) {
+            Entry own = rows.get(write.id());
+            if (own != null) {
+                boolean isOwnCommit = again && own.equals(write.entry());
+                known.put(write.id(), isOwnCommit ? new Recording.Recorded() : duplicate(own, write));
+            } else if (write.key().isPresent()) {
+                ClientKeys.DONATION
+                        .find(connection, write.key().get(), id -> Optional.ofNullable(rows.get(id)))
+                        .ifPresent(row -> known.put(write.id(), duplicate(row, write)));
+            } else if (ErasedIds.revealsDonor(write.id())) {
+                maybeErased.add(write);
+            }
         }
-        for (Write write : open) {
-            Optional<Entry> existing = write.key().isPresent()
-                    ? ClientKeys.DONATION.find(connection, write.key().get(), id -> row(rows, id))
-                    : otherIds(write, erased).stream().findFirst().flatMap(id -> row(rows, id));
-            existing.ifPresent(row -> known.put(write.id(), duplicate(row, write)));
-        }
+        known.putAll(erased(connection, maybeErased));
         return known;
     }
 
-    private static List<String> otherIds(Write write, Optional<ErasedIds> erased) {
-        return write.key()
-                .map(key ->
-                        key.ids().stream().filter(id -> !id.equals(write.id())).toList())
-                .orElseGet(() -> erased.flatMap(ids -> ids.replacement(write.id())).stream()
-                        .toList());
-    }
-
-    private static Optional<Entry> row(Map<String, Recording> rows, String id) {
-        return rows.get(id) instanceof Recording.Duplicate found ? Optional.of(found.existing()) : Optional.empty();
+    private Map<String, Recording> erased(Connection connection, List<Write> writes) throws SQLException {
+        Optional<ErasedIds> erased = writes.isEmpty() ? Optional.empty() : ErasedIds.read(connection);
+        SortedMap<String, Write> renamed = new TreeMap<>();
+        for (Write write : writes) {
+            erased.flatMap(ids -> ids.replacement(write.id())).ifPresent(id -> renamed.put(id, write));
+        }
+        if (renamed.isEmpty()) {
+            return Map.of();
+        }
+        Map<String, Entry> rows = table.rows(connection, List.copyOf(renamed.keySet()));
+        SortedMap<String, Recording> known = new TreeMap<>();
+        renamed.forEach((id, write) -> {
+            Entry row = rows.get(id);
+            if (row != null) {
+                known.put(write.id(), duplicate(row, write));
+            }
+        });
+        return known;
     }
 
     private static Recording duplicate(Entry row, Write write) {
@@ -89,27 +122,23 @@ record DonationWrites(DonationTable table) implements FencedTable<DonationWrites
 
     @Override
     public List<Recording> write(Connection connection, List<Write> writes) throws SQLException {
-        List<Recording> recordings = table.write(connection, entries(writes));
+        table.write(connection, writes.stream().map(Write::entry).toList());
         SortedMap<String, ClientKey> keys = new TreeMap<>();
         writes.forEach(write -> write.key().ifPresent(key -> keys.put(write.id(), key)));
         ClientKeys.DONATION.insert(connection, keys);
-        return recordings;
+        return Collections.nCopies(writes.size(), new Recording.Recorded());
     }
 
     @Override
     public void probe(Connection connection) throws SQLException {
-        table.probe(connection);
-        try (var statement = connection.createStatement()) {
-            statement.executeUpdate("insert into client_key (id) select id from client_key where 1 = 0");
-        }
+        var _ = roundTrip.measure(() -> {
+            LedgerDialect.of(connection).executeAll(connection, PROBES);
+            return true;
+        });
     }
 
     @Override
     public Recording refused(Write write, Admission.Refused refusal) {
-        return table.refused(write.entry(), refusal);
-    }
-
-    private static List<Entry> entries(List<Write> writes) {
-        return writes.stream().map(Write::entry).toList();
+        return new Recording.Refused(refusal.token(), refusal.highest());
     }
 }

@@ -32,7 +32,7 @@ final class ImportWriter {
     private final ImportFiles files;
     private final String author;
     private final long undos;
-    private final DonationWrites donations = new DonationWrites(new DonationTable(Ledger.FENCE));
+    private final DonationWrites donations = new DonationWrites();
 
     /// @param undos [LedgerLock#undos] from before the plan was made
     ImportWriter(Ledger ledger, ImportFiles files, String author, long undos) {

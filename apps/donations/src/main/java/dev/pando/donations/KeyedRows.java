@@ -90,7 +90,7 @@ final class KeyedRows {
     /// Fails with a violated key if a worker has recorded one of the donations meanwhile.
     void write() throws SQLException {
         if (!added.isEmpty()) {
-            var _ = new DonationTable(Ledger.FENCE).write(handle.getConnection(), added);
+            new DonationTable().write(handle.getConnection(), added);
             ClientKeys.DONATION.insertHashes(handle.getConnection(), addedKeys);
         }
         if (!aliases.isEmpty()) {

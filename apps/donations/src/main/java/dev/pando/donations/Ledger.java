@@ -48,7 +48,7 @@ public final class Ledger implements AutoCloseable {
     static final TokenFence FENCE = TokenFence.in("token_fence");
     static final int FETCH_ROWS = 1_000;
 
-    private static final Duration ANSWER = Duration.ofSeconds(1);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
     /// Local to the transaction, so that they reach no other client of PgBouncer.
     private static final String POSTGRES_TIMEOUTS =
@@ -58,6 +58,7 @@ public final class Ledger implements AutoCloseable {
     private final HikariDataSource pool;
     private final Jdbi jdbi;
     private final Host host = Host.jvm();
+    private final RoundTrip roundTrip = new RoundTrip(host.clock());
     private final BatchWriter<DonationWrites.Write, Recording> writer;
 
     private Ledger(LedgerConfig config, HikariDataSource pool) {
@@ -68,7 +69,7 @@ public final class Ledger implements AutoCloseable {
                 host,
                 "ledger " + config.place(),
                 pool,
-                new DonationWrites(new DonationTable(FENCE)),
+                new DonationWrites(new DonationTable(), roundTrip),
                 BatchConfig.standard());
     }
 
@@ -99,9 +100,9 @@ public final class Ledger implements AutoCloseable {
         try {
             ledger.run(
                     "cannot be used",
-                    handle -> handle.execute(
+                    handle -> ledger.roundTrip.measure(() -> handle.execute(
                             "select counted, stamp, nr from donation, token_fence, adjustment, client_key, ledger_lock,"
-                                    + " erased_name where 1 = 0"));
+                                    + " erased_name where 1 = 0")));
         } catch (LedgerException e) {
             ledger.close();
             throw e;
@@ -136,7 +137,7 @@ public final class Ledger implements AutoCloseable {
 
     private Recording record(DonationWrites.Write write) {
         try {
-            return writer.write(write, config.timeout());
+            return writer.write(write, extended(config.timeout()));
         } catch (WriteException e) {
             throw LedgerException.of(config, "cannot record " + write.id(), e);
         }
@@ -403,15 +404,23 @@ public final class Ledger implements AutoCloseable {
         });
     }
 
-    /// Whether the database shows within a second that it accepts writes. For readiness checks.
+    /// Whether the database shows within a second that it accepts writes. A distant one has up to 3 seconds. For
+    /// readiness checks.
     public boolean isAvailable() {
-        return writer.isAvailable(ANSWER);
+        return writer.isAvailable(extended(PROBE_TIMEOUT));
+    }
+
+    /// A timeout, extended for a distant database as [LedgerConfig#timeout] is. Returns at once.
+    ///
+    /// @hidden
+    public Duration extended(Duration timeout) {
+        return config.isPostgres() ? roundTrip.extend(timeout) : timeout;
     }
 
     /// Whether the database has been silent or unable to write for as long as an operation waits for it
     /// ([LedgerConfig#timeout]). Returns at once, and starts a probe if nothing is being recorded.
     public boolean isCutOff() {
-        return writer.silence().compareTo(config.timeout()) >= 0;
+        return writer.silence().compareTo(extended(config.timeout())) >= 0;
     }
 
     /// The database's or driver's message that explains why the ledger [is cut off][#isCutOff]; empty if the

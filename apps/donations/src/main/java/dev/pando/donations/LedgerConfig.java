@@ -8,7 +8,8 @@ import java.util.Optional;
 ///
 /// @param url a JDBC URL of PostgreSQL, SQLite (`jdbc:sqlite:PATH`, without options) or H2
 /// @param connections the size of this process's pool, at least 1
-/// @param timeout how long an operation waits for the database, at least 250 ms
+/// @param timeout how long an operation waits for the database, at least 250 ms. On PostgreSQL a donation waits 30
+///     round trips if they take longer, and at most three times the timeout
 public record LedgerConfig(String url, String user, String password, int connections, Duration timeout) {
 
     private static final Duration TIMEOUT_MIN = Duration.ofMillis(250);

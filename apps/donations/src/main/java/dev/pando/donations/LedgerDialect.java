@@ -3,11 +3,13 @@ package dev.pando.donations;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.List;
 
 /// The SQL of the ledger that differs between databases.
 ///
@@ -51,6 +53,15 @@ enum LedgerDialect {
     /// The condition that a column has one of so many texts. [#setTexts] binds them, as the last parameters.
     String isAnyOf(String column, int texts) {
         return this == SQLITE ? column + " in (null" + ", ?".repeat(texts) + ")" : column + " = any(?)";
+    }
+
+    /// Runs statements without parameters or results. On PostgreSQL they take one round trip together.
+    void executeAll(Connection connection, List<String> statements) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            for (String sql : this == POSTGRES ? List.of(String.join("; ", statements)) : statements) {
+                statement.execute(sql);
+            }
+        }
     }
 
     void setTexts(PreparedStatement statement, int index, Collection<String> texts) throws SQLException {

@@ -157,7 +157,7 @@ class DonationPagesTest {
             Ledger.migrate(place.config());
             Connection connection = place.connect();
             connection.setAutoCommit(false);
-            new DonationTable(Ledger.FENCE).write(connection, ENTRIES);
+            new DonationTable().write(connection, ENTRIES);
             connection.setAutoCommit(true);
             try (Statement statement = connection.createStatement()) {
                 // PostgreSQL does this by itself after a while.

@@ -2,7 +2,6 @@ package dev.pando.donations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pando.sql.TokenFence;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +27,7 @@ final class H2RecoveryTest {
 
     private static final int BATCH = 200;
     private static final int COMMITS = 16;
-    private static final DonationTable TABLE = new DonationTable(TokenFence.in("token_fence"));
+    private static final DonationTable TABLE = new DonationTable();
 
     @TempDir
     private Path folder;
@@ -89,8 +88,9 @@ final class H2RecoveryTest {
             connection.setAutoCommit(false);
             for (int commit = 0; commit < COMMITS; commit++) {
                 // With chunks of different sizes, H2 cannot predict where the next one goes.
-                confirmed += TABLE.write(connection, batch(commit, commit % 4 == 0 ? BATCH : 1))
-                        .size();
+                List<Entry> batch = batch(commit, commit % 4 == 0 ? BATCH : 1);
+                TABLE.write(connection, batch);
+                confirmed += batch.size();
                 connection.commit();
                 Path copy = Files.createDirectory(folder.resolve("copy" + commit));
                 for (String file : List.of("ledger.mv.db", "ledger.password")) {

@@ -181,7 +181,7 @@ final class SqliteLedgerTest {
                     .map(Samples::entry)
                     .toList();
             connection.setAutoCommit(false);
-            new DonationTable(Ledger.FENCE).write(connection, entries);
+            new DonationTable().write(connection, entries);
             connection.setAutoCommit(true);
 
             assertThat(stepsOfPageAfter("d-1900", connection)).isLessThan(2 * stepsOfPageAfter("d-1", connection));

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -16,6 +17,7 @@ public final class Wire implements AutoCloseable {
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private volatile boolean cut;
     private volatile boolean silent;
+    private volatile Duration roundTrip = Duration.ZERO;
 
     public Wire(int target) throws IOException {
         this.target = target;
@@ -38,6 +40,11 @@ public final class Wire implements AutoCloseable {
         silent = true;
     }
 
+    /// Delays each request from now on.
+    public void delay(Duration roundTrip) {
+        this.roundTrip = roundTrip;
+    }
+
     public void mend() {
         if (silent) {
             // The open connections have lost data.
@@ -58,24 +65,27 @@ public final class Wire implements AutoCloseable {
                 if (cut) {
                     cut();
                 }
-                Thread.startVirtualThread(() -> copy(client, server));
-                Thread.startVirtualThread(() -> copy(server, client));
+                Thread.startVirtualThread(() -> copy(client, server, true));
+                Thread.startVirtualThread(() -> copy(server, client, false));
             } catch (IOException _) {
                 // Closed.
             }
         }
     }
 
-    private void copy(Socket from, Socket to) {
+    private void copy(Socket from, Socket to, boolean isRequest) {
         try (from;
                 to) {
             byte[] buffer = new byte[8192];
             for (int length; (length = from.getInputStream().read(buffer)) >= 0; ) {
+                if (isRequest && roundTrip.isPositive()) {
+                    Thread.sleep(roundTrip);
+                }
                 if (!silent) {
                     to.getOutputStream().write(buffer, 0, length);
                 }
             }
-        } catch (IOException _) {
+        } catch (IOException | InterruptedException _) {
             // Cut.
         }
     }

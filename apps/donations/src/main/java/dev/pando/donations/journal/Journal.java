@@ -26,17 +26,15 @@ import org.slf4j.LoggerFactory;
 /// Keeps donations on a node's own disk while the ledger is out of reach, and replays them afterwards. A
 /// `DonationService` uses the journal among its node's resources, and runs its processes. Thread-safe.
 ///
-/// It is also the circuit breaker of the ledger: after one attempt has failed, donations go straight to the disk until
-/// the ledger has committed a replay or passed a probe.
+/// It is also the circuit breaker of the ledger: after one attempt has failed, donations go straight to the disk
+/// until the ledger has committed a replay or passed a probe.
 ///
 /// @hidden
 public final class Journal implements Supervisable, AutoCloseable {
 
-    /// How long a client waits for the ledger before its donation goes to the journal.
-    public static final Duration LEDGER_TIMEOUT = Duration.ofSeconds(2);
-
     private static final Logger log = LoggerFactory.getLogger(Journal.class);
 
+    private static final Duration LEDGER_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
     private static final Duration MAINTENANCE_INTERVAL = Duration.ofMillis(500);
@@ -85,8 +83,8 @@ public final class Journal implements Supervisable, AutoCloseable {
         return journal;
     }
 
-    /// The processes that replay the journal and look after its files. They are two, because the ledger can keep the
-    /// first one waiting.
+    /// The processes that replay the journal and look after its files. They are two, because the ledger can keep
+    /// the first one waiting.
     @Override
     public ChildSpec childSpec() {
         return ChildSpec.of(
@@ -135,12 +133,19 @@ public final class Journal implements Supervisable, AutoCloseable {
         return !ledger.isCutOff() && !avoidsLedger;
     }
 
+    /// How long a client waits for the ledger before its donation goes to the journal. It grows with the distance,
+    /// so that a healthy ledger on another continent does not open the breaker.
+    public Duration ledgerTimeout() {
+        return ledger.extended(LEDGER_TIMEOUT);
+    }
+
     /// Opens the breaker.
     public void ledgerHasFailed() {
         avoidsLedger = true;
     }
 
-    /// Reads from the ledger, and gives up when that is cut off. A silent connection would take much longer to fail.
+    /// Reads from the ledger, and gives up when that is cut off. A silent connection would take much longer to
+    /// fail.
     ///
     /// @return empty if the ledger is unavailable
     public <T> Optional<T> tryToRead(Supplier<T> read) throws InterruptedException {
@@ -248,7 +253,7 @@ public final class Journal implements Supervisable, AutoCloseable {
                         forwarder.deregister();
                         return true;
                     })
-                    .get(LEDGER_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+                    .get(ledgerTimeout().toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException e) {
             log.info("the ledger still lists the empty journal {} as open: {}", config.folder(), e.toString());
         } catch (InterruptedException _) {

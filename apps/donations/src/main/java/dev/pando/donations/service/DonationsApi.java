@@ -73,7 +73,7 @@ final class DonationsApi {
         Optional<String> refusal = open.refusal();
         if (refusal.isPresent() ? !ledger.isCutOff() : open.isLedgerInReach()) {
             try {
-                return record(sent, key, refusal.isPresent() ? limits.request() : Journal.LEDGER_TIMEOUT);
+                return record(sent, key, refusal.isPresent() ? limits.request() : open.ledgerTimeout());
             } catch (Problem e) {
                 if (e.status() != Problem.UNAVAILABLE) {
                     throw e;

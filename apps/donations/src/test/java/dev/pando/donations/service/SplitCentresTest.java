@@ -119,6 +119,24 @@ class SplitCentresTest {
     }
 
     @Test
+    @Tag("thorough")
+    void aHealthyLedgerOnAnotherContinentGives201AndKeepsTheBreakerClosed() throws Exception {
+        wire.delay(Duration.ofMillis(200));
+        // The timeout of `pando serve`, which is shorter than one commit here.
+        LedgerConfig distant = config.timeout(Duration.ofSeconds(2));
+        try (TestService centre = TestService.start("a", distant, JournalConfig.of(root.resolve("a")), Tokens.none())) {
+            awaitReplay(centre);
+            await(centre.ledger::isAvailable);
+
+            for (String key : List.of("first", "second")) {
+                assertThat(centre.donate(key, TestService.json()).status()).isEqualTo(201);
+                assertThat(centre.ledger.isAvailable()).isTrue();
+            }
+            assertThat(centre.get("/ready").response().body()).doesNotContain("degraded");
+        }
+    }
+
+    @Test
     void aKeyWithTwoContentsAtTwoCentresIsKeptAsAConflictUntilItIsSettled() throws Exception {
         wire.cut();
         String status;

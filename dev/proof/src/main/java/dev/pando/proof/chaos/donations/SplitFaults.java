@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /// restart.
 final class SplitFaults {
 
-    /// A node waits 2 s for the ledger before it uses its journal.
+    /// A node waits 2 to 6 s for the ledger before it uses its journal.
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(60);
