@@ -10,7 +10,7 @@ import java.nio.file.Path;
 /// @hidden
 public record JournalConfig(Path folder, int limit, boolean takesDonations, boolean rebind) {
 
-    /// The default limit. A pending donation also takes about 1 kB of heap.
+    /// The default limit. A pending donation also takes about 740 bytes of heap.
     public static final int LIMIT = 100_000;
 
     public JournalConfig {
