@@ -97,17 +97,17 @@ public final class Journal implements Supervisable, AutoCloseable {
     }
 
     private void replay() {
-        boolean wasCutOff = false;
+        boolean wasInReach = isLedgerInReach();
         while (!pending.isClosed()) {
             boolean hasCommitted = forwarder.step();
             if (avoidsLedger && (hasCommitted || ledger.isAvailable())) {
                 avoidsLedger = false;
             }
-            boolean isCutOff = ledger.isCutOff();
-            if (hasCommitted || isCutOff != wasCutOff) {
+            boolean isInReach = isLedgerInReach();
+            if (hasCommitted || isInReach != wasInReach) {
                 listener.run();
             }
-            wasCutOff = isCutOff;
+            wasInReach = isInReach;
             if (hasCommitted) {
                 Self.checkpoint();
             } else {

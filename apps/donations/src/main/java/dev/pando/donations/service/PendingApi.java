@@ -36,10 +36,11 @@ final class PendingApi {
 
     private Reply pending(ServerRequest request) {
         int limit = Filters.limit(Parameters.of(request, "limit"));
+        boolean isInReach = journal.map(Journal::isLedgerInReach).orElseGet(() -> !ledger.isCutOff());
         ObjectNode body = Reply.object()
                 .put("node", node.name().toString())
                 .put("journal", journal.isPresent())
-                .put("ledger", availability(!ledger.isCutOff()))
+                .put("ledger", availability(isInReach))
                 .put("count", journal.map(Journal::count).orElse(0))
                 .put("limit", journal.map(open -> open.config().limit()).orElse(0));
         ArrayNode donations = body.putArray("donations");

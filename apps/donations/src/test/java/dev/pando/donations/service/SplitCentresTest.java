@@ -107,6 +107,7 @@ class SplitCentresTest {
             wire.mend();
             awaitReplay(centre);
 
+            await(() -> centre.get("/pending").body().get("ledger").asText().equals("available"));
             Answer status = centre.get(first.header("Location"));
             assertThat(state(status)).isEqualTo("200 recorded");
             assertThat(status.body().get("donation")).isEqualTo(first.body().get("id"));
@@ -142,6 +143,9 @@ class SplitCentresTest {
         String status;
         try (TestService a = centre("a");
                 TestService b = centre("b")) {
+            assertThat(a.get("/pending").body().get("ledger").asText())
+                    .as("agrees with /ready from the start")
+                    .isEqualTo("unavailable");
             status = a.donate("key", TestService.json()).header("Location");
             assertThat(b.donate("key", OTHER).header("Location")).isEqualTo(status);
             assertThat(a.donate("same", TestService.json()).status()).isEqualTo(202);
