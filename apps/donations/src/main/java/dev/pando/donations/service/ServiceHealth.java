@@ -18,8 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /// The health checks and gauges of a node's ledger, journal and conflicts.
 ///
@@ -36,14 +34,15 @@ public final class ServiceHealth implements MeterBinder {
     private final Ledger ledger;
     private final Optional<Journal> journal;
     private final Optional<String> abandoned;
-    private CountDownLatch counting = new CountDownLatch(0);
-    private volatile long conflicts;
+    private final ConflictCount conflicts;
 
     /// @param node has a [Ledger] among its resources, and may have a [Journal]
     public ServiceHealth(Node node) {
         this.node = node;
         ledger = node.resources().get(Ledger.class);
         journal = DonationService.journalOf(node);
+        conflicts = new ConflictCount(
+                node.host().scheduler(), node.host().clock(), COUNT_TIMEOUT, new Conflicts(ledger)::countOpen);
         abandoned = journal.isPresent() ? Optional.empty() : abandoned(ledger, node);
     }
 
@@ -105,34 +104,8 @@ public final class ServiceHealth implements MeterBinder {
                 : Optional.of(Journal.donations(open) + " in conflict, and in no total; settle each one on the page");
     }
 
-    /// The latest count that the ledger has given.
     private long openConflicts() {
-        try {
-            if (!ledger.isCutOff()) {
-                var _ = count().await(COUNT_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
-        return conflicts;
-    }
-
-    /// Starts a count, unless one is under way.
-    private synchronized CountDownLatch count() {
-        if (counting.getCount() == 0) {
-            var done = new CountDownLatch(1);
-            counting = done;
-            var _ = node.host().scheduler().start("count of conflicts", () -> {
-                try {
-                    conflicts = new Conflicts(ledger).countOpen();
-                } catch (LedgerException _) {
-                    // The check of the ledger reports an outage.
-                } finally {
-                    done.countDown();
-                }
-            });
-        }
-        return counting;
+        return ledger.isCutOff() ? conflicts.latest() : conflicts.refreshed();
     }
 
     @Override
