@@ -243,7 +243,7 @@ public final class DistributedSupervisor implements Supervisable {
     /// This makes one attempt. [Router#byScope] also retries, and saves the round trip for a child that it knows.
     ///
     /// @throws ExitException also with `NoProcess` if no node of the scope is reachable, with `NoConnection` if
-    ///     the asked node is lost, and with `NotAccepted` if this node has never seen a node with the value
+    ///     the asked node is lost, and with `NotAccepted` if no connected node has ever seen the value
     /// @throws IllegalStateException if the supervisor has no scope
     public Start startOrGetIn(String value, ChildSpec spec, Duration timeout) {
         if (requireScope().value().equals(value)) {

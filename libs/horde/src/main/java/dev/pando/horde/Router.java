@@ -33,9 +33,9 @@ import java.util.function.Predicate;
 /// worker keeps its answer until the caller has it. That also holds after a move ([dev.pando.core.Handoff]) and
 /// with passivation ([SupervisorOptions#passivateAfter(java.time.Duration)]).
 ///
-/// **Can a request run twice?** A durable server applies it once in any case. Another worker handles it again if that
-/// worker is killed or its node crashes before the answer arrives. To make an effect happen once even then, store
-/// [dev.pando.core.Self#requestId] with it under a unique key.
+/// **Can a request run twice?** A durable server applies it once in any case. Another worker handles it again if
+/// that worker is killed or its node crashes before the answer arrives. To make an effect happen once even then,
+/// store [dev.pando.core.Self#requestId] with it under a unique key.
 ///
 /// **A call that has timed out may have been handled.** To repeat it safely, use [#callOnce].
 ///
@@ -83,7 +83,7 @@ public final class Router<K> {
     /// takes two round trips. Later ones take one, for the 10,000 keys that the router used last.
     ///
     /// While no node of a key's scope is reachable, the router retries, and a call fails with `NoProcess` at its
-    /// timeout. The child never starts in another scope. If this node has never seen a node of the scope, a call
+    /// timeout. The child never starts in another scope. If no connected node has ever seen the scope, a call
     /// or cast fails at once with `NotAccepted`, except in the supervisor's first 5 seconds.
     ///
     /// @param scopeOf gives the label's value for a key. It must be the same on all nodes and at all times.

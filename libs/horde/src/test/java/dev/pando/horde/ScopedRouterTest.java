@@ -119,6 +119,19 @@ class ScopedRouterTest {
     }
 
     @Test
+    void aNodeThatStartsDuringTheOutageOfARegionKeepsItsCastsForThatRegion() {
+        world.nodes.crash("n2");
+        world.nodes.shutDown("n3");
+        world.nodes.restart("n3");
+        world.nodes.runFor(DETECTION);
+
+        world.nodes.run(world.node("n3"), () -> world.router("n3").cast("us/ada", new Purse.Drop(1)));
+        world.nodes.restart("n2");
+
+        assertThat(world.coins("n3", "us/ada")).containsExactly(1);
+    }
+
+    @Test
     void aRequestForAnUnknownRegionFailsAtOnceAndListsTheKnownOnes() {
         Cast cast = new Purse.Drop(1);
 

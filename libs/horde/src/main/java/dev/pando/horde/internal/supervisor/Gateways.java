@@ -27,7 +27,7 @@ public final class Gateways {
     private final Cluster cluster;
     private final String supervisor;
     private final Optional<Scope> scope;
-    /// All values of the label that this node has seen.
+    /// All values of the label that this node has seen, or has learned from other servers.
     private final Set<String> known = new ConcurrentSkipListSet<>();
 
     private final AtomicInteger turn = new AtomicInteger();
@@ -59,6 +59,15 @@ public final class Gateways {
         byValue = updated;
     }
 
+    List<Scope> knownScopes() {
+        return known.stream().map(value -> new Scope(label(), value)).toList();
+    }
+
+    /// @param scopes have the label of this node's scope
+    void learn(List<Scope> scopes) {
+        scopes.forEach(theirs -> known.add(theirs.value()));
+    }
+
     /// A server in another scope. Successive calls take turns, so a retry avoids a node that has failed unnoticed.
     ///
     /// @throws ExitException with `NoProcess` if none is reachable, or as [#requireKnown]
@@ -74,7 +83,7 @@ public final class Gateways {
 
     /// Rejects a value that is probably a mistake, so that its caller does not retry until the timeout.
     ///
-    /// @throws ExitException with `NotAccepted` if this node has never seen a node with the value
+    /// @throws ExitException with `NotAccepted` if the value is unknown
     public void requireKnown(String value) {
         if (known.contains(value) || mayBeJoining()) {
             return;

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The servers of this supervisor that are no peers, because their scope differs. They exchange introductions with
-/// this server, and nothing else. Confined to the server's process.
+/// The servers of this supervisor that are no peers, because their scope differs. They exchange only introductions
+/// and the names of scopes with this server. Confined to the server's process.
 ///
 /// **Problem.** A server with another value of the same label has other children, and is only a gateway to them.
 /// But a server with another label, or with none, is *incompatible*: it may run the same children as this one, and
@@ -94,6 +94,19 @@ final class OtherScopes {
         }
         boolean isOlder = !knowsScopes || peers.isOlder(introduction);
         add(server.node(), new Other(Optional.of(server), Self.monitor(server), introduction.scope(), isOlder));
+        sendKnownScopes(introduction);
+    }
+
+    /// Sends the known scopes to a newly met server that is scoped to the same label, whether it is a peer or not.
+    void sendKnownScopes(Sync.Introduction to) {
+        if (scope.isPresent() && hasSameLabel(to.scope())) {
+            var known = new Sync.KnownScopes(Self.pid(), gateways.knownScopes());
+            Self.cast(to.server(), new SupervisorProtocol.Synced(known));
+        }
+    }
+
+    void learn(Sync.KnownScopes known) {
+        gateways.learn(known.scopes());
     }
 
     void down(Down down) {
@@ -147,7 +160,11 @@ final class OtherScopes {
     }
 
     private boolean isCompatible(Other other) {
-        return other.scope().map(Scope::label).equals(scope.map(Scope::label));
+        return hasSameLabel(other.scope());
+    }
+
+    private boolean hasSameLabel(Optional<Scope> other) {
+        return other.map(Scope::label).equals(scope.map(Scope::label));
     }
 
     private String mismatch(NodeName on, Other other) {

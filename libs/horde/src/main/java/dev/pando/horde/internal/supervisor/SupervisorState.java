@@ -189,6 +189,7 @@ final class SupervisorState implements Moves.Context {
             }
             case SupervisorProtocol.Synced(Sync.Absences absences) ->
                 peers.labels().inherit(absences);
+            case SupervisorProtocol.Synced(Sync.KnownScopes known) -> otherScopes.learn(known);
             case SupervisorProtocol.Synced(Sync.Undrained(Pid server)) -> {
                 peers.undrained(server);
                 capacityChanged();
@@ -434,6 +435,7 @@ final class SupervisorState implements Moves.Context {
             otherScopes.met(introduction);
             settleAll();
         } else if (peers.met(introduction)) {
+            otherScopes.sendKnownScopes(introduction);
             rebalancer.membersChanged();
             guard.met(introduction.server());
             settleAll();

@@ -41,6 +41,11 @@ sealed interface Sync {
     @Requires(Feature.SCOPES)
     record Absences(Pid server, Map<Scope, Long> nanos, long otherwiseNanos) implements Sync {}
 
+    /// The scopes that the sender knows of, reachable or not. Without them, a node that starts during the outage of
+    /// a region would take that region's name for a mistake.
+    @Requires(Feature.SCOPES)
+    record KnownScopes(Pid server, List<Scope> scopes) implements Sync {}
+
     /// An update with tombstones, and records of the sender's children and of ownerless children. The initial sync
     /// sends all of them, and later updates only the changes. The receiver applies the tombstones first.
     @WireName("dev.pando.horde.Sync$News")
