@@ -296,7 +296,7 @@ public final class Pando implements AutoCloseable {
         /// that region, besides the entities that have none.
         ///
         /// ```java
-        /// Pando.builder(Wallet.class).region("eu").regionalDatabase(frankfurt).start(shared);
+        /// Pando.builder(Order.class).region("eu").start(dataSource);
         /// ```
         public Builder region(String region) {
             settings.region(region);
