@@ -3,6 +3,10 @@ package dev.pando;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.pando.core.Node;
 import dev.pando.core.ProcessBody;
 import dev.pando.core.Self;
@@ -26,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /// Real nodes with TLS, on a shared SQLite file and a folder for each region.
 @Timeout(120)
@@ -188,6 +193,31 @@ final class PandoRegionsTest {
                 awaitBalance(us, 120);
             }
         }
+    }
+
+    @Test
+    @Tag("thorough")
+    void swappedDatabasesAreRefusedAndTheDatabaseOfAnotherRegionIsAWarning() {
+        var logger = (Logger) LoggerFactory.getLogger("dev.pando.entities.internal.Databases");
+        var logged = new ListAppender<ILoggingEvent>();
+        logged.start();
+        logger.setLevel(Level.WARN);
+        logger.addAppender(logged);
+        try {
+            startEu().close();
+            assertThatThrownBy(() -> in("eu").regionalDatabase(shared()).start(folder.resolve("eu")))
+                    .hasMessageContaining("swapped");
+            in("ue").regionalDatabase(folder.resolve("eu")).start(shared()).close();
+        } finally {
+            logger.detachAppender(logged);
+            logger.setLevel(null);
+        }
+
+        assertThat(logged.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .singleElement()
+                .asString()
+                .contains("of region 'ue' in the database of region 'eu'");
     }
 
     private static void awaitBalance(Pando us, long cents) throws InterruptedException {

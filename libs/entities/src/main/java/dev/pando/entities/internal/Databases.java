@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Opens what a starting node needs of its shared and its regional database.
 ///
@@ -19,9 +21,14 @@ import javax.sql.DataSource;
 /// then opens the shared stores once that answers.
 final class Databases {
 
+    private static final Logger log = LoggerFactory.getLogger(Databases.class);
+
     /// A register in the table of leases, which no singleton uses. A regional database has its own id there, and the
     /// shared one has that of each region.
     private static final String ID_REGISTER = "database id";
+
+    /// The register in which a regional database has the first region that used it.
+    private static final String REGION_REGISTER = "database region";
 
     private final Settings settings;
     private final DataSource shared;
@@ -63,6 +70,10 @@ final class Databases {
         if (value.isPresent()) {
             var _ = registers.compareAndSet(cluster, name, new LeaseStore.Row(1, 0, value, LeaseStore.DEFAULT_LEASE));
         }
+        return read(registers, cluster, name);
+    }
+
+    private static Optional<String> read(LeaseStore registers, String cluster, String name) {
         return registers.read(cluster, name).flatMap(LeaseStore.Row::holder);
     }
 
@@ -75,6 +86,14 @@ final class Databases {
         }
         String cluster = regionalCluster(region);
         Optional<String> own = regionalId.map(Supplier::get);
+        Optional<LeaseStore> ownRegisters = regional.map(SqlLeaseStore::of);
+        if (ownRegisters
+                .flatMap(registers -> read(registers, cluster, ID_REGISTER))
+                .filter(id -> !own.equals(Optional.of(id)))
+                .isPresent()) {
+            throw new IllegalStateException("the regionalDatabase of this node is the cluster's shared database, and "
+                    + Home.describe(region) + " are stored in another one. Check whether the two are swapped");
+        }
         Optional<String> registered = writeOnce(SqlLeaseStore.of(shared), cluster, ID_REGISTER, own);
         if (!registered.equals(own)) {
             throw new IllegalStateException(Home.describe(region) + " are stored in "
@@ -82,10 +101,29 @@ final class Databases {
                             ? "a regional database, and this node has none"
                             : "another database than this node's")
                     + ". Check its region and regionalDatabase. If their database is lost for good, run this in the"
-                    + " shared one: delete from pando_lease where cluster_name = '" + cluster.replace("'", "''")
-                    + "' and name = '" + ID_REGISTER + "'");
+                    + " shared one: " + deleteStatement(cluster, ID_REGISTER));
         }
+        ownRegisters.ifPresent(registers -> warnOfOtherRegion(registers, region));
         regionChecked = true;
+    }
+
+    /// Two regions can use one database, but usually a name or a URL is wrong, and data would leave its region.
+    private void warnOfOtherRegion(LeaseStore registers, String region) {
+        String cluster = regionalCluster(Home.GLOBAL);
+        String own = StoredText.escape(region);
+        writeOnce(registers, cluster, REGION_REGISTER, Optional.of(own))
+                .filter(first -> !first.equals(own))
+                .ifPresent(first -> log.warn(
+                        "this node stores {} in the database of region '{}'. Check its region and regionalDatabase."
+                                + " If that region no longer uses the database, run this in it: {}",
+                        Home.describe(region),
+                        first,
+                        deleteStatement(cluster, REGION_REGISTER)));
+    }
+
+    private static String deleteStatement(String cluster, String register) {
+        return "delete from pando_lease where cluster_name = '" + cluster.replace("'", "''") + "' and name = '"
+                + register + "'";
     }
 
     /// A region has the tables of a cluster of its own, also in the shared database. That name is a stored format.

@@ -72,6 +72,10 @@ final class Gateways {
         }
         NavigableSet<String> known = seenRegions();
         cluster.location().region().ifPresent(known::add);
+        if (known.isEmpty()) {
+            return "neither this node nor a connected one has a region. Start a node with Pando.builder(…).region(\""
+                    + region + "\"), or with pando.region in Spring Boot";
+        }
         return "no node of region '" + region + "' is connected"
                 + (known.contains(region)
                         ? ""
