@@ -63,22 +63,23 @@ enum Contender {
     private boolean takesPartIn(Work work) {
         return switch (this) {
             case PANDO -> true;
-            case BEAM -> isOnTwoAtMost(work) || isAboutFew(work) || work == Work.LOOKUP || isAboutGlobal(work);
+            case BEAM -> isAmongProcesses(work) || isAboutFew(work) || work == Work.LOOKUP || isAboutGlobal(work);
             case PEKKO_RECEPTIONIST, PEKKO_DDATA -> isAboutFew(work);
             // A hundred losses would take it an hour.
             case PEKKO_SHARDING -> work.suite() == Suite.FAILOVER && work != Work.KILLS;
             // The library that is measured there has no groups.
-            case PEKKO -> isOnTwoAtMost(work) && !isAboutGroups(work);
+            case PEKKO -> isAmongProcesses(work) && !isAboutGroups(work);
             case PEKKO_UNPACED -> work.isStream();
-            case PEKKO_ASK, PEKKO_VIRTUAL_ASK -> work == Work.CALL1 || work == Work.CALL8;
+            case PEKKO_ASK, PEKKO_VIRTUAL_ASK -> work == Work.CALL1 || work == Work.CALL8 || work == Work.OUTSIDE;
             case JDK -> work == Work.PINGPONG || work == Work.RING;
-            case PEKKO_VIRTUAL -> work.suite() == Suite.LOCAL && !isAboutMany(work);
-            case PEKKO_PROCESSORS -> isOnTwoAtMost(work) && !isAboutMany(work) && !isAboutGroups(work);
+            case PEKKO_VIRTUAL -> work.suite() == Suite.LOCAL && isAmongProcesses(work) && !isAboutMany(work);
+            case PEKKO_PROCESSORS -> isAmongProcesses(work) && !isAboutMany(work) && !isAboutGroups(work);
         };
     }
 
-    private static boolean isOnTwoAtMost(Work work) {
-        return work.suite() == Suite.LOCAL || work.suite() == Suite.CLUSTER;
+    /// Work on one or two nodes in which only processes or actors take part.
+    private static boolean isAmongProcesses(Work work) {
+        return (work.suite() == Suite.LOCAL && work != Work.OUTSIDE) || work.suite() == Suite.CLUSTER;
     }
 
     private static boolean isAboutMany(Work work) {

@@ -88,7 +88,7 @@ final class SuitesIT {
             if (work != Work.MILLION && Contender.at(work).contains(Contender.BEAM)) {
                 List<Sample> samples = measure(Contender.BEAM, work, beam).samples();
                 assertThat(samples).isNotEmpty().allMatch(sample -> sample.row().work() == work);
-                if (suite == Suite.CLUSTER) {
+                if (suite == Suite.LOCAL || suite == Suite.CLUSTER) {
                     Meters.assertRows(samples, work);
                 }
             }

@@ -30,29 +30,45 @@ public record LocalMeter(LocalSubject subject, Effort effort) implements Meter {
                 yield List.of(timing.sample(Row.CALL1), timing.allocated(Row.CALL1_ALLOCATED));
             }
             case CALL8 -> time(Row.CALL8, subject.call(8));
+            case OUTSIDE ->
+                List.of(
+                        time(work, subject.outside(1)).sample(Row.OUTSIDE1),
+                        time(work, subject.outside(Work.MANY)).sample(Row.OUTSIDE64));
             case CAST -> time(Row.CAST, subject.cast());
             case SEND -> {
                 Timing timing = time(work, subject.send());
                 yield List.of(timing.sample(Row.SEND), timing.allocated(Row.SEND_ALLOCATED));
             }
             case PINGPONG -> time(Row.PINGPONG, subject.pingPong());
-            case RING -> List.of(ring().sample(Row.RING));
+            case RING -> ring();
             case SPAWN -> time(Row.SPAWN, subject.spawn());
             case START ->
                 List.of(time(work, Load.starting(subject.servers())).together().sample(Row.START));
             case PROCESSES -> weigh(subject.processes(), Row.PROCESS_HEAP, Row.PROCESS_RESIDENT);
             case SERVERS -> weigh(subject.servers(), Row.SERVER_HEAP, Row.SERVER_RESIDENT);
-            case SKYNET -> time(Row.SKYNET, subject.skynet(LEAVES));
+            case SKYNET -> skynet();
             case MILLION -> startAndStop(subject.servers());
             default -> throw foreign(work);
         };
     }
 
-    /// Times the second ring. Each thread of the first one began its loop before the JVM had compiled it, and
-    /// changes to compiled code by itself, which for a thousand threads takes longer than the warm-up.
-    private Timing ring() throws Exception {
-        time(Work.RING, subject.ring(RING));
-        return time(Work.RING, subject.ring(RING));
+    /// The first ring is the cold one, and a second ring is the warm one. Each thread of the first ring enters its
+    /// loop in the interpreter and switches to compiled code separately, which for a thousand threads outlasts the
+    /// warm-up.
+    private List<Sample> ring() throws Exception {
+        Sample cold = cold(Row.RING_COLD, subject.ring(RING));
+        return List.of(time(Work.RING, subject.ring(RING)).sample(Row.RING), cold);
+    }
+
+    private List<Sample> skynet() throws Exception {
+        Load skynet = subject.skynet(LEAVES);
+        Sample cold = cold(Row.SKYNET_COLD, skynet);
+        return List.of(time(Work.SKYNET, skynet).sample(Row.SKYNET), cold);
+    }
+
+    /// Must be the first measurement in this virtual machine.
+    private Sample cold(Row row, Load load) throws Exception {
+        return Timing.of(load, row.work().operationsMax(), effort.cold()).sample(row);
     }
 
     private List<Sample> weigh(Population population, Row heap, Row resident) throws Exception {

@@ -11,6 +11,11 @@ public interface LocalSubject extends Subject {
         throw new UnsupportedOperationException();
     }
 
+    /// Virtual threads that do not belong to the runtime make blocking calls, each to a server of its own.
+    default Load outside(int callers) {
+        throw new UnsupportedOperationException();
+    }
+
     default Load cast() {
         throw new UnsupportedOperationException();
     }

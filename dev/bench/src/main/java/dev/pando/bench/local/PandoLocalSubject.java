@@ -74,6 +74,14 @@ public final class PandoLocalSubject implements LocalSubject {
     }
 
     @Override
+    public Load outside(int callers) {
+        return OutsideCalls.of(callers, () -> {
+            Pid server = node.start(new PandoCounter());
+            return () -> node.call(server, new PandoCounter.Next());
+        });
+    }
+
+    @Override
     public Load cast() {
         Pid server = node.start(new PandoCounter());
         return operations -> inProcess(() -> {

@@ -2,6 +2,7 @@
 /// Pekko's.
 ///
 /// - [PandoCounter], [PandoPopulation], [PandoRing] and [PandoSkynet] are the processes that are measured.
+/// - [OutsideCalls] has the threads that call Pando or Pekko from outside.
 /// - [LoadBenchmark] runs some of the same work under JMH.
 @NullMarked
 package dev.pando.bench.local;

@@ -43,7 +43,8 @@ public record Callers(int count) {
         });
     }
 
-    private double together(Call body) throws InterruptedException {
+    /// Has each caller run the body once with its own number, and returns the seconds until the last one ended.
+    public double together(Call body) throws InterruptedException {
         AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
         List<Thread> threads = new ArrayList<>();
         long begun = System.nanoTime();

@@ -32,6 +32,13 @@ public record Effort(Duration warmUp, int batches, Duration batch, int populatio
         return new Effort(warmUp.multipliedBy(times), batches, batch, population, names, runs);
     }
 
+    /// For the first seconds of a virtual machine: the timing of [#QUICK], unless this effort is shorter still.
+    public Effort cold() {
+        return warmUp.compareTo(QUICK.warmUp) <= 0
+                ? this
+                : new Effort(QUICK.warmUp, QUICK.batches, QUICK.batch, population, names, runs);
+    }
+
     /// With another number of runs.
     public Effort withRuns(int number) {
         return new Effort(warmUp, batches, batch, population, names, number);

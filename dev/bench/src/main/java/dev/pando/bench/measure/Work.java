@@ -10,6 +10,8 @@ public enum Work {
     CALL1,
     /// Eight processes call one server.
     CALL8,
+    /// One virtual thread that is not a process calls one server. Then [#MANY] threads call one server each.
+    OUTSIDE,
     /// One process casts to one server.
     CAST,
     /// One process sends to one plain process.
@@ -124,7 +126,8 @@ public enum Work {
         return switch (this) {
             case CAST, SEND, STREAM1, STREAM64, STREAM1K -> MESSAGES_MAX;
             case START, REGISTER1, REGISTER64 -> SERVERS_MAX;
-            case CALL1, CALL8, PINGPONG, RING, SPAWN, RPC1, RPC64, LOOKUP, CALL64, WHEREIS, READ64 -> Long.MAX_VALUE;
+            case CALL1, CALL8, OUTSIDE, PINGPONG, RING, SPAWN, RPC1, RPC64, LOOKUP, CALL64, WHEREIS, READ64 ->
+                Long.MAX_VALUE;
             default -> 1;
         };
     }

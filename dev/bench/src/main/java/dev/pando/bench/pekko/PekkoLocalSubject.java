@@ -1,6 +1,7 @@
 package dev.pando.bench.pekko;
 
 import dev.pando.bench.local.LocalSubject;
+import dev.pando.bench.local.OutsideCalls;
 import dev.pando.bench.measure.Load;
 import dev.pando.bench.measure.Population;
 import dev.pando.bench.measure.Waits;
@@ -53,6 +54,16 @@ public final class PekkoLocalSubject implements LocalSubject {
 
     private long count(ActorRef<PekkoCounter.Message> server) throws InterruptedException {
         return Waits.result(actors.ask(server, PekkoCounter.Next::new).toCompletableFuture());
+    }
+
+    @Override
+    public Load outside(int callers) {
+        return OutsideCalls.of(callers, () -> {
+            ActorRef<PekkoCounter.Message> server = actors.start(PekkoCounter.create());
+            return () -> actors.ask(server, PekkoCounter.Next::new)
+                    .toCompletableFuture()
+                    .join();
+        });
     }
 
     @Override

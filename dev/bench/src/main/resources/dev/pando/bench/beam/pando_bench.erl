@@ -14,6 +14,10 @@
 -define(SPAWN_BURST, 1000).
 -define(MILLION, 1000000).
 -define(TRIAL, 10).
+%% Times are in nanoseconds.
+-define(COLD_WARM_UP, 1_500_000_000).
+-define(COLD_BATCHES, 3).
+-define(COLD_BATCH, 200_000_000).
 
 main([Work | Numbers]) ->
     [WarmUp, Batches, Batch, Population, _, _, Max] = [list_to_integer(Number) || Number <- Numbers],
@@ -44,12 +48,16 @@ measured(call8, Effort, _) -> rate("call8", time(calls(8), Effort));
 measured(cast, Effort, _) -> rate("cast", time(casts(), Effort));
 measured(send, Effort, _) -> rate("send", time(sends(), Effort));
 measured(pingpong, Effort, _) -> nanos("pingpong", time(ping_pong(), Effort));
-measured(ring, Effort, _) -> nanos("ring", time(ring(?RING), Effort));
+measured(ring, Effort, _) ->
+    nanos("ring-cold", time(ring(?RING), cold(Effort))),
+    nanos("ring", time(ring(?RING), Effort));
 measured(spawn, Effort, _) -> rate("spawn", time(fun spawns/1, Effort));
 measured(start, Effort, _) -> rate("start", together(time(fun starts/1, Effort)));
 measured(processes, _, Count) -> weigh("process", fun processes/2, Count);
 measured(servers, _, Count) -> weigh("server", fun servers/2, Count);
-measured(skynet, Effort, _) -> sample("skynet", nanos_per(time(skynet(?LEAVES), Effort)) / 1.0e6);
+measured(skynet, Effort, _) ->
+    millis("skynet-cold", time(skynet(?LEAVES), cold(Effort))),
+    millis("skynet", time(skynet(?LEAVES), Effort));
 measured(million, _, _) -> million().
 
 %% ---- timing: as in Timing.java
@@ -58,6 +66,10 @@ measured(million, _, _) -> million().
 time(Work, {WarmUp, Batches, Batch, Max}) ->
     Operations = warm_up(Work, 1, now_nanos() + WarmUp, Batch div 2, Max),
     {Operations, [Work(Operations) || _ <- lists:seq(1, Batches)]}.
+
+%% As Effort.cold().
+cold({WarmUp, _, _, _} = Effort) when WarmUp =< ?COLD_WARM_UP -> Effort;
+cold({_, _, _, Max}) -> {?COLD_WARM_UP, ?COLD_BATCHES, ?COLD_BATCH, Max}.
 
 warm_up(Work, Operations, End, Enough, Max) ->
     TooShort = Work(Operations) < Enough andalso Operations < Max,
@@ -91,6 +103,8 @@ now_nanos() -> erlang:monotonic_time(nanosecond).
 rate(Row, Timing) -> sample(Row, 1.0e9 / nanos_per(Timing)).
 
 nanos(Row, Timing) -> sample(Row, nanos_per(Timing)).
+
+millis(Row, Timing) -> sample(Row, nanos_per(Timing) / 1.0e6).
 
 nanos_per({Operations, Times}) -> median(Times) / Operations.
 

@@ -48,6 +48,19 @@ final class LocalMeterTest {
     }
 
     @Test
+    void aColdRowWarmsUpForAtMostOneAndAHalfSeconds() {
+        assertThat(Effort.FULL.cold().warmUp()).isEqualTo(Duration.ofMillis(1500));
+        assertThat(Meters.TINY.cold()).isEqualTo(Meters.TINY);
+    }
+
+    @Test
+    void anOutsideCallWithAWrongReplyEndsTheMeasurement() {
+        Load stuck = OutsideCalls.of(2, () -> () -> 1);
+
+        assertThatThrownBy(() -> stuck.run(4)).hasMessageContaining("the server's count: expected 2, but it is 1");
+    }
+
+    @Test
     void batchesTogetherHaveTheRateOfAllOperationsInAllTheTime() {
         Timing timing = new Timing(100, List.of(1_000_000_000L, 1_000_000_000L, 4_000_000_000L), 0);
 

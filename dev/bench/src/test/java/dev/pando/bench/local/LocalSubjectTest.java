@@ -54,6 +54,7 @@ final class LocalSubjectTest {
         Map<String, Trial> trials = new LinkedHashMap<>();
         trials.put("call, one caller", subject -> run(subject.call(1)));
         trials.put("call, eight callers", subject -> run(subject.call(8)));
+        trials.put("call from outside, eight threads", subject -> run(subject.outside(8)));
         trials.put("cast", subject -> run(subject.cast()));
         trials.put("send", subject -> run(subject.send()));
         trials.put("ping-pong", subject -> run(subject.pingPong()));
