@@ -2,6 +2,7 @@ package dev.pando.core;
 
 import dev.pando.core.internal.RemoteCall;
 import dev.pando.core.internal.ReplySlot;
+import dev.pando.core.internal.SpinPolicy;
 import dev.pando.core.spi.TraceContext;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.NotUnderstoodException;
@@ -350,8 +351,16 @@ final class Calls {
         return outcome;
     }
 
+    /// A local server that a virtual thread has woken waits for that thread's carrier. So the caller yields first:
+    /// a timed park would cost a timer, and its wake-up another carrier.
     private @Nullable Object awaitOutside(ReplySlot slot, long deadline) {
         Object outcome = slot.outcome();
+        if (slot instanceof Request && Thread.currentThread().isVirtual()) {
+            for (int turns = SpinPolicy.TURNS; outcome == null && turns > 0; turns--) {
+                node.host().scheduler().giveWay();
+                outcome = slot.outcome();
+            }
+        }
         while (outcome == null && isBefore(deadline)) {
             node.parkUntil(deadline);
             if (Thread.currentThread().isInterrupted()) {
