@@ -25,6 +25,16 @@ record Launch(
         @Nullable Origin origin,
         @Nullable Inheritance inheritance) {
 
+    /// Each start of a thread needs the kind, as the thread's name.
+    private static final ClassValue<String> KINDS = new ClassValue<>() {
+        @Override
+        protected String computeValue(Class<?> type) {
+            String name = type.getSimpleName();
+            int lambda = name.indexOf("$$Lambda");
+            return lambda < 0 ? name : name.substring(0, lambda);
+        }
+    };
+
     /// A requester on another node.
     ///
     /// @param caller the requesting process; absent for a plain thread
@@ -76,8 +86,6 @@ record Launch(
     }
 
     static String kind(Behaviour behaviour) {
-        String name = BehaviourWithVia.unwrap(behaviour).getClass().getSimpleName();
-        int lambda = name.indexOf("$$Lambda");
-        return lambda < 0 ? name : name.substring(0, lambda);
+        return KINDS.get(BehaviourWithVia.unwrap(behaviour).getClass());
     }
 }
