@@ -138,6 +138,22 @@ public final class PostgresServer implements AutoCloseable {
         execute("pg_ctl", "promote", "-D", data().toString(), "--wait");
     }
 
+    /// Runs a query in the server's own network, which this process may not reach.
+    ///
+    /// @return the rows, as lines with tabs between their columns
+    public List<String> query(String sql) throws IOException, InterruptedException {
+        Path rows = folder.resolve("rows.tsv");
+        execute(
+                "psql",
+                "--no-psqlrc",
+                "--host=" + place.address(),
+                "--port=" + port,
+                "--username=" + USER,
+                "--output=" + rows,
+                "--command=copy (" + sql + ") to stdout");
+        return Files.readAllLines(rows);
+    }
+
     public Path data() {
         return folder.resolve("data");
     }
@@ -210,14 +226,28 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
+    public boolean isRunning() {
+        Process running = server;
+        return running != null && running.isAlive();
+    }
+
+    /// Shuts the server down gracefully, and disconnects its clients.
+    public void stop() throws IOException {
+        stop("fast");
+    }
+
     /// Ends the server at once. It gives back the shared memory that it would leave behind when it is killed.
     @Override
     public void close() throws IOException {
+        stop("immediate");
+    }
+
+    private void stop(String mode) throws IOException {
         Process running = server;
         if (running == null || !running.isAlive()) {
             return;
         }
-        run("pg_ctl", "stop", "-D", data().toString(), "-m", "immediate");
+        run("pg_ctl", "stop", "-D", data().toString(), "-m", mode);
         running.onExit().orTimeout(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
 }

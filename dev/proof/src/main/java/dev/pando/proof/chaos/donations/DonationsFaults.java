@@ -2,6 +2,7 @@ package dev.pando.proof.chaos.donations;
 
 import dev.pando.proof.chaos.donations.DonationsPlan.Cycle;
 import dev.pando.proof.chaos.testbed.PlannedFault.Way;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,13 +27,13 @@ final class DonationsFaults {
     /// Lets a fault happen.
     ///
     /// @return what went wrong
-    List<String> by(Cycle cycle) throws InterruptedException {
+    List<String> by(Cycle cycle) throws IOException, InterruptedException {
         int victim = cycle.victim();
         return switch (cycle.fault()) {
             case KILL -> kill(victim, cycle.down());
-            case KILL_LEDGER -> kill(site.database(), cycle.down());
+            case KILL_LEDGER -> killLedger(cycle.down());
             case STOP -> stop(victim, cycle.down());
-            case STOP_LEDGER -> stop(site.database(), cycle.down());
+            case STOP_LEDGER -> stopLedger(cycle.down());
             case ROLL -> roll();
             case CUT ->
                 cut(victim, site.nodes().stream().filter(node -> node != victim).toList(), cycle.cut());
@@ -55,10 +56,21 @@ final class DonationsFaults {
         boolean stopped = site.program(number).stop();
         Thread.sleep(down);
         site.start(number);
-        return stopped
-                ? List.of()
-                : List.of((number == site.database() ? "the database" : "node" + number)
-                        + " does not shut down gracefully");
+        return stopped ? List.of() : List.of("node" + number + " does not shut down gracefully");
+    }
+
+    private List<String> killLedger(Duration down) throws IOException, InterruptedException {
+        site.ledger().kill();
+        Thread.sleep(down);
+        site.ledger().start();
+        return List.of();
+    }
+
+    private List<String> stopLedger(Duration down) throws IOException, InterruptedException {
+        boolean stopped = site.ledger().stop();
+        Thread.sleep(down);
+        site.ledger().start();
+        return stopped ? List.of() : List.of("the database does not shut down gracefully");
     }
 
     private List<String> roll() throws InterruptedException {

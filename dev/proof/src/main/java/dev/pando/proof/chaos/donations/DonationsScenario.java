@@ -8,11 +8,13 @@ import dev.pando.proof.chaos.testbed.InjectedBug;
 import dev.pando.proof.chaos.testbed.Network;
 import dev.pando.proof.chaos.testbed.Outcome;
 import dev.pando.proof.chaos.testbed.Plan;
+import dev.pando.proof.chaos.testbed.PostgresOption;
 import dev.pando.proof.chaos.testbed.Program;
 import dev.pando.proof.chaos.testbed.Report;
 import dev.pando.proof.chaos.testbed.Scenario;
 import dev.pando.proof.chaos.testbed.Times;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// Has clients send donations to a cluster, lets one fault happen after the other until all are answered, and then
@@ -43,8 +46,11 @@ public final class DonationsScenario extends Scenario {
     @Option(
             names = "--split",
             description = "Split centres: nodes have journals and regions, lose each other and the database, and are"
-                    + " killed meanwhile.")
+                    + " killed meanwhile. Needs the programs of PostgreSQL.")
     private boolean split;
+
+    @Mixin
+    private PostgresOption postgres = new PostgresOption();
 
     @Option(
             names = "--count",
@@ -101,11 +107,15 @@ public final class DonationsScenario extends Scenario {
         if (!split && bug() == InjectedBug.LOSE_JOURNAL) {
             throw new UsageException("--inject: " + bug().id() + " needs --split");
         }
+        if (split && bug() == InjectedBug.COMMIT_LATE) {
+            throw new UsageException("--inject: " + bug().id() + " damages a ledger on H2; omit --split");
+        }
     }
 
     @Override
     protected Optional<String> obstacle() {
         return super.obstacle()
+                .or(() -> split ? postgres.obstacle() : Optional.empty())
                 .or(() -> kinds.stream()
                         .filter(kind -> kind.refuses() && !Network.canRefuse())
                         .findFirst()
@@ -116,7 +126,8 @@ public final class DonationsScenario extends Scenario {
     /// Sends all donations. Ends early when a node accepts none any more.
     @Override
     protected void run(Report report) throws IOException, InterruptedException {
-        Site site = own(new Site(nodes, quorum, split, bug(), logLevel()));
+        Optional<Path> programs = split ? Optional.of(postgres.programs()) : Optional.empty();
+        Site site = own(new Site(nodes, quorum, split, programs, bug(), logLevel()));
         Books books = new Books(count, nodes, number -> Gift.of(seed(), number));
         SplitFaults splits = new SplitFaults(site, books);
         DonationsFaults injector = new DonationsFaults(site, books, splits);
@@ -147,7 +158,7 @@ public final class DonationsScenario extends Scenario {
                 report.violations(List.of("node" + node + " does not shut down gracefully"));
             }
         }
-        List<Row> rows = site.rows();
+        List<Row> rows = site.ledger().rows();
         List<Finding> findings = books.compare(rows);
         if (!works) {
             // A run that ends early leaves requests without an answer.
@@ -177,7 +188,7 @@ public final class DonationsScenario extends Scenario {
 
     private Outcome<Figures> cycle(
             DonationsPlan.Cycle cycle, Site site, DonationsFaults injector, SplitFaults splits, Books books)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         Thread.sleep(TIME_BEFORE_FAULT);
         progress("fault %d: %s, after %,d of %,d donations"
                 .formatted(cycle.number(), cycle.what(), books.settled(), count));

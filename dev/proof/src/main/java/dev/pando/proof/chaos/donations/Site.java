@@ -3,6 +3,7 @@ package dev.pando.proof.chaos.donations;
 import dev.pando.cli.Json;
 import dev.pando.cli.NodeJvm;
 import dev.pando.cluster.Cookie;
+import dev.pando.postgres.PostgresServer;
 import dev.pando.proof.chaos.testbed.InjectedBug;
 import dev.pando.proof.chaos.testbed.Network;
 import dev.pando.proof.chaos.testbed.Program;
@@ -15,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The programs of a run, each in a network namespace of its own: the nodes, which run `pando serve`, their
 /// database, and the clients.
@@ -46,7 +49,9 @@ final class Site implements AutoCloseable {
 
     /// @param quorum whether a node needs a majority of all nodes to take donations
     /// @param journals whether each node has a journal and a region
-    Site(int nodes, boolean quorum, boolean journals, InjectedBug bug, String logLevel) throws IOException {
+    /// @param postgres the folder with PostgreSQL's programs; without it the ledger is on H2
+    Site(int nodes, boolean quorum, boolean journals, Optional<Path> postgres, InjectedBug bug, String logLevel)
+            throws IOException {
         this.nodes = nodes;
         this.quorum = quorum;
         this.journals = journals;
@@ -54,8 +59,10 @@ final class Site implements AutoCloseable {
         this.logLevel = logLevel;
         this.network = new Network(nodes + 2);
         this.folder = TemporaryFolder.create("chaos");
-        this.ledger = new LedgerDatabase(
-                folder.path(), Network.address(database()), Cookie.random().secret());
+        var place = new PostgresServer.Place(Network.address(database()), network.inside(database(), List.of()));
+        this.ledger = postgres.isPresent()
+                ? new PostgresLedger(postgres.get(), folder.path(), place)
+                : new H2Ledger(folder.path(), place, bug == InjectedBug.COMMIT_LATE, isQuiet());
     }
 
     /// The database's number in the network.
@@ -74,18 +81,17 @@ final class Site implements AutoCloseable {
     }
 
     /// Makes the network and the database, and starts the nodes.
-    void open() throws IOException {
+    void open() throws IOException, InterruptedException {
         network.open();
         network.addAll();
         write("cookie", Cookie.random().secret());
-        write("password", ledger.password());
         List<String> tokens = new ArrayList<>(List.of("read reports " + reader, "admin office " + admin));
         for (int i = 0; i < GIVERS; i++) {
             tokens.add("donate client" + i + " " + givers.get(i));
         }
         write("tokens", String.join("\n", tokens));
         ledger.create();
-        start(database());
+        ledger.start();
         // The first one creates the tables. H2 would have the others wait for that for two seconds only.
         start(1);
         List<Integer> others = nodes().subList(1, nodes);
@@ -103,27 +109,21 @@ final class Site implements AutoCloseable {
         return folder.path().resolve(name);
     }
 
-    /// Starts a node or the database, and waits until it is ready.
-    void start(int number) {
-        launch(number);
-        program(number).awaitReady();
+    /// Starts a node, and waits until it is ready.
+    void start(int node) {
+        launch(node);
+        program(node).awaitReady();
     }
 
-    private void launch(int number) {
-        boolean isLedger = number == database();
-        if (isLedger && bug == InjectedBug.COMMIT_LATE && programs.containsKey(number)) {
-            ledger.loseLastCommits();
+    private void launch(int node) {
+        if (bug == InjectedBug.LOSE_JOURNAL) {
+            removeJournal(node);
         }
-        if (!isLedger && bug == InjectedBug.LOSE_JOURNAL) {
-            removeJournal(number);
-        }
-        launch(
-                number,
-                isLedger ? "the database" : "node" + number,
-                isLedger ? ledger.server() : node(number),
-                isLedger ? LedgerDatabase.SIGN : "takes donations on",
-                _ -> {},
-                logLevel.equals("OFF"));
+        launch(node, "node" + node, node(node), "takes donations on", _ -> {}, isQuiet());
+    }
+
+    private boolean isQuiet() {
+        return logLevel.equals("OFF");
     }
 
     private static String journal(int node) {
@@ -155,13 +155,11 @@ final class Site implements AutoCloseable {
                 "--name=node" + node,
                 "--http=" + Network.address(node) + ":" + HTTP_PORT,
                 "--tokens=" + file("tokens"),
-                "--ledger=" + ledger.url(),
-                "--ledger-user=" + LedgerDatabase.USER,
-                "--ledger-password-file=" + file("password"),
                 "--cookie-file=" + file("cookie"),
                 "--insecure",
                 "--listen=" + Network.address(node) + ":" + CLUSTER_PORT,
                 "--connect"));
+        options.addAll(1, ledger.options());
         if (quorum) {
             options.add(
                     1,
@@ -209,8 +207,8 @@ final class Site implements AutoCloseable {
 
     /// Describes the programs that have failed by themselves.
     List<String> failures() {
-        return programs.values().stream()
-                .flatMap(program -> program.failure().stream())
+        return Stream.concat(programs.values().stream().map(Program::failure), Stream.of(ledger.failure()))
+                .flatMap(Optional::stream)
                 .toList();
     }
 
@@ -218,16 +216,16 @@ final class Site implements AutoCloseable {
         return network;
     }
 
-    /// Kills the database, and reads what it has left in its files.
-    List<Books.Row> rows() {
-        program(database()).close();
-        return ledger.rows();
+    LedgerDatabase ledger() {
+        return ledger;
     }
 
     @Override
-    public void close() {
-        programs.values().forEach(Program::close);
-        network.close();
-        folder.close();
+    public void close() throws IOException {
+        try (folder;
+                network;
+                ledger) {
+            programs.values().forEach(Program::close);
+        }
     }
 }

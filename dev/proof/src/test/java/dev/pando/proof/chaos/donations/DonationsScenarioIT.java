@@ -3,8 +3,10 @@ package dev.pando.proof.chaos.donations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.pando.postgres.PostgresServer;
 import dev.pando.proof.chaos.testbed.Invocation;
 import dev.pando.tools.SomeCases;
+import dev.pando.tools.Tools;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class DonationsScenarioIT {
 
     private static Invocation donations(String more) {
+        Tools.need(!more.contains("--split") || PostgresServer.programs().isPresent(), PostgresServer.MISSING);
         return Invocation.chaos("donations --json --seed 1 --count 1000 " + more);
     }
 
