@@ -5,6 +5,7 @@
 ///
 /// - `local`, `cluster`, `registry`, `failover` and `global` are the suites. Each has an interface `…Subject`,
 ///   Pando's implementation of it, and a `…Meter` that measures it.
+/// - `savina` has the programs of the Savina suite that `local` runs.
 /// - `pekko` implements the same interfaces, and `beam` has the Erlang side.
 /// - `donations`, `durable`, `entities`, `service`, `topics`, `console` and `codec` have reports of their own.
 /// - `check` detects a commit that makes Pando slower.

@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 public final class Beam {
 
     private static final String LOCAL = "pando_bench";
+    private static final String SAVINA = "pando_bench_savina";
     private static final String REMOTE = "pando_bench_remote";
     private static final String NAMES = "pando_bench_names";
     private static final String PORTS = "pando_bench_epmd";
@@ -38,7 +39,7 @@ public final class Beam {
     public static Optional<Beam> compile() throws IOException, InterruptedException {
         Path folder = temporary(Files.createTempDirectory("pando-bench"));
         List<String> compile = new ArrayList<>(List.of("erlc", "-Wall", "-Werror"));
-        for (String module : List.of(LOCAL, REMOTE, NAMES, PORTS)) {
+        for (String module : List.of(LOCAL, SAVINA, REMOTE, NAMES, PORTS)) {
             Path source = temporary(folder.resolve(module + ".erl"));
             temporary(folder.resolve(module + ".beam"));
             try (InputStream resource = Beam.class.getResourceAsStream(module + ".erl")) {

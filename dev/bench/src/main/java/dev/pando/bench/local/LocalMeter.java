@@ -9,6 +9,10 @@ import dev.pando.bench.measure.Row;
 import dev.pando.bench.measure.Sample;
 import dev.pando.bench.measure.Timing;
 import dev.pando.bench.measure.Work;
+import dev.pando.bench.savina.Banking;
+import dev.pando.bench.savina.Big;
+import dev.pando.bench.savina.Chameneos;
+import dev.pando.bench.savina.Philosophers;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -47,6 +51,10 @@ public record LocalMeter(LocalSubject subject, Effort effort) implements Meter {
             case PROCESSES -> weigh(subject.processes(), Row.PROCESS_HEAP, Row.PROCESS_RESIDENT);
             case SERVERS -> weigh(subject.servers(), Row.SERVER_HEAP, Row.SERVER_RESIDENT);
             case SKYNET -> skynet();
+            case BIG -> time(Row.BIG, subject.savina(Big.MEASURED));
+            case BANKING -> time(Row.BANKING, subject.savina(Banking.MEASURED));
+            case PHILOSOPHERS -> time(Row.PHILOSOPHERS, subject.savina(Philosophers.MEASURED));
+            case CHAMENEOS -> time(Row.CHAMENEOS, subject.savina(Chameneos.MEASURED));
             case MILLION -> startAndStop(subject.servers());
             default -> throw foreign(work);
         };

@@ -3,6 +3,7 @@ package dev.pando.bench.local;
 import dev.pando.bench.measure.Load;
 import dev.pando.bench.measure.Population;
 import dev.pando.bench.measure.Subject;
+import dev.pando.bench.savina.Program;
 
 /// A runtime that is measured, in the virtual machine that measures it.
 public interface LocalSubject extends Subject {
@@ -37,6 +38,10 @@ public interface LocalSubject extends Subject {
     }
 
     default Load skynet(int leaves) {
+        throw new UnsupportedOperationException();
+    }
+
+    default Load savina(Program program) {
         throw new UnsupportedOperationException();
     }
 

@@ -4,6 +4,8 @@ import dev.pando.bench.measure.Load;
 import dev.pando.bench.measure.Population;
 import dev.pando.bench.measure.Waits;
 import dev.pando.bench.node.PandoProcess;
+import dev.pando.bench.savina.PandoSavina;
+import dev.pando.bench.savina.Program;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.ProcessBody;
@@ -166,6 +168,11 @@ public final class PandoLocalSubject implements LocalSubject {
                 inProcess(() -> PandoSkynet.run(leaves));
             }
         };
+    }
+
+    @Override
+    public Load savina(Program program) {
+        return PandoSavina.load(node, program);
     }
 
     @Override

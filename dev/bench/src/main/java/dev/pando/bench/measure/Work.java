@@ -30,6 +30,14 @@ public enum Work {
     SERVERS,
     /// A tree of processes is built, and the numbers of its leaves are added up on the way back.
     SKYNET,
+    /// Savina: processes ping each other at random.
+    BIG,
+    /// Savina: accounts transfer money with synchronous requests.
+    BANKING,
+    /// Savina: dining philosophers get their forks from an arbitrator.
+    PHILOSOPHERS,
+    /// Savina: creatures meet in pairs through a broker.
+    CHAMENEOS,
     /// A million servers are started and stopped.
     MILLION,
     /// One process calls one server of the other node.

@@ -5,6 +5,7 @@ import dev.pando.bench.local.OutsideCalls;
 import dev.pando.bench.measure.Load;
 import dev.pando.bench.measure.Population;
 import dev.pando.bench.measure.Waits;
+import dev.pando.bench.savina.Program;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
@@ -132,6 +133,11 @@ public final class PekkoLocalSubject implements LocalSubject {
                 PekkoSkynet.run(actors, leaves);
             }
         };
+    }
+
+    @Override
+    public Load savina(Program program) {
+        return PekkoSavina.load(actors, program);
     }
 
     @Override

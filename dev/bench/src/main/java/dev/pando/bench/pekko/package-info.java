@@ -1,6 +1,6 @@
 /// Pekko in the place of Pando, for each of the commands.
 ///
-/// - Local: [PekkoLocalSubject], with its callers, rings and populations.
+/// - Local: [PekkoLocalSubject], with its callers, rings and populations. [PekkoSavina] runs the Savina programs.
 /// - Two nodes: [PekkoClusterSubject] on [PekkoPairNode]s, which exchange [PekkoMessage]s over Artery.
 /// - Names: [PekkoRegistrySubject] on [PekkoClusterNode]s, with a [PekkoRegistry]: [PekkoReceptionist] or
 ///   [PekkoDdata].

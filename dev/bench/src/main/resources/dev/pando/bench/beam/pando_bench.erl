@@ -4,7 +4,7 @@
 -behaviour(gen_server).
 
 -export([main/1]).
-%% For pando_bench_remote and pando_bench_names.
+%% For the other modules of the benchmark.
 -export([run/1, about/0, time/2, timed/1, now_nanos/0, nanos_per/1, median/1, rate/2, sample/2, check/3]).
 -export([init/1, handle_call/3, handle_cast/2, handle_info/2]).
 
@@ -58,7 +58,15 @@ measured(servers, _, Count) -> weigh("server", fun servers/2, Count);
 measured(skynet, Effort, _) ->
     millis("skynet-cold", time(skynet(?LEAVES), cold(Effort))),
     millis("skynet", time(skynet(?LEAVES), Effort));
+measured(big, Effort, _) -> savina("big", pando_bench_savina:big(120, 2_000), Effort);
+measured(banking, Effort, _) -> savina("banking", pando_bench_savina:banking(1_000, 50_000), Effort);
+measured(philosophers, Effort, _) -> savina("philosophers", pando_bench_savina:philosophers(20, 10_000), Effort);
+measured(chameneos, Effort, _) -> savina("chameneos", pando_bench_savina:chameneos(100, 200_000), Effort);
 measured(million, _, _) -> million().
+
+%% The sizes above are those of the constants MEASURED in the Java package `savina`.
+savina(Row, Run, Effort) ->
+    millis(Row, time(fun(Operations) -> timed(fun() -> repeat(Operations, Run) end) end, Effort)).
 
 %% ---- timing: as in Timing.java
 

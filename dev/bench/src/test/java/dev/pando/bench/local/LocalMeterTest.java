@@ -15,11 +15,15 @@ import dev.pando.bench.measure.Work;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class LocalMeterTest {
+
+    private static final List<Work> SAVINA = List.of(Work.BIG, Work.BANKING, Work.PHILOSOPHERS, Work.CHAMENEOS);
 
     @ParameterizedTest
     @MethodSource("works")
@@ -33,9 +37,16 @@ final class LocalMeterTest {
         assertThat(samples).allSatisfy(sample -> assertThat(sample.value()).isFinite());
     }
 
+    @Tag("thorough")
+    @ParameterizedTest
+    @FieldSource("SAVINA")
+    void eachSavinaProgramGivesItsRowAtFullSize(Work work) throws Exception {
+        eachWorkGivesItsRows(work);
+    }
+
     static List<Work> works() {
         return Work.all(Suite.LOCAL).stream()
-                .filter(work -> work != Work.MILLION)
+                .filter(work -> work != Work.MILLION && !SAVINA.contains(work))
                 .toList();
     }
 

@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import dev.pando.bench.measure.Load;
 import dev.pando.bench.pekko.PekkoCaller;
 import dev.pando.bench.pekko.PekkoLocalSubject;
+import dev.pando.bench.savina.Banking;
+import dev.pando.bench.savina.Big;
+import dev.pando.bench.savina.Chameneos;
+import dev.pando.bench.savina.Philosophers;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -61,6 +65,12 @@ final class LocalSubjectTest {
         trials.put("ring", subject -> run(subject.ring(7)));
         trials.put("spawn", subject -> run(subject.spawn()));
         trials.put("skynet", subject -> subject.skynet(1_000).run(2));
+        trials.put("big", subject -> subject.savina(new Big(7, 20)).run(2));
+        trials.put("banking", subject -> subject.savina(new Banking(7, 100)).run(2));
+        trials.put(
+                "philosophers",
+                subject -> subject.savina(new Philosophers(5, 20)).run(2));
+        trials.put("chameneos", subject -> subject.savina(new Chameneos(7, 100)).run(2));
         trials.put("processes", subject -> run(Load.starting(subject.processes())));
         trials.put("servers", subject -> run(Load.starting(subject.servers())));
         return trials.entrySet().stream()
