@@ -78,11 +78,12 @@ public final class Mailbox extends ProducerEnd.Padded {
         seen = start;
     }
 
-    /// Adds an item, and wakes the consumer if it waits.
+    /// Adds an item, and wakes the consumer if it waits. A [ReplySlot] is its own cell, and so can be added only once.
     ///
     /// @return whether the consumer waited
     public boolean put(Object item, Owner owner) {
-        Cell cell = new Cell(Objects.requireNonNull(item, "a message is null; use Optional inside a record"));
+        Cell cell = item instanceof ReplySlot slot ? slot : new Cell(null);
+        cell.item = Objects.requireNonNull(item, "a message is null; use Optional inside a record");
         Cell before = append(cell);
         NEXT.setRelease(before, cell);
         Object waiter = before instanceof WaitMarker ? takeWaiter() : null;

@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Holds the outcome of a call, a start, a task or a stop for the waiting thread. The first outcome counts, and
 /// later ones are dropped.
-public class ReplySlot {
+///
+/// A slot is also a cell of a [Mailbox], so that a call needs no second object to be queued.
+public class ReplySlot extends ProducerEnd.Cell {
 
     private static final VarHandle OUTCOME;
 
@@ -29,6 +31,7 @@ public class ReplySlot {
     public record Failure(ExitReason reason) {}
 
     public ReplySlot() {
+        super(null);
         this.waiter = Thread.currentThread();
     }
 
