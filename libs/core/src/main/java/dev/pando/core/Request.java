@@ -6,18 +6,27 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A call in a mailbox, and the slot for its answer. Both are one object, to keep a call small.
+/// A call, its cell in a mailbox, and the slot for its answer. All are one object, to keep a call small.
 class Request extends ReplySlot {
 
     private final Object message;
     private final @Nullable Pid caller;
-    /// The call that the caller was handling when it made this one, if any.
-    private final @Nullable Request cause;
-    private final @Nullable Repeatable repeatable;
-    /// The ref of the call's [From]. Assigned when the server defers its reply.
-    private volatile @Nullable Ref ref;
-    /// The server that has deferred its reply to this call.
-    private volatile @Nullable LocalProcess keeper;
+    /// Null for a simple call. After the request is sent, only its server replaces this.
+    private volatile @Nullable Details details;
+
+    /// The parts that a simple call does not have. They are a separate object to keep such a call small.
+    ///
+    /// @param cause the call that the caller was handling when it made this one
+    /// @param ref that of the call's [From]. Assigned when the server defers its reply
+    /// @param keeper the server that has deferred its reply
+    private record Details(
+            @Nullable Request cause,
+            @Nullable Repeatable repeatable,
+            @Nullable Ref ref,
+            @Nullable LocalProcess keeper) {
+
+        static final Details NONE = new Details(null, null, null, null);
+    }
 
     /// The id of a request, which all its retries share, and whether more retries may come.
     static final class Repeatable {
@@ -62,8 +71,15 @@ class Request extends ReplySlot {
     Request(Object message, @Nullable LocalProcess caller, @Nullable Repeatable repeatable) {
         this.message = message;
         this.caller = caller == null ? null : caller.pid;
-        this.cause = caller == null ? null : caller.current();
-        this.repeatable = repeatable;
+        Request cause = caller == null ? null : caller.current();
+        if (cause != null || repeatable != null) {
+            this.details = new Details(cause, repeatable, null, null);
+        }
+    }
+
+    private Details details() {
+        Details known = details;
+        return known == null ? Details.NONE : known;
     }
 
     Object message() {
@@ -74,7 +90,7 @@ class Request extends ReplySlot {
     /// directly.
     @Nullable
     Ref ref() {
-        return ref;
+        return details().ref();
     }
 
     /// The chain of processes blocked on a call from another node, with the caller last.
@@ -85,11 +101,12 @@ class Request extends ReplySlot {
     /// The id and retry period of the request; null if it is never retried.
     @Nullable
     Repeatable repeatable() {
-        return repeatable;
+        return details().repeatable();
     }
 
     /// The caller has the answer.
     void received() {
+        Repeatable repeatable = repeatable();
         if (repeatable != null) {
             repeatable.received();
         }
@@ -97,22 +114,25 @@ class Request extends ReplySlot {
 
     @Nullable
     Ref id() {
+        Repeatable repeatable = repeatable();
         return repeatable == null ? null : repeatable.id();
     }
 
     void ref(Ref given) {
-        ref = given;
+        Details known = details();
+        details = new Details(known.cause(), known.repeatable(), given, known.keeper());
     }
 
     /// Notes that the server defers its reply. Returns `false` if the server has ended.
     boolean keep(LocalProcess server) {
-        keeper = server;
+        Details known = details();
+        details = new Details(known.cause(), known.repeatable(), known.ref(), server);
         return server.addOpen(this);
     }
 
     /// Notes that the call is answered, has failed, or was abandoned by its caller.
     void release() {
-        LocalProcess keeping = keeper;
+        LocalProcess keeping = details().keeper();
         if (keeping != null) {
             keeping.removeOpen(this);
         }
@@ -125,7 +145,7 @@ class Request extends ReplySlot {
 
     /// Whether this call would deadlock, because the server is in the chain of processes that wait for it.
     boolean closesCycle(Pid server, Clock clock) {
-        if (cause == null && remoteChain().isEmpty()) {
+        if (details().cause() == null && remoteChain().isEmpty()) {
             return false;
         }
         for (Request request = this; request != null; request = request.causeStillWaitedFor(clock)) {
@@ -137,6 +157,7 @@ class Request extends ReplySlot {
     }
 
     private @Nullable Request causeStillWaitedFor(Clock clock) {
+        Request cause = details().cause();
         return cause == null || cause.isOver(clock) ? null : cause;
     }
 
