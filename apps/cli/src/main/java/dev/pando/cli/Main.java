@@ -2,8 +2,11 @@ package dev.pando.cli;
 
 import dev.pando.core.spi.MinRunnable;
 import dev.pando.donations.LedgerException;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.ServiceLoader.Provider;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -39,14 +42,36 @@ public final class Main implements Runnable {
 
     public static void main(String[] args) {
         MinRunnable.ensure();
-        System.exit(commandLine().execute(args));
+        System.exit(execute(args));
+    }
+
+    /// Runs the command, and returns its exit code. If the first argument names a subcommand, picocli builds no model
+    /// of the others, which shortens the start.
+    public static int execute(String... args) {
+        Optional<Subcommand> named = ServiceLoader.load(Subcommand.class).stream()
+                .filter(provider -> args.length > 0 && name(provider).equals(args[0]))
+                .findFirst()
+                .map(Provider::get);
+        named.ifPresent(Subcommand::prepare);
+        return named.map(subcommand -> commandLine(List.of(subcommand)))
+                .orElseGet(Main::commandLine)
+                .execute(args);
+    }
+
+    private static String name(Provider<Subcommand> provider) {
+        return Objects.requireNonNull(provider.type().getAnnotation(Command.class))
+                .name();
     }
 
     /// The command, ready to execute.
     public static CommandLine commandLine() {
+        return commandLine(ServiceLoader.load(Subcommand.class));
+    }
+
+    private static CommandLine commandLine(Iterable<Subcommand> subcommands) {
         CommandLine pando = new CommandLine(new Main());
         // Each in a command line of its own: picocli applies the model transformers of no others.
-        ServiceLoader.load(Subcommand.class).forEach(subcommand -> pando.addSubcommand(new CommandLine(subcommand)));
+        subcommands.forEach(subcommand -> pando.addSubcommand(new CommandLine(subcommand)));
         return pando.setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionExceptionHandler((failure, commandLine, _) -> {
                     // One line for what the user can fix; the log has the rest when asked for.

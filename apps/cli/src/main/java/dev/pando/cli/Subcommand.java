@@ -4,4 +4,9 @@ package dev.pando.cli;
 ///
 /// The class has picocli's `@Command` and a public constructor without parameters, and its module names it in
 /// `META-INF/services/dev.pando.cli.Subcommand`.
-public interface Subcommand {}
+public interface Subcommand {
+
+    /// Called before the options are parsed, if the command line names this subcommand. It may begin work in the
+    /// background.
+    default void prepare() {}
+}

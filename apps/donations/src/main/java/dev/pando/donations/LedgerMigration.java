@@ -1,7 +1,11 @@
 package dev.pando.donations;
 
 import dev.pando.sql.SqliteDatabase;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Arrays;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
@@ -30,12 +34,32 @@ final class LedgerMigration {
             migrateSqlite(new SqliteLedger(JdbcUrls.sqliteFile(config.url())));
             return;
         }
+        if (config.isPostgres() && isCurrent(config)) {
+            return;
+        }
         try {
             tryToMigrate(config);
         } catch (FlywayException e) {
             // Flyway looks for its history before it takes its lock, and fails if another node creates it then.
             log.debug("the migration of {} is tried again", config, e);
             tryToMigrate(config);
+        }
+    }
+
+    /// Whether the latest migration is applied. One query takes a fraction of the time that Flyway needs to find that
+    /// out at each start of a node. PostgreSQL commits a script together with its row in the history.
+    private static boolean isCurrent(LedgerConfig config) {
+        // Like Flyway, it looks in the first schema of the search path only.
+        String query = "select 1 from %s where version = '%d' and success and tableoid = %s"
+                .formatted(
+                        HISTORY, LedgerTable.SCHEMA, "to_regclass(quote_ident(current_schema) || '." + HISTORY + "')");
+        try (Connection connection = DriverManager.getConnection(url(config), config.user(), config.password());
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(query)) {
+            return row.next();
+        } catch (SQLException _) {
+            // There is no history yet, or Flyway reports the same failure.
+            return false;
         }
     }
 

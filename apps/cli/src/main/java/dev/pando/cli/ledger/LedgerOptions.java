@@ -194,8 +194,9 @@ public final class LedgerOptions {
     /// Always checks for migrations, since not each one adds something that opening the ledger would miss. Opens the
     /// ledger first, because that has a timeout.
     private static Ledger migrated(LedgerConfig config) {
+        Ledger ledger;
         try {
-            Ledger.open(config).close();
+            ledger = Ledger.open(config);
         } catch (LedgerException e) {
             if (e.isTemporary()) {
                 throw e;
@@ -207,6 +208,7 @@ public final class LedgerOptions {
             Ledger.migrate(config);
         } catch (LedgerException e) {
             if (e.isTemporary()) {
+                ledger.close();
                 throw e;
             }
             // The user may have no right to create tables or to read their history.
@@ -215,7 +217,7 @@ public final class LedgerOptions {
                             + " of the tables to apply any pending migration",
                     e.getMessage());
         }
-        return Ledger.open(config);
+        return ledger;
     }
 
     private String password(NodeFile file) {

@@ -116,6 +116,13 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandSpec spec;
 
+    private @Nullable Thread preloading;
+
+    @Override
+    public void prepare() {
+        preloading = Preloading.start();
+    }
+
     @Override
     public Integer call() throws InterruptedException {
         if (verbose && LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
@@ -151,7 +158,7 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
             try (Storage storage = storage(file, hasCluster, kept, name, config);
                     HikariDataSource pool =
                             discovery.isPresent() && storage.isConnected() ? ledger.discoveryPool(file) : null;
-                    Node node = name.use(called -> Node.start(called, DonationProtocols.all(), storage.resources()))) {
+                    Node node = node(name, storage)) {
                 ServiceNode service = new ServiceNode(node, config, corsOrigins(file), storage, region, out);
                 if (discovery.isEmpty()) {
                     return cluster.isPresent()
@@ -168,6 +175,14 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
                 }
             }
         }
+    }
+
+    /// Waits for the preloading, since two threads that initialize the classes of one library can deadlock.
+    private Node node(Given<String> name, Storage storage) throws InterruptedException {
+        if (preloading != null) {
+            preloading.join();
+        }
+        return name.use(called -> Node.start(called, DonationProtocols.all(), storage.resources()));
     }
 
     /// Waits for the ledger's database, unless a journal takes donations meanwhile.
