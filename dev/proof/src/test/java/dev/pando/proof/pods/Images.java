@@ -77,7 +77,7 @@ final class Images {
         }
     }
 
-    /// What the README says to change: the jars of the application, and the name of its main class.
+    /// What the README says to change: the jars of the application, its main class, and no training run.
     private static Image campaigns(Path folder, UnaryOperator<String> edit) throws IOException {
         Path sources = Files.createDirectories(folder.resolve("sources"));
         Path classes = Files.createDirectories(folder.resolve("classes"));
@@ -97,7 +97,9 @@ final class Images {
         }
         tool("javac", words.toArray(String[]::new));
         jar(classes, lib.resolve("campaigns.jar"));
-        String dockerfile = Files.readString(DOCKERFILE).replace(Main.class.getName(), CampaignService.class.getName());
+        String dockerfile = Files.readString(DOCKERFILE)
+                .replaceFirst("RUN .*TrainingRun\n", "")
+                .replace(Main.class.getName(), CampaignService.class.getName());
         return Image.build(
                 Files.writeString(folder.resolve("Dockerfile"), dockerfile), folder, folder.resolve("image"));
     }
