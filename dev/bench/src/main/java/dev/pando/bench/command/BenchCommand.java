@@ -182,28 +182,15 @@ public final class BenchCommand implements Subcommand, Callable<Integer> {
 
     @Command(
             description =
-                    "Sends donations with wrk to three nodes of pando serve. Exits with 1 when the ledger differs from"
-                            + " what was confirmed, or a donation was refused.")
-    int service(
-            @Mixin Format format,
-            @Mixin LedgerPlace ledger,
-            @Option(
-                            names = "--seconds",
-                            paramLabel = "N",
-                            defaultValue = "60",
-                            description = "How long to measure, after a warm-up of the same length. Default: 60.")
-                    int seconds,
-            @Option(
-                            names = "--connections",
-                            paramLabel = "N",
-                            defaultValue = "96",
-                            description = "How many requests are in flight. Default: 96.")
-                    int connections)
-            throws Exception {
-        Duration time = Duration.ofSeconds(atLeast("--seconds", seconds, 1));
-        ServiceBench.Load load = new ServiceBench.Load(atLeast("--connections", connections, 3), time, time);
-        ServiceReport report = ledger.use(place -> ServiceBench.run(place, load, this::progress));
-        return print(format, report, report.text(), report.faults().isEmpty());
+                    "Measures pando serve: donations from wrk on one and on three nodes, beside a plain Helidon server,"
+                            + " and the time until it is ready. Exits with 1 when the ledger differs from what was"
+                            + " confirmed, or a donation was refused.")
+    int service(@Mixin ServiceOptions options) throws Exception {
+        ServiceBench.Settings settings = options.settings();
+        return orFailure(() -> {
+            ServiceReport report = options.withDatabase(ledger -> ServiceBench.run(ledger, settings, this::progress));
+            return print(options, report, report.text(), report.faults().isEmpty());
+        });
     }
 
     @Command(

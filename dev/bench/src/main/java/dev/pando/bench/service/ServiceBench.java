@@ -1,183 +1,181 @@
 package dev.pando.bench.service;
 
-import dev.pando.bench.child.MeasuredJvm;
-import dev.pando.bench.child.MeasuredProcess;
-import dev.pando.cli.Main;
-import dev.pando.cluster.Cookie;
-import dev.pando.donations.Ledger;
+import dev.pando.bench.service.ServiceReport.Rate;
+import dev.pando.bench.service.ServiceReport.Start;
 import dev.pando.donations.LedgerConfig;
-import dev.pando.testkit.FreePorts;
 import dev.pando.testkit.TemporaryFolder;
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.net.HttpURLConnection;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
-/// Starts three nodes of `pando serve` on one ledger, and has [Wrk] send them donations.
+/// Measures `pando serve`: how many donations it takes from [Wrk] beside a [PlainServer], and how soon it is ready.
 public final class ServiceBench {
 
-    private static final int NODES = 3;
-    private static final String HEAP = "-Xmx512m";
-    private static final String HOST = "127.0.0.1:";
+    private static final int CLUSTER_NODES = 3;
 
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
-    private static final Duration PAUSE = Duration.ofMillis(50);
-
-    /// A client may send 200 donations a second to each node.
-    private static final int CLIENTS = 64;
-
-    private final LedgerConfig ledger;
+    private final LedgerConfig database;
+    private final Settings settings;
     private final Path folder;
     private final Consumer<String> log;
-    private final List<Integer> http = FreePorts.take(NODES);
-    private final List<Integer> cluster = FreePorts.take(NODES);
-    private final List<String> tokens =
-            IntStream.range(0, CLIENTS).mapToObj(_ -> Cookie.random().secret()).toList();
-    private final List<MeasuredProcess> nodes = new ArrayList<>();
+    private final Installation pando;
+    private final List<String> faults = new ArrayList<>();
 
-    /// Begins each key, since the ledger may hold the donations of another benchmark.
-    private final String id = UUID.randomUUID().toString();
+    /// What can be measured. All but [#START] are rates.
+    public enum Part {
+        /// The plain server. It is left out unless the database is PostgreSQL.
+        PLAIN,
+        /// One node without a cluster.
+        ONE,
+        /// A cluster of three nodes.
+        THREE,
+        /// The time until one node is ready.
+        START
+    }
 
-    /// How hard to try.
+    /// The builds whose start is timed.
+    public enum Build {
+        /// This build with the ahead-of-time cache, as the launcher and the image run it.
+        CACHED,
+        /// This build before it has a cache.
+        UNCACHED,
+        /// The jars of [Settings#release].
+        RELEASE
+    }
+
+    /// The load of one rate.
     ///
     /// @param warmUp for how long donations are sent before they are counted
     /// @param time for how long they are counted
     public record Load(int connections, Duration warmUp, Duration time) {}
 
-    private ServiceBench(LedgerConfig ledger, Path folder, Consumer<String> log) {
-        this.ledger = ledger;
+    /// What to measure, and for how long.
+    ///
+    /// @param rounds how often each rate is measured, each time with new JVMs
+    /// @param starts how often the start of each build is timed
+    /// @param release a folder with the jars of another release
+    public record Settings(Set<Part> parts, Load load, int rounds, int starts, Optional<Path> release) {}
+
+    private ServiceBench(LedgerConfig database, Settings settings, Path folder, Consumer<String> log)
+            throws IOException {
+        this.database = database;
+        this.settings = settings;
         this.folder = folder;
         this.log = log;
+        this.pando = Installation.current();
     }
 
-    /// Measures with three nodes of their own on a ledger.
+    /// Runs the measurements one after the other.
     ///
-    /// @param ledger a database server; what it holds already stays
+    /// @param database its existing tables and rows stay
     /// @param log receives progress messages
-    public static ServiceReport run(LedgerConfig ledger, Load load, Consumer<String> log) throws IOException {
+    /// @throws IllegalStateException if a server does not start
+    public static ServiceReport run(LedgerConfig database, Settings settings, Consumer<String> log)
+            throws IOException, InterruptedException, SQLException {
         try (TemporaryFolder folder = TemporaryFolder.create("bench")) {
-            ServiceBench bench = new ServiceBench(ledger, folder.path(), log);
-            try {
-                bench.start();
-                return bench.measure(load);
-            } finally {
-                bench.nodes.forEach(MeasuredProcess::close);
-            }
+            return new ServiceBench(database, settings, folder.path(), log).measure();
         }
     }
 
-    private void start() throws IOException {
-        Files.writeString(file("cookie"), Cookie.random().secret());
-        Files.writeString(file("password"), ledger.password());
-        List<String> lines = new ArrayList<>();
-        tokens.forEach(token -> lines.add("donate client" + lines.size() + " " + token));
-        Files.write(file("tokens"), lines);
-        for (int index = 0; index < NODES; index++) {
-            nodes.add(MeasuredProcess.ready(
-                    MeasuredJvm.command(Main.class, HEAP, options(index), OptionalInt.empty()),
-                    Map.of(),
-                    line -> line.contains("takes donations on")));
-        }
-        for (int port : http) {
-            awaitReady(URI.create("http://" + HOST + port + "/ready"));
-        }
-        log.accept(NODES + " nodes take donations");
-    }
-
-    /// As a load balancer does before it sends requests to a node.
-    private static void awaitReady(URI probe) throws IOException {
-        long end = System.nanoTime() + START_TIMEOUT.toNanos();
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            HttpRequest request =
-                    HttpRequest.newBuilder(probe).timeout(START_TIMEOUT).build();
-            HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
-            while (answer.statusCode() != HttpURLConnection.HTTP_OK) {
-                if (System.nanoTime() > end) {
-                    throw new IOException(
-                            probe + " still says after " + START_TIMEOUT.toSeconds() + " seconds: " + answer.body());
+    private ServiceReport measure() throws IOException, InterruptedException, SQLException {
+        boolean isPostgres = ScratchSchema.isPostgres(database);
+        List<Rate> rates = new ArrayList<>();
+        for (int round = 0; round < settings.rounds(); round++) {
+            for (Part part : List.of(Part.PLAIN, Part.ONE, Part.THREE)) {
+                if (settings.parts().contains(part) && (isPostgres || part != Part.PLAIN)) {
+                    rates.add(rate(part));
                 }
-                Thread.sleep(PAUSE);
-                answer = client.send(request, HttpResponse.BodyHandlers.ofString());
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while the nodes start");
+        }
+        List<Start> starts = settings.parts().contains(Part.START) ? starts() : List.of();
+        String name = isPostgres ? "PostgreSQL" : database.sqliteFile().isPresent() ? "SQLite" : "H2";
+        return new ServiceReport(name, rates, starts, faults);
+    }
+
+    private Rate rate(Part part) throws IOException, InterruptedException, SQLException {
+        Load load = settings.load();
+        // Begins each key, since the ledger may hold the donations of another run.
+        String run = UUID.randomUUID().toString();
+        try (ScratchSchema schema = ScratchSchema.in(database);
+                Servers servers = new Servers(schema.config(), folder)) {
+            if (part == Part.PLAIN) {
+                servers.startPlain();
+            } else {
+                servers.startPando(pando, part == Part.ONE ? 1 : CLUSTER_NODES);
+            }
+            Wrk wrk = servers.client();
+            Wrk.Answers warmUp = wrk.run(run + "-warm-up", load.connections(), load.warmUp());
+            log.accept(ServiceReport.label(part) + ": " + warmUp.accepted() + " donations in the warm-up");
+            long before = schema.donations();
+            Duration processor = servers.processorTime();
+            Wrk.Answers answers = wrk.run(run + "-measured", load.connections(), load.time());
+            double micros = servers.processorTime().minus(processor).toNanos() / 1e3;
+            check(ServiceReport.label(part), warmUp, answers, schema.donations() - before);
+            return new Rate(
+                    part,
+                    answers.accepted() / answers.seconds(),
+                    micros / Math.max(1, answers.accepted()),
+                    answers.medianMillis(),
+                    answers.p99Millis());
         }
     }
 
-    private Path file(String name) {
-        return folder.resolve(name);
-    }
-
-    private List<String> options(int index) {
-        List<String> options = new ArrayList<>(List.of(
-                "serve",
-                "--name=node" + index,
-                "--http=" + HOST + http.get(index),
-                "--tokens=" + file("tokens"),
-                "--ledger=" + ledger.url(),
-                "--ledger-user=" + ledger.user(),
-                "--ledger-password-file=" + file("password"),
-                "--cookie-file=" + file("cookie"),
-                "--listen=" + HOST + cluster.get(index),
-                "--connect"));
-        cluster.forEach(port -> options.add(HOST + port));
-        return options;
-    }
-
-    private ServiceReport measure(Load load) throws IOException {
-        Wrk wrk = Wrk.against(http, tokens, folder);
-        long empty = rows();
-        log.accept("warms up: " + wrk.run(id + "-warm-up", load.connections(), load.warmUp()));
-        long before = rows();
-        Duration processor = processorTime();
-        Wrk.Answers answers = wrk.run(id + "-measured", load.connections(), load.time());
-        double micros = processorTime().minus(processor).toNanos() / 1e3 / Math.max(1, answers.accepted());
-        return new ServiceReport(
-                ledger.sqliteFile().isPresent() ? "SQLite" : ledger.url().startsWith("jdbc:h2:") ? "H2" : "PostgreSQL",
-                NODES,
-                answers,
-                answers.accepted() / answers.seconds(),
-                micros,
-                faults(answers, rows() - before, before - empty, load));
-    }
-
-    /// `wrk` does not wait for the answers under way when its time is up, neither before the measurement nor after it.
-    private static List<String> faults(Wrk.Answers answers, long recorded, long warmedUp, Load load) {
-        List<String> faults = new ArrayList<>();
-        long unknown = 2L * load.connections() + answers.unanswered();
+    /// `wrk` does not wait for the requests in flight when its time is up, neither in the warm-up nor afterwards.
+    private void check(String server, Wrk.Answers warmUp, Wrk.Answers answers, long recorded) {
+        long unknown = 2L * settings.load().connections() + answers.unanswered();
         if (recorded < answers.accepted() || recorded > answers.accepted() + unknown) {
-            faults.add("%d donations were confirmed, and %d are in the ledger".formatted(answers.accepted(), recorded));
+            faults.add("%s: %d donations were confirmed, and %d are in the ledger"
+                    .formatted(server, answers.accepted(), recorded));
         }
         if (answers.refused() > 0) {
-            faults.add(answers.refused() + " donations were refused, one with " + answers.refusal());
+            faults.add(server + ": " + answers.refused() + " donations were refused, one with " + answers.refusal());
         }
-        if (warmedUp == 0) {
-            faults.add("nothing was recorded while the nodes warmed up");
+        if (warmUp.accepted() == 0) {
+            faults.add(server + ": nothing was recorded in the warm-up");
         }
-        return faults;
     }
 
-    private Duration processorTime() {
-        return nodes.stream().map(MeasuredProcess::processorTime).reduce(Duration.ZERO, Duration::plus);
+    /// The builds take turns, so that a change in the machine's load affects all of them.
+    private List<Start> starts() throws IOException, InterruptedException, SQLException {
+        try (ScratchSchema own = ScratchSchema.in(database);
+                ScratchSchema released = ScratchSchema.in(database)) {
+            // The first start on a schema creates the tables, and does not count.
+            Map<Build, Installation> builds = new EnumMap<>(Map.of(Build.UNCACHED, pando));
+            var _ = secondsUntilReady(pando, own);
+            if (settings.release().isPresent()) {
+                Installation release = pando.withRelease(settings.release().get());
+                builds.put(Build.RELEASE, release);
+                var _ = secondsUntilReady(release, released);
+            }
+            if (pando.hasOnlyJars()) {
+                log.accept("creates the ahead-of-time cache");
+                builds.put(Build.CACHED, pando.withCache(folder.resolve("pando.aot")));
+            }
+            List<Start> starts = new ArrayList<>();
+            for (int round = 0; round < settings.starts(); round++) {
+                for (Map.Entry<Build, Installation> build : builds.entrySet()) {
+                    ScratchSchema schema = build.getKey() == Build.RELEASE ? released : own;
+                    starts.add(new Start(build.getKey(), secondsUntilReady(build.getValue(), schema)));
+                }
+            }
+            return starts;
+        }
     }
 
-    private long rows() {
-        try (Ledger open = Ledger.open(ledger)) {
-            return open.report().rows();
+    private double secondsUntilReady(Installation build, ScratchSchema schema)
+            throws IOException, InterruptedException {
+        try (Servers servers = new Servers(schema.config(), folder)) {
+            long begin = System.nanoTime();
+            servers.startPando(build, 1);
+            return (System.nanoTime() - begin) / 1e9;
         }
     }
 }

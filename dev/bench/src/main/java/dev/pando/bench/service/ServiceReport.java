@@ -1,41 +1,99 @@
 package dev.pando.bench.service;
 
+import dev.pando.bench.measure.Statistics;
+import dev.pando.bench.service.ServiceBench.Build;
+import dev.pando.bench.service.ServiceBench.Part;
 import java.util.List;
 import java.util.Locale;
 
 /// The result of a run.
 ///
-/// @param database what the ledger is kept in
-/// @param answers those that `wrk` has seen
-/// @param perSecond donations that were recorded and confirmed
-/// @param processorMicros the processor time for one of them, of all nodes
-/// @param faults all that is wrong; empty if nothing is
-public record ServiceReport(
-        String database,
-        int nodes,
-        Wrk.Answers answers,
-        double perSecond,
-        double processorMicros,
-        List<String> faults) {
+/// @param database the kind of the ledger's database
+/// @param rates one for each server and round
+/// @param starts one for each timed start
+/// @param faults empty if each confirmed donation is in the ledger, and none was refused
+public record ServiceReport(String database, List<Rate> rates, List<Start> starts, List<String> faults) {
+
+    /// The throughput of one server in one round.
+    ///
+    /// @param perSecond donations that were recorded and confirmed
+    /// @param processorMicros the processor time of the server's JVMs for one donation
+    public record Rate(Part server, double perSecond, double processorMicros, double medianMillis, double p99Millis) {}
+
+    /// The time from the start of a JVM until `/ready` answers 200.
+    public record Start(Build build, double seconds) {}
 
     public ServiceReport {
+        rates = List.copyOf(rates);
+        starts = List.copyOf(starts);
         faults = List.copyOf(faults);
     }
 
+    /// The donations a second of each round; empty if the server was not measured.
+    public List<Double> perSecond(Part server) {
+        return rates.stream()
+                .filter(rate -> rate.server() == server)
+                .map(Rate::perSecond)
+                .toList();
+    }
+
+    /// The seconds of each start; empty if the build was not measured.
+    public List<Double> startSeconds(Build build) {
+        return starts.stream()
+                .filter(start -> start.build() == build)
+                .map(Start::seconds)
+                .toList();
+    }
+
     public String text() {
-        StringBuilder text = new StringBuilder(String.format(
-                Locale.ROOT,
-                """
-                ledger           %s
-                donations        %,.0f a second, %,.0f µs of the nodes' processor time each
-                answered within  %.1f ms (median), %.1f ms (99 of 100)
-                """,
-                database(),
-                perSecond(),
-                processorMicros(),
-                answers().medianMillis(),
-                answers().p99Millis()));
-        faults().forEach(fault -> text.append("WRONG: ").append(fault).append('\n'));
+        StringBuilder text = new StringBuilder("ledger on " + database + "\n");
+        for (Rate rate : rates) {
+            text.append(String.format(
+                    Locale.ROOT,
+                    "%-21s %,6.0f donations/s, %,4.0f µs of JVM processor time each, median %.1f ms, p99 %.1f ms%s\n",
+                    label(rate.server()),
+                    rate.perSecond(),
+                    rate.processorMicros(),
+                    rate.medianMillis(),
+                    rate.p99Millis(),
+                    rate.server() == Part.PLAIN ? "" : ratio(rate.perSecond(), perSecond(Part.PLAIN), "plain")));
+        }
+        for (Build build : Build.values()) {
+            List<Double> seconds = startSeconds(build).stream().sorted().toList();
+            if (!seconds.isEmpty()) {
+                double median = Statistics.median(seconds);
+                text.append(String.format(
+                        Locale.ROOT,
+                        "%-21s %6.2f s until ready (%.2f to %.2f)%s\n",
+                        label(build),
+                        median,
+                        seconds.getFirst(),
+                        seconds.getLast(),
+                        build == Build.RELEASE ? "" : ratio(median, startSeconds(Build.RELEASE), "the release")));
+            }
+        }
+        faults.forEach(fault -> text.append("WRONG: ").append(fault).append('\n'));
         return text.toString();
+    }
+
+    private static String ratio(double value, List<Double> peer, String name) {
+        return peer.isEmpty() ? "" : String.format(Locale.ROOT, "; %.2f × %s", value / Statistics.median(peer), name);
+    }
+
+    static String label(Part part) {
+        return switch (part) {
+            case PLAIN -> "plain Helidon";
+            case ONE -> "one node";
+            case THREE -> "three nodes";
+            case START -> "start";
+        };
+    }
+
+    private static String label(Build build) {
+        return switch (build) {
+            case CACHED -> "start with the cache";
+            case UNCACHED -> "start without it";
+            case RELEASE -> "start of the release";
+        };
     }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +48,7 @@ final class Wrk {
     static Wrk against(List<Integer> ports, List<String> tokens, Path folder) throws IOException {
         Path script = folder.resolve(SCRIPT);
         try (InputStream resource = Objects.requireNonNull(Wrk.class.getResourceAsStream(SCRIPT))) {
-            Files.copy(resource, script);
+            Files.copy(resource, script, StandardCopyOption.REPLACE_EXISTING);
         }
         return new Wrk(script, ports, tokens);
     }

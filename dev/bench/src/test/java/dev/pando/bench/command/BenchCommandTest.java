@@ -56,6 +56,8 @@ final class BenchCommandTest {
                 "bench console --turns 0",
                 "bench topics --subscribers 2",
                 "bench service --seconds 0",
+                "bench service --only nothing",
+                "bench service --release no-such-folder",
                 "bench service --connections 2"
             })
     void anInvalidOptionIsRefusedBeforeAnythingStarts(String arguments) {

@@ -1,0 +1,98 @@
+package dev.pando.bench.command;
+
+import static dev.pando.bench.command.BenchCommand.atLeast;
+
+import dev.pando.bench.child.TemporaryPostgres;
+import dev.pando.bench.service.ServiceBench;
+import dev.pando.bench.service.ServiceBench.Part;
+import dev.pando.cli.UsageException;
+import dev.pando.donations.LedgerConfig;
+import dev.pando.postgres.PostgresServer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The options of `pando bench service`.
+final class ServiceOptions extends BenchCommand.Format {
+
+    private static final String PASSWORD = "PANDO_LEDGER_PASSWORD";
+    private static final int SERVER_CONNECTIONS = 100;
+
+    @Option(
+            names = "--only",
+            paramLabel = "PART",
+            split = ",",
+            description = "Measures only these parts: plain, one, three, start.")
+    private List<Part> only = new ArrayList<>();
+
+    @Option(
+            names = "--ledger",
+            paramLabel = "URL",
+            description = "The JDBC URL of a database. Its user's password is taken from " + PASSWORD
+                    + ". Default: a PostgreSQL server of the benchmark's own.")
+    private @Nullable String url;
+
+    @Option(names = "--ledger-user", paramLabel = "NAME", description = "The user of that database.")
+    private String user = "";
+
+    @Option(names = "--seconds", paramLabel = "N", description = "How long to measure each rate. Default: 60.")
+    private int seconds = 60;
+
+    @Option(
+            names = "--warm-up",
+            paramLabel = "N",
+            description = "The seconds of load before each rate. Default: as --seconds.")
+    private @Nullable Integer warmUp;
+
+    @Option(names = "--connections", paramLabel = "N", description = "How many requests are in flight. Default: 96.")
+    private int connections = 96;
+
+    @Option(names = "--rounds", paramLabel = "N", description = "How often to measure each rate. Default: 1.")
+    private int rounds = 1;
+
+    @Option(names = "--starts", paramLabel = "N", description = "How often to time each start. Default: 5.")
+    private int starts = 5;
+
+    @Option(
+            names = "--release",
+            paramLabel = "FOLDER",
+            description = "Also times the start of another release, whose jars are in this folder.")
+    private @Nullable Path release;
+
+    ServiceBench.Settings settings() {
+        if (release != null && !Files.isDirectory(release)) {
+            throw new UsageException("--release: " + release + " is no folder");
+        }
+        Duration time = Duration.ofSeconds(atLeast("--seconds", seconds, 1));
+        return new ServiceBench.Settings(
+                only.isEmpty() ? EnumSet.allOf(Part.class) : EnumSet.copyOf(only),
+                new ServiceBench.Load(
+                        atLeast("--connections", connections, 3),
+                        warmUp == null ? time : Duration.ofSeconds(atLeast("--warm-up", warmUp, 1)),
+                        time),
+                atLeast("--rounds", rounds, 1),
+                atLeast("--starts", starts, 1),
+                Optional.ofNullable(release));
+    }
+
+    @FunctionalInterface
+    interface Work<T> {
+        T with(LedgerConfig database) throws Exception;
+    }
+
+    /// Does some work with the given database, or with a server that ends with the work.
+    <T> T withDatabase(Work<T> work) throws Exception {
+        if (url != null) {
+            return work.with(LedgerConfig.of(url, user, Objects.requireNonNullElse(System.getenv(PASSWORD), "")));
+        }
+        return TemporaryPostgres.use(
+                SERVER_CONNECTIONS, own -> work.with(LedgerConfig.of(own, PostgresServer.USER, "")));
+    }
+}
