@@ -357,7 +357,7 @@ final class Calls {
         Object outcome = slot.outcome();
         if (slot instanceof Request && Thread.currentThread().isVirtual()) {
             for (int turns = SpinPolicy.TURNS; outcome == null && turns > 0; turns--) {
-                node.host().scheduler().giveWay();
+                node.host().scheduler().giveWayFromOutside();
                 outcome = slot.outcome();
             }
         }

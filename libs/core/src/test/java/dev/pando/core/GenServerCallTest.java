@@ -41,6 +41,32 @@ final class GenServerCallTest {
                 .hasMessageContaining("Ask to " + server);
     }
 
+    /// The caller has yielded its carrier to the server, so another carrier has to run it.
+    @Test
+    void aVirtualThreadOutsideTimesOutWhileItsServerComputes() {
+        Pid server = node.start(new Pliable());
+        CompletableFuture<ExitReason> failure = new CompletableFuture<>();
+        Ask computing = new Ask((ask, state) -> {
+            while (!failure.isDone()) {
+                Thread.onSpinWait();
+            }
+            return Step.reply(ask, state, state);
+        });
+
+        Thread.ofVirtual().start(() -> {
+            // Only a busy node keeps a caller and its server on one carrier.
+            IntStream.range(0, 50_000).forEach(_ -> node.call(server, Ask.forState()));
+            failure.complete(reason(() -> node.call(server, computing, SHORT)));
+        });
+
+        try {
+            Steps.until("the timeout", failure::isDone);
+            assertThat(failure).isCompletedWithValue(new ExitReason.Timeout(SHORT));
+        } finally {
+            failure.cancel(false);
+        }
+    }
+
     @Test
     void aCallWaitsFiveSecondsByDefault() {
         Hands hands = new Hands();

@@ -113,6 +113,16 @@ final class Carriers implements Executor {
         }
     }
 
+    /// Keeps a thread of the JDK's scheduler on its carrier when it yields to a single process. The JDK wakes
+    /// another carrier unless two tasks are queued already, so this adds an empty one.
+    void keepNextYield() {
+        if (watched
+                && JdkThreads.carrier() instanceof ForkJoinWorkerThread carrier
+                && carrier.getQueuedTaskCount() == 1) {
+            execute(() -> {});
+        }
+    }
+
     /// Queues the next step of the poller on the calling carrier, behind the threads that wait there.
     void stay(Runnable step) {
         if (Thread.currentThread() instanceof ForkJoinWorkerThread carrier) {

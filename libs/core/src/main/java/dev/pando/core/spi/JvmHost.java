@@ -96,6 +96,14 @@ final class JvmHost implements Scheduler {
     }
 
     @Override
+    public void giveWayFromOutside() {
+        if (Carriers.OF_JVM != null) {
+            Carriers.OF_JVM.keepNextYield();
+        }
+        giveWay();
+    }
+
+    @Override
     public boolean isAlone() {
         return Carriers.OF_JVM == null || Carriers.OF_JVM.isFreeButForPoller();
     }

@@ -21,6 +21,13 @@ public interface Scheduler extends AutoCloseable {
     /// Yields to other runnable processes. This is a hint, and may do nothing.
     void giveWay();
 
+    /// As [#giveWay], for a virtual thread that this scheduler has not started.
+    ///
+    /// @hidden
+    default void giveWayFromOutside() {
+        giveWay();
+    }
+
     /// Whether no other thread waits for the caller's carrier, so that spinning delays no process; `false` in a
     /// simulation.
     default boolean isAlone() {
