@@ -181,7 +181,7 @@ final class PandoRegionsTest {
             String refusal = assertThatThrownBy(() -> replaced.start(shared()))
                     .hasMessageContaining("another database than this node's")
                     .actual()
-                    .getMessage();
+                    .toString();
             try (Connection connection = shared().getConnection();
                     Statement statement = connection.createStatement()) {
                 String advice = refusal.substring(refusal.indexOf("delete from"), refusal.lastIndexOf('\'') + 1);
