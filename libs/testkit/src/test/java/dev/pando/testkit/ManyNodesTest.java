@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Large clusters that are cut into halves.
+/// Large clusters that are partitioned into halves, or lose many nodes at once.
 final class ManyNodesTest {
 
     private static final String GROUP = "all";
@@ -27,6 +27,24 @@ final class ManyNodesTest {
     @Tag("thorough")
     void twoHundredNodesAreOneClusterWithin15SecondsOfTheHeal() {
         assertOneAgain(200);
+    }
+
+    /// The simulation models the engine's detection time. `CrashDetectionIT` tests the real engine.
+    @Test
+    @Tag("thorough")
+    void aHundredNodesDetectTenCrashesWithinHalfASecond() {
+        try (var nodes =
+                SimulatedNodes.start(Simulation.of(1), 100, Protocols.none(), Resources::none, (_, _) -> true)) {
+            assertThat(nodes.until(nodes::isWhole, HEALED)).isTrue();
+
+            // The oldest node and those next to it.
+            List.copyOf(nodes.names().subList(0, 10)).forEach(nodes::crash);
+            nodes.runFor(Duration.ofMillis(500));
+
+            assertThat(nodes.alive())
+                    .hasSize(90)
+                    .allSatisfy(node -> assertThat(node.cluster().nodes()).hasSize(89));
+        }
     }
 
     /// Each node has a member in one group, and lists those of all nodes.

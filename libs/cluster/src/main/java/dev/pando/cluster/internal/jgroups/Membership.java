@@ -66,8 +66,22 @@ final class Membership extends GMS {
         if (event.getType() == Event.SUSPECT) {
             Collection<Address> suspects = event.getArg();
             links.unanswered(suspects);
+            timer.execute(() -> exclude(suspects));
+            return null;
         }
         return super.up(event);
+    }
+
+    /// Removes verified suspects from the view, without waiting for the acknowledgements of the previous view.
+    ///
+    /// The thread that announces a view waits until all members have acknowledged it, and the next view waits for
+    /// that thread. Members that crashed a moment later never acknowledge. So this must not run on the verifier's
+    /// thread, which has yet to confirm their crash.
+    private void exclude(Collection<Address> suspects) {
+        if (suspects.stream().anyMatch(members::contains)) {
+            ack_collector.destroy();
+        }
+        super.up(new Event(Event.SUSPECT, suspects));
     }
 
     @Override

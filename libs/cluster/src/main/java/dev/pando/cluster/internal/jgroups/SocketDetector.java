@@ -13,13 +13,16 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jgroups.Address;
+import org.jgroups.EmptyMessage;
 import org.jgroups.Message;
+import org.jgroups.View;
 import org.jgroups.blocks.cs.Connection;
 import org.jgroups.blocks.cs.NioConnection;
 import org.jgroups.blocks.cs.NioServer;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.FD_SOCK2;
 import org.jgroups.stack.IpAddress;
+import org.jgroups.util.ByteArray;
 import org.jgroups.util.ByteArrayDataInputStream;
 import org.jgroups.util.ThreadFactory;
 import org.jgroups.util.Util;
@@ -46,6 +49,8 @@ final class SocketDetector extends FD_SOCK2 {
     private final Object established = new Object();
     /// The suspects that [#doubt] will check. The value distinguishes one suspicion of a member from a later one.
     private final Map<Address, Object> suspicions = new ConcurrentHashMap<>();
+    /// The address whose answer [#connectTo] awaits.
+    private volatile @Nullable IpAddress connecting;
 
     SocketDetector(RefusalListener reporter, SuspectVerifier verifier) {
         this.reporter = reporter;
@@ -84,17 +89,33 @@ final class SocketDetector extends FD_SOCK2 {
         }
     }
 
-    /// Reconnects to the next member if the connection has ended while that member is alive. JGroups would
-    /// consider it still connected, so its crash would go unnoticed until the heartbeat timeout.
+    /// Passes the remaining suspects on, because the view may have made this member the coordinator, or ended a
+    /// merge, during which JGroups ignores suspects. They would otherwise wait for the next periodic broadcast.
+    @Override
+    protected void handleView(View view) {
+        super.handleView(view);
+        if (!suspected_mbrs.isEmpty()) {
+            suspect(new ArrayList<>(suspected_mbrs.getMembers()));
+        }
+    }
+
+    /// Reports a suspect before it connects to the next member, which may hang.
+    ///
+    /// Also reconnects to the next member if the connection has ended while that member is alive, or right after
+    /// its answer. JGroups would consider it still connected, so a crash would go unnoticed until the heartbeat
+    /// timeout.
     @Override
     protected void connectToNextPingDest(@Nullable Address suspect) {
-        super.connectToNextPingDest(suspect);
+        if (suspect != null) {
+            broadcastSuspectMessage(new ArrayList<>(List.of(suspect)));
+        }
+        super.connectToNextPingDest(null);
         Address next = pingable_mbrs.getNext(local_addr);
         if (suspect == null && next != null && !isWatched(next)) {
             closeConnectionToPingDest();
             if (!connectTo(next, members)) {
                 pingable_mbrs.remove(next);
-                broadcastSuspectMessage(new ArrayList<>(List.of(next)));
+                connectToNextPingDest(next);
             }
         }
     }
@@ -120,7 +141,7 @@ final class SocketDetector extends FD_SOCK2 {
 
     boolean isWatched(Address member) {
         return getClientState().equals(State.CONNECTED.name())
-                && getPhysicalAddresses(member).stream().anyMatch(srv::hasConnection);
+                && getPhysicalAddresses(member).stream().anyMatch(srv::connectionEstablishedTo);
     }
 
     /// Two members watch each other over one connection. If both opened one, JGroups would close both: so the one with
@@ -130,7 +151,24 @@ final class SocketDetector extends FD_SOCK2 {
         if (members.size() == 2 && local_addr.compareTo(member) > 0) {
             awaitConnection(address);
         }
-        return super.connectTo(address, member);
+        connecting = address;
+        try {
+            return super.connectTo(address, member);
+        } finally {
+            connecting = null;
+        }
+    }
+
+    /// Ends the wait for an answer on a connection that was refused or closed. JGroups would wait for the connect
+    /// timeout, once for each crashed member in a row. Only an answer ends that wait, so this supplies one that
+    /// names no cluster, which JGroups takes as a failure.
+    private void abandonConnect() {
+        try {
+            ByteArray answer = messageToBuffer(new EmptyMessage().putHeader(id, new FdHeader(FdHeader.CONNECT_RSP)));
+            receive(local_addr, answer.array(), answer.offset(), answer.length());
+        } catch (Exception e) {
+            throw new IllegalStateException("an empty message cannot be serialized", e);
+        }
     }
 
     private void awaitConnection(IpAddress address) {
@@ -228,6 +266,19 @@ final class SocketDetector extends FD_SOCK2 {
                     external_port,
                     0,
                     "jgroups.nio.server.fd_sock");
+        }
+
+        /// Unlike a connection listener, this also sees connections that were refused.
+        @Override
+        public void closeConnection(@Nullable Connection connection, boolean notify) {
+            super.closeConnection(connection, notify);
+            IpAddress awaited = connecting;
+            if (awaited != null
+                    && connection != null
+                    && awaited.equals(connection.peerAddress())
+                    && !hasConnection(awaited)) {
+                abandonConnect();
+            }
         }
 
         @Override
