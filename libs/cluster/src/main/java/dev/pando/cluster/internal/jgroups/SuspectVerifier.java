@@ -18,6 +18,9 @@ import org.jgroups.protocols.VERIFY_SUSPECT2;
 /// timeout. After that an open connection proves nothing, because it also stays open in a partition.
 final class SuspectVerifier extends VERIFY_SUSPECT2 {
 
+    private static final long CHECK_INTERVAL_MIN_MILLIS = 200;
+    private static final int CHECKS_PER_TIMEOUT = 4;
+
     private final Predicate<Address> connected;
     private final ReachableMembers links;
     private final Duration heartbeats;
@@ -36,6 +39,16 @@ final class SuspectVerifier extends VERIFY_SUSPECT2 {
     @Override
     public String getName() {
         return VERIFY_SUSPECT2.class.getSimpleName();
+    }
+
+    /// Checks the suspects several times within a long timeout. JGroups takes the timeout that it finds here as its
+    /// check interval, so a suspicion would last up to twice the timeout.
+    @Override
+    public synchronized void start() throws Exception {
+        long verification = timeout;
+        timeout = Math.max(CHECK_INTERVAL_MIN_MILLIS, verification / CHECKS_PER_TIMEOUT);
+        super.start();
+        timeout = verification;
     }
 
     /// Called before the detector passes its suspects on.

@@ -2,6 +2,7 @@ package dev.pando.cluster.internal.jgroups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.Set;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.Message;
+import org.jgroups.protocols.VERIFY_SUSPECT2;
 import org.jgroups.stack.Protocol;
 import org.jgroups.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,6 +76,21 @@ class SuspectVerifierTest {
         verifier.run();
 
         assertThat(dropped).containsExactly(List.of(suspect));
+    }
+
+    @Test
+    void suspectsAreCheckedFourTimesWithinALongTimeout() throws Exception {
+        VirtualTimer timer = new VirtualTimer();
+        Field field = VERIFY_SUSPECT2.class.getDeclaredField("timer");
+        field.setAccessible(true);
+        field.set(verifier, timer);
+        connected.clear();
+
+        verifier.setTimeout(2_400).start();
+        timer.pass(Duration.ofMillis(600));
+
+        assertThat(dropped).containsExactly(List.of(suspect));
+        assertThat(verifier.getTimeout()).isEqualTo(2_400);
     }
 
     @Test
