@@ -162,7 +162,7 @@ public final class JGroupsEngine implements Engine {
         hosts.returnEntireCache(true);
 
         SuspectVerifier verifier = new SuspectVerifier(tcp::isConnected, tcp.links(), timeouts.failure());
-        // The verifier checks its suspects periodically, so a suspicion lasts between once and twice this time.
+        // The verifier checks its suspects periodically, so a suspicion lasts at least this time, at most twice.
         verifier.setTimeout(timeouts.millis(200));
         FD_SOCK2 detector = new SocketDetector(this::refused, verifier);
         detector.setBindAddress(config.address());
@@ -183,12 +183,12 @@ public final class JGroupsEngine implements Engine {
         // A joining node receives messages from the others just before it learns that they are members.
         multicast.logDiscardMessages(false);
 
-        GMS membership = new Membership(tcp.links(), timeouts);
+        MergeTimeouts mergeTimeouts = new MergeTimeouts(System::nanoTime, timeouts);
+        GMS membership = new Membership(tcp.links(), timeouts, mergeTimeouts);
         membership.setJoinTimeout(Math.max(
                 timeouts.roundTripMillis(JOIN_TIMEOUT_MILLIS),
                 directory == null ? 0 : timeouts.millis(LISTED_JOIN_TIMEOUT_MILLIS)));
         membership.setViewAckCollectionTimeout(timeouts.millis(2_000));
-        membership.setMergeTimeout(timeouts.millis(5_000));
         membership.printLocalAddress(false);
 
         long interval = timeouts.failure().toMillis() / HEARTBEATS;
@@ -197,7 +197,7 @@ public final class JGroupsEngine implements Engine {
         return List.of(
                 tcp,
                 hosts,
-                new MergeDetector(System::nanoTime)
+                new MergeDetector(mergeTimeouts)
                         .setMinInterval(timeouts.millis(500))
                         .setMaxInterval(timeouts.millis(2_000)),
                 detector,

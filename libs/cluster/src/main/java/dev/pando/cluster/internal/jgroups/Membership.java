@@ -33,13 +33,16 @@ final class Membership extends GMS {
 
     private final ReachableMembers links;
     private final Newcomers newcomers;
+    private final MergeTimeouts mergeTimeouts;
 
-    Membership(ReachableMembers links, Timeouts timeouts) {
+    Membership(ReachableMembers links, Timeouts timeouts, MergeTimeouts mergeTimeouts) {
         this.links = links;
+        this.mergeTimeouts = mergeTimeouts;
         this.newcomers = new Newcomers(System::nanoTime, timeouts);
         setId(ClassConfigurator.getProtocolId(GMS.class));
         // A member that receives only a delta would order the members differently.
         useDeltaViews(false);
+        setMergeTimeout(mergeTimeouts.mergeMillis());
     }
 
     @Override
@@ -105,6 +108,7 @@ final class Membership extends GMS {
     public void installView(View next, @Nullable Digest digest) {
         super.installView(next, digest);
         newcomers.viewInstalled(members.getMembers());
+        mergeTimeouts.viewInstalled(members.size());
         if (isCoord() && !view().getCoord().equals(local_addr)) {
             becomeParticipant();
         }
@@ -151,10 +155,40 @@ final class Membership extends GMS {
     static final class Merges extends Merger {
 
         private final Newcomers newcomers;
+        private final MergeTimeouts timeouts;
+        /// When this member last entered a merge.
+        private volatile long begunNanos;
 
         Merges(Membership membership) {
             super(membership);
             this.newcomers = membership.newcomers;
+            this.timeouts = membership.mergeTimeouts;
+            this.begunNanos = timeouts.nanos();
+        }
+
+        /// Every member of a merge enters and leaves it here, and reads the merge timeout afterwards.
+        @Override
+        public boolean setMergeId(@Nullable MergeId expected, @Nullable MergeId next) {
+            if (!isMergeInProgress()) {
+                gms.setMergeTimeout(timeouts.mergeMillis());
+            }
+            boolean changed = super.setMergeId(expected, next);
+            if (changed && next != null) {
+                begunNanos = timeouts.nanos();
+            }
+            return changed;
+        }
+
+        @Override
+        public void handleDigestResponse(Address sender, Digest digest) {
+            timeouts.mergeAnswered(begunNanos);
+            super.handleDigestResponse(sender, digest);
+        }
+
+        @Override
+        public void handleMergeView(MergeData merged, MergeId merge) {
+            timeouts.mergeAnswered(begunNanos);
+            super.handleMergeView(merged, merge);
         }
 
         /// Adds recent members to the answer. JGroups answers only for the members that the merge leader names,
@@ -172,6 +206,7 @@ final class Membership extends GMS {
         /// it locked in that merge for ten seconds.
         @Override
         public void handleMergeResponse(MergeData answer, MergeId merge) {
+            timeouts.mergeAnswered(begunNanos);
             if (matchMergeId(merge)) {
                 super.handleMergeResponse(answer, merge);
             } else {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.LongSupplier;
 import org.jgroups.Address;
 import org.jgroups.EmptyMessage;
 import org.jgroups.Event;
@@ -32,11 +31,16 @@ final class MergeDetector extends MERGE3 {
     /// When each member was last sent the view id.
     private final Map<Address, Long> told = new ConcurrentHashMap<>();
 
-    private final LongSupplier nanos;
+    /// JGroups waits for the requested views for this fraction of its check interval.
+    private static final int VIEW_WAITS_PER_CHECK = 10;
 
-    /// @param nanos a clock that never goes back
-    MergeDetector(LongSupplier nanos) {
-        this.nanos = nanos;
+    private final MergeTimeouts timeouts;
+    /// When this member last asked others for their views.
+    private volatile long askedNanos;
+
+    MergeDetector(MergeTimeouts timeouts) {
+        this.timeouts = timeouts;
+        this.askedNanos = timeouts.nanos();
         setId(ClassConfigurator.getProtocolId(MERGE3.class));
     }
 
@@ -55,11 +59,45 @@ final class MergeDetector extends MERGE3 {
     private final class Round extends InfoSender {
         @Override
         public void run() {
-            long now = nanos.getAsLong();
+            long now = timeouts.nanos();
             told.values().removeIf(when -> now - when > PAUSE_NANOS);
             super.run();
             tellOneMember();
         }
+    }
+
+    @Override
+    protected synchronized void startViewConsistencyChecker() {
+        if (view_consistency_checker == null || view_consistency_checker.isDone()) {
+            view_consistency_checker = timer.scheduleWithDynamicInterval(new Check());
+        }
+    }
+
+    @Override
+    public void checkInconsistencies() {
+        new Check().run();
+    }
+
+    /// Compares the views at the standard interval, but waits for them as long as [MergeTimeouts] says.
+    private final class Check extends ViewConsistencyChecker {
+        @Override
+        protected void _run() {
+            check_interval = VIEW_WAITS_PER_CHECK * timeouts.viewsMillis();
+            askedNanos = timeouts.nanos();
+            super._run();
+        }
+
+        @Override
+        public long nextInterval() {
+            return computeCheckInterval();
+        }
+    }
+
+    /// Called for each answer to a request for a view, also after the wait has ended.
+    @Override
+    protected @Nullable View readView(byte @Nullable [] buffer, int offset, int length) {
+        timeouts.viewReceived(askedNanos);
+        return super.readView(buffer, offset, length);
     }
 
     private void tellOneMember() {
@@ -96,7 +134,7 @@ final class MergeDetector extends MERGE3 {
 
     /// Sends this member's view id to an address, unless that was just done.
     private void tell(Address other) {
-        long now = nanos.getAsLong();
+        long now = timeouts.nanos();
         Object where = down_prot.down(new Event(Event.GET_PHYSICAL_ADDRESS, other));
         if (other.equals(local_addr) || !(where instanceof PhysicalAddress host)) {
             return;

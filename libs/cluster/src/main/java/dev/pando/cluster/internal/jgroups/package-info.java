@@ -15,7 +15,7 @@
 /// - **Membership**: `CookieAuth` checks those who join or merge, `Membership` installs views, and keeps its
 ///   `Newcomers` in a merge.
 /// - **Finding others**: `Seeds` looks up the configured hosts, `HostDiscovery` asks hosts which members there are,
-///   and `MergeDetector` notices groups that can become one.
+///   and `MergeDetector` notices groups that can become one. `MergeTimeouts` extends a merge under overload.
 /// - **Logging**: `ConnectionFailures` logs why another node is not joined, `RateLimitedLog` bounds what JGroups
 ///   itself logs.
 @NullMarked

@@ -24,7 +24,8 @@ class MembershipTest {
 
     private final List<Message> sent = new ArrayList<>();
     private final ReachableMembers links = new ReachableMembers(_ -> {});
-    private final Membership membership = new Membership(links, Timeouts.STANDARD);
+    private final Membership membership =
+            new Membership(links, Timeouts.STANDARD, new MergeTimeouts(() -> 0, Timeouts.STANDARD));
 
     @BeforeEach
     void place() {

@@ -67,7 +67,7 @@ final class VirtualGroup {
     private Protocols today() {
         return new Protocols(
                 new HostDiscovery(),
-                new MergeDetector(timer::nanos),
+                new MergeDetector(new MergeTimeouts(timer::nanos, Timeouts.STANDARD)),
                 new HeartbeatDetector(new ReachableMembers(_ -> {})));
     }
 
