@@ -1,6 +1,7 @@
 package dev.pando.bench.check;
 
 import dev.pando.bench.local.LocalSubject;
+import dev.pando.bench.local.OutsideCalls;
 import dev.pando.bench.measure.Load;
 import dev.pando.bench.measure.Waits;
 import java.util.ArrayList;
@@ -11,6 +12,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 
 /// Virtual threads that take requests from a queue: what somebody would write without Pando.
 final class PlainThreads implements LocalSubject {
+
+    private static final int CHILDREN = 10;
 
     private sealed interface Request {}
 
@@ -41,10 +44,10 @@ final class PlainThreads implements LocalSubject {
         }
     }
 
-    private static long next(BlockingQueue<Request> counter) throws Exception {
+    private static long next(BlockingQueue<Request> counter) {
         CompletableFuture<Long> reply = new CompletableFuture<>();
-        counter.put(new Next(reply));
-        return reply.get();
+        counter.add(new Next(reply));
+        return reply.join();
     }
 
     private interface Body {
@@ -79,6 +82,14 @@ final class PlainThreads implements LocalSubject {
     }
 
     @Override
+    public Load outside(int callers) {
+        return OutsideCalls.of(callers, () -> {
+            BlockingQueue<Request> counter = counter();
+            return () -> next(counter);
+        });
+    }
+
+    @Override
     public Load cast() {
         BlockingQueue<Request> counter = counter();
         return operations -> inThread(() -> {
@@ -99,6 +110,28 @@ final class PlainThreads implements LocalSubject {
                 born.take();
             }
         });
+    }
+
+    @Override
+    public Load skynet(int leaves) {
+        return operations -> inThread(() -> {
+            for (long i = 0; i < operations; i++) {
+                Waits.check("sum of the leaves", (long) leaves * (leaves - 1) / 2, sum(0, leaves));
+            }
+        });
+    }
+
+    private static long sum(int first, int leaves) {
+        if (leaves == 1) {
+            return first;
+        }
+        int share = leaves / CHILDREN;
+        List<CompletableFuture<Long>> sums = new ArrayList<>();
+        for (int child = 0; child < CHILDREN; child++) {
+            int from = first + child * share;
+            sums.add(CompletableFuture.supplyAsync(() -> sum(from, share), Thread::startVirtualThread));
+        }
+        return sums.stream().mapToLong(CompletableFuture::join).sum();
     }
 
     @Override

@@ -1,31 +1,28 @@
 package dev.pando.bench.check;
 
 import java.io.IOException;
-import java.util.EnumMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
-/// Compares how long Pando takes for a few things, beside plain code, with what is stated.
+/// Compares how long Pando takes for a few things, beside a baseline, with what is stated.
 ///
-/// Each round is a new JVM, and the best round of each comparison counts: the compiler and other work on the machine
-/// can make a round slower than Pando is, but none makes it faster.
+/// Each round is a new JVM, and a comparison is repeated only while it is above its limit: the compiler and other
+/// work on the machine can make a round slower than Pando is, but none makes it faster.
 public final class SpeedCheck {
 
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS_MAX = 3;
 
-    /// Measures all comparisons once.
+    /// Measures a comparison once.
     @FunctionalInterface
     interface Round {
-        Map<Comparison, Double> measure() throws IOException;
+        double measure(Comparison comparison) throws IOException;
     }
 
     /// The result of one comparison.
     ///
-    /// @param ratio how many times as long Pando has taken as the plain code
+    /// @param ratio how many times as long Pando has taken as the baseline
     /// @param limit the highest ratio that is good enough
     public record Outcome(String title, double ratio, double limit) {
 
@@ -36,11 +33,11 @@ public final class SpeedCheck {
         @Override
         public String toString() {
             return String.format(
-                    Locale.ROOT, "%s: %.2f times as long as plain code, expected at most %.2f", title, ratio, limit);
+                    Locale.ROOT, "%s: %.2f times as long as the baseline, expected at most %.2f", title, ratio, limit);
         }
     }
 
-    /// Takes about a minute.
+    /// Takes about two minutes.
     ///
     /// @throws IllegalStateException when a JVM fails
     public static List<Outcome> run(Consumer<String> progress) throws IOException {
@@ -48,24 +45,17 @@ public final class SpeedCheck {
     }
 
     static List<Outcome> run(List<StatedRatio> stated, Round round, Consumer<String> progress) throws IOException {
-        Map<Comparison, Double> best = new EnumMap<>(Comparison.class);
-        for (int number = 1; number <= ROUNDS; number++) {
-            Map<Comparison, Double> ratios = round.measure();
-            progress.accept("round %d of %d: %s".formatted(number, ROUNDS, text(ratios)));
-            ratios.forEach((comparison, ratio) -> best.merge(comparison, ratio, Math::min));
+        List<Outcome> outcomes = new ArrayList<>();
+        for (StatedRatio one : stated) {
+            Comparison comparison = one.comparison();
+            double best = Double.POSITIVE_INFINITY;
+            for (int number = 1; number <= ROUNDS_MAX && best > one.limit(); number++) {
+                double ratio = round.measure(comparison);
+                progress.accept(String.format(Locale.ROOT, "%s, round %d: %.2f", comparison.id(), number, ratio));
+                best = Math.min(best, ratio);
+            }
+            outcomes.add(new Outcome(comparison.title(), best, one.limit()));
         }
-        return stated.stream()
-                .map(one -> new Outcome(one.comparison().title(), measured(best, one.comparison()), one.limit()))
-                .toList();
-    }
-
-    private static double measured(Map<Comparison, Double> ratios, Comparison comparison) {
-        return Objects.requireNonNull(ratios.get(comparison), () -> "not measured: " + comparison.id());
-    }
-
-    private static String text(Map<Comparison, Double> ratios) {
-        return ratios.entrySet().stream()
-                .map(one -> String.format(Locale.ROOT, "%s %.2f", one.getKey().id(), one.getValue()))
-                .collect(Collectors.joining(", "));
+        return outcomes;
     }
 }

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// How long Pando may take, compared with plain code.
+/// How long Pando may take, compared with a baseline.
 ///
 /// @param ratio how many times as long it takes
 /// @param tolerance how much higher a measured ratio may be, in percent

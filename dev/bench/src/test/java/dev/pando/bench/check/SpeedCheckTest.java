@@ -1,5 +1,6 @@
 package dev.pando.bench.check;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,20 +35,21 @@ final class SpeedCheckTest {
 
     /// @param slowdown of Pando in each round, from what is stated
     private List<Outcome> check(double... slowdown) throws Exception {
-        List<Map<Comparison, Double>> rounds = new ArrayList<>();
-        for (double times : slowdown) {
-            Map<Comparison, Double> ratios = new EnumMap<>(Comparison.class);
-            for (StatedRatio one : stated) {
-                ratios.put(one.comparison(), meter.ratio(taking(100 * one.ratio() * times), taking(100)));
+        Map<Comparison, List<Double>> rounds = new EnumMap<>(Comparison.class);
+        for (StatedRatio one : stated) {
+            List<Double> ratios = new ArrayList<>();
+            for (double times : slowdown) {
+                ratios.add(meter.ratio(taking(100 * one.ratio() * times), taking(100)));
             }
-            rounds.add(ratios);
+            rounds.put(one.comparison(), ratios);
         }
-        return SpeedCheck.run(stated, rounds::removeFirst, _ -> {});
+        return SpeedCheck.run(
+                stated, comparison -> requireNonNull(rounds.get(comparison)).removeFirst(), _ -> {});
     }
 
     @Test
-    void whatIsAsFastAsStatedPasses() throws Exception {
-        assertThat(check(1, 1, 1)).hasSize(2).allMatch(Outcome::isMet);
+    void whatIsAsFastAsStatedPassesInOneRound() throws Exception {
+        assertThat(check(1)).hasSize(2).allMatch(Outcome::isMet);
     }
 
     @Test
@@ -55,7 +58,7 @@ final class SpeedCheckTest {
 
         assertThat(outcomes).noneMatch(Outcome::isMet);
         assertThat(outcomes.getFirst())
-                .hasToString("request and reply: 4.00 times as long as plain code, expected at most 2.50");
+                .hasToString("request and reply: 4.00 times as long as the baseline, expected at most 2.50");
     }
 
     @Test
@@ -87,12 +90,21 @@ final class SpeedCheckTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Comparison.class)
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"BIG", "BANKING", "PHILOSOPHERS", "CHAMENEOS"})
     void bothSidesOfAComparisonWork(Comparison comparison) throws Exception {
         RatioMeter once = new RatioMeter(System::nanoTime, Duration.ZERO, Duration.ZERO, 1);
         double ratio = comparison.measure(once);
 
         assertThat(ratio).isPositive();
+    }
+
+    @Tag("thorough")
+    @ParameterizedTest
+    @EnumSource(names = {"BIG", "BANKING", "PHILOSOPHERS", "CHAMENEOS"})
+    void bothSidesOfAComparisonWithPekkoWork(Comparison comparison) throws Exception {
+        bothSidesOfAComparisonWork(comparison);
     }
 
     @ParameterizedTest

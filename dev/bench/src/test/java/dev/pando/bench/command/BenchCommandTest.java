@@ -84,7 +84,7 @@ final class BenchCommandTest {
         assertThat(BenchCommand.report(List.of(fast, slow), new PrintWriter(out)))
                 .isEqualTo(1);
         assertThat(out.toString().lines())
-                .contains("SLOWER  request and reply: 1.50 times as long as plain code, expected at most 1.25");
+                .contains("SLOWER  request and reply: 1.50 times as long as the baseline, expected at most 1.25");
     }
 
     private int execute(String arguments) {
