@@ -90,6 +90,10 @@ final class LinkTable {
         return List.copyOf(links.values());
     }
 
+    synchronized int linkCount() {
+        return links.size();
+    }
+
     synchronized Optional<PeerLink> of(Engine.Member member) {
         return Optional.ofNullable(links.get(member));
     }

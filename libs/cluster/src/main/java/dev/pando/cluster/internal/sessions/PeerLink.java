@@ -46,6 +46,8 @@ final class PeerLink {
     private long signalsReceived;
     private long bytesReceived;
     private boolean ticking;
+    /// How many hellos have been scheduled for repetition since the last session began.
+    private int unansweredHellos;
 
     private record Way(Outbox outbox, Outbox.Session session, Clock clock, Set<Feature> features)
             implements Transport.Session {
@@ -75,8 +77,21 @@ final class PeerLink {
         return outbox;
     }
 
-    void appeared() {
-        event(new Handshake.Event.Appeared(), NONE);
+    /// The member has entered the view. A delayed first hello looks to the handshake like a lost one, so the link
+    /// answers the member's hello meanwhile.
+    synchronized void appeared(Duration helloDelay) {
+        if (helloDelay.isZero()) {
+            event(new Handshake.Event.Appeared(), NONE);
+        } else {
+            state = state.on(new Handshake.Event.Appeared(), sessions.freshNumber())
+                    .next();
+            tickAfter(helloDelay);
+        }
+    }
+
+    private void tickAfter(Duration delay) {
+        ticking = true;
+        sessions.tickAfter(delay, this);
     }
 
     /// The member has left the view. If it comes back, it gets a new link.
@@ -234,8 +249,7 @@ final class PeerLink {
             case Handshake.Effect.SendHello(long mine, boolean wanted) -> {
                 outbox.add(sessions.hello(mine, wanted));
                 if (!ticking) {
-                    ticking = true;
-                    sessions.tickLater(this);
+                    tickAfter(sessions.helloBackoff(unansweredHellos++));
                 }
             }
             case Handshake.Effect.SendAck(long theirs, long mine) -> outbox.add(sessions.ack(theirs, mine));
@@ -246,6 +260,7 @@ final class PeerLink {
                 signalsReceived = 0;
                 bytesReceived = 0;
                 broken = false;
+                unansweredHellos = 0;
                 Outbox.Session session = outbox.begin(mine, theirs);
                 receiver = sessions.begun(this, peer, new Way(outbox, session, sessions.clock(), features));
                 if (features.contains(Feature.LINK_TIMING)) {

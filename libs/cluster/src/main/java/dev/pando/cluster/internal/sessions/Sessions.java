@@ -49,7 +49,7 @@ public final class Sessions implements Transport {
 
     private static final Logger log = LoggerFactory.getLogger(Cluster.class);
     private static final int VERSION = 1;
-    /// How many times a link repeats its hello within one failure timeout: every 250 ms by default.
+    /// How many intervals of the [HelloSchedule] make one failure timeout: each is 250 ms by default.
     private static final int HELLOS = 20;
     /// How many probes a node sends within one failure timeout, to all its peers together: one a second by default.
     private static final int PROBES = 5;
@@ -68,7 +68,7 @@ public final class Sessions implements Transport {
     private final Codec codec = Codec.builder().roots(SessionFrame.class).build();
     private final AtomicLong numbers;
     private final AtomicReference<@Nullable Inbound> inbound = new AtomicReference<>();
-    private final Duration tick;
+    private final HelloSchedule hellos;
     private final Object turn = new Object();
     private final LinkTable links;
     private final CurrentEngine engine;
@@ -115,7 +115,7 @@ public final class Sessions implements Transport {
         this.host = node.host();
         this.location = Location.of(labels);
         this.timeouts = timeouts;
-        this.tick = timeouts.regional().dividedBy(HELLOS);
+        this.hellos = new HelloSchedule(timeouts.regional().dividedBy(HELLOS));
         this.links = new LinkTable(node);
         this.engine = new CurrentEngine(node, links, turn, joining -> new EngineListener(this, joining));
         this.waiters = new Waiters(host);
@@ -246,6 +246,8 @@ public final class Sessions implements Transport {
     }
 
     private void install(Engine from, List<Engine.Member> members) {
+        // The members of a group greet a joining node at once, so pacing its own hellos would gain nothing.
+        boolean joining = links.oldest().isEmpty();
         LinkTable.ViewChange change = links.install(
                 members, member -> member.equals(from.self()), member -> new PeerLink(member, this, host.scheduler()));
         Reason why = members.isEmpty() ? Reason.LEFT : Reason.UNREACHABLE;
@@ -255,9 +257,13 @@ public final class Sessions implements Transport {
             }
             link.vanished(why);
         });
+        int own = members.indexOf(from.self());
         for (PeerLink link : change.come()) {
+            Duration delay = joining
+                    ? Duration.ZERO
+                    : hellos.first(members.size(), change.come().size(), own, members.indexOf(link.member()));
             host.scheduler().start("pando-sender-" + node.name(), () -> sendAll(from, link));
-            link.appeared();
+            link.appeared(delay);
         }
     }
 
@@ -460,10 +466,15 @@ public final class Sessions implements Transport {
         return Collections.unmodifiableSet(common);
     }
 
-    /// Says hello again, as long as there is no answer.
-    void tickLater(PeerLink link) {
+    /// The delay after a hello that follows so many unanswered ones.
+    Duration helloBackoff(int earlier) {
+        return hellos.repeat(links.linkCount(), earlier);
+    }
+
+    /// Makes a link send a hello after the delay, unless its handshake has ended by then.
+    void tickAfter(Duration delay, PeerLink link) {
         Scheduler scheduler = host.scheduler();
-        scheduler.at(host.clock().nanos() + tick.toNanos(), link::tick);
+        scheduler.at(host.clock().nanos() + delay.toNanos(), link::tick);
     }
 
     /// Ends any remaining session with an earlier incarnation of the same node.
