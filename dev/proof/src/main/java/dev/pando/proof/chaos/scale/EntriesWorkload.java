@@ -7,6 +7,7 @@ import dev.pando.core.Exit;
 import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
+import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.core.Registration;
 import dev.pando.core.RegistryEntry;
@@ -31,6 +32,7 @@ public final class EntriesWorkload implements Workload {
     private static final int BUG_EVERY = 10;
 
     private final Node node;
+    private final Cluster cluster;
     private final HordeRegistry names;
     private final Groups groups;
     private final InjectedBug bug;
@@ -44,6 +46,7 @@ public final class EntriesWorkload implements Workload {
 
     public EntriesWorkload(Node node, Cluster cluster, NodeSettings settings) {
         this.node = node;
+        this.cluster = cluster;
         this.names = HordeRegistry.of(cluster, "scale");
         this.groups = Groups.of(cluster, "scale");
         this.bug = settings.bug();
@@ -56,6 +59,9 @@ public final class EntriesWorkload implements Workload {
 
     @Override
     public Object answer(Request ask) {
+        if (ask.what() == Request.What.COORDINATOR) {
+            return cluster.coordinator().map(NodeName::toString).orElse("");
+        }
         if (ask.what() == Request.What.START) {
             // All at the same time, as processes that register themselves when they start.
             try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -30,6 +30,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -93,6 +94,12 @@ public final class ScaleScenario extends Scenario {
                             + " processors it is 5 up to 28 nodes, and 60 for 100.")
     private @Nullable Integer failureSeconds;
 
+    @Option(
+            names = "--kill",
+            paramLabel = "N",
+            description = "How many nodes are killed at once, the coordinator among them. Default: a tenth.")
+    private @Nullable Integer kills;
+
     @Option(names = "--only-idle", description = "Only measures the idle nodes.")
     private boolean onlyIdle;
 
@@ -121,9 +128,14 @@ public final class ScaleScenario extends Scenario {
                 : failureSeconds(nodes, Runtime.getRuntime().availableProcessors());
     }
 
+    private int kills() {
+        return kills != null ? kills : Math.max(1, nodes / 10);
+    }
+
     @Override
     protected void validate() {
         between("--nodes", nodes, 4, 250);
+        between("--kill", kills(), 1, nodes - 1);
         between("--entries", entries, 1, 100_000);
         between("--idle-seconds", idleSeconds, 1, 600);
         between("--failure-seconds", failureSeconds(), FAILURE_SECONDS, FAILURE_SECONDS_MAX);
@@ -172,8 +184,27 @@ public final class ScaleScenario extends Scenario {
                 && (onlyIdle
                         || (hold("all entries are found everywhere", all)
                                 && measure("%,d entries".formatted(entries))
-                                && kill(shuffled.subList(0, Math.max(1, nodes / 10)))
+                                && kill(victims(coordinator(all), shuffled, kills()))
                                 && cut(shuffled.subList(0, nodes / 2), shuffled.subList(nodes / 2, nodes))));
+    }
+
+    private int coordinator(List<Integer> all) {
+        String name = testbed.member(1).ask(Request.of(What.COORDINATOR), String.class, within);
+        return all.stream()
+                .filter(node -> testbed.name(node).equals(name))
+                .findFirst()
+                .orElse(1);
+    }
+
+    /// Half of the victims are the coordinator and the nodes that started after it, which tend to be its neighbours
+    /// in the ring of the failure detector. The others are random.
+    static List<Integer> victims(int coordinator, List<Integer> shuffled, int count) {
+        Stream<Integer> neighbours = IntStream.range(0, Math.ceilDiv(count, 2))
+                .mapToObj(distance -> (coordinator - 1 + distance) % shuffled.size() + 1);
+        return Stream.concat(neighbours, shuffled.stream())
+                .distinct()
+                .limit(count)
+                .toList();
     }
 
     // ---- the steps

@@ -34,6 +34,8 @@ public record Request(What what, String peer, int count, List<String> ids) {
         SET_CLOCK,
         /// Keeps all processors busy for `count` milliseconds.
         COMPUTE,
+        /// Returns the name of the coordinator, or an empty string if the node knows none.
+        COORDINATOR,
         /// Shuts the node down gracefully. This request has no answer.
         LEAVE
     }

@@ -6,6 +6,7 @@ import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.proof.chaos.scale.EntriesWorkload.Counted;
 import dev.pando.proof.chaos.testbed.Sample.Sum;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,14 @@ final class ScaleScenarioTest {
     void aMemberThatIsThereTwiceIsFound() {
         assertThat(ScaleScenario.wrong(Map.of(1, node(KEY_OF_ONE, MEMBER, KEY_OF_ONE, MEMBER.plus(MEMBER))), 1))
                 .containsExactly("node1 finds other members of groups than there are: 2 of 1");
+    }
+
+    @Test
+    void theVictimsIncludeTheCoordinatorAndItsNeighbours() {
+        List<Integer> shuffled = List.of(1, 4, 6, 3, 2, 5);
+
+        assertThat(ScaleScenario.victims(6, shuffled, 1)).containsExactly(6);
+        assertThat(ScaleScenario.victims(6, shuffled, 4)).containsExactly(6, 1, 4, 3);
     }
 
     @ParameterizedTest
