@@ -36,7 +36,8 @@ public final class Bench {
     /// A node is killed and started again.
     private static final Duration TIME_PER_KILL = Duration.ofSeconds(10);
 
-    private final Settings settings;
+    private final int nodes;
+    private final OptionalInt parallelism;
     private final Optional<Beam> beam;
     private final Consumer<String> progress;
     private final Map<Column, String> about = new EnumMap<>(Column.class);
@@ -51,8 +52,12 @@ public final class Bench {
     ///     processor
     public record Settings(List<Work> works, int nodes, int rounds, Effort effort, OptionalInt parallelism) {}
 
-    private Bench(Settings settings, Optional<Beam> beam, Consumer<String> progress) {
-        this.settings = settings;
+    /// One contender at one job, in the first so many rounds.
+    public record Trial(Contender contender, Job job, int rounds) {}
+
+    private Bench(int nodes, OptionalInt parallelism, Optional<Beam> beam, Consumer<String> progress) {
+        this.nodes = nodes;
+        this.parallelism = parallelism;
         this.beam = beam;
         this.progress = progress;
     }
@@ -62,12 +67,23 @@ public final class Bench {
     /// @throws IllegalStateException when Pando fails, or the outcome of its work is wrong; where a peer does, its
     /// figures of that round are left out
     public static Report run(Settings settings, Consumer<String> progress) throws IOException, InterruptedException {
+        List<Trial> trials = settings.works().stream()
+                .flatMap(work -> Contender.at(work).stream()
+                        .map(contender ->
+                                new Trial(contender, job(work, contender, settings.effort()), settings.rounds())))
+                .toList();
+        return run(trials, settings.nodes(), settings.parallelism(), progress);
+    }
+
+    /// Runs only these trials, which are all of one suite. It fails as [#run(Settings, Consumer)] does.
+    public static Report run(List<Trial> trials, int nodes, OptionalInt parallelism, Consumer<String> progress)
+            throws IOException, InterruptedException {
         warnOfLoad(progress);
         Optional<Beam> beam = Beam.compile();
         if (beam.isEmpty()) {
             progress.accept("no erlc on the PATH: the BEAM is left out");
         }
-        return new Bench(settings, beam, progress).run();
+        return new Bench(nodes, parallelism, beam, progress).run(trials);
     }
 
     private static void warnOfLoad(Consumer<String> progress) {
@@ -82,23 +98,16 @@ public final class Bench {
         }
     }
 
-    private Report run() throws IOException {
-        for (int round = 1; round <= settings.rounds(); round++) {
-            for (Work work : settings.works()) {
-                for (Contender contender : Contender.at(work)) {
-                    if (contender != Contender.BEAM || beam.isPresent()) {
-                        measure(round, contender, job(work, contender));
-                    }
+    private Report run(List<Trial> trials) throws IOException {
+        int rounds = trials.stream().mapToInt(Trial::rounds).max().orElse(0);
+        for (int round = 1; round <= rounds; round++) {
+            for (Trial trial : trials) {
+                if (round <= trial.rounds() && (trial.contender() != Contender.BEAM || beam.isPresent())) {
+                    measure(round, trial);
                 }
             }
         }
-        return new Report(
-                Runtime.getRuntime().availableProcessors(),
-                settings.nodes(),
-                settings.rounds(),
-                about,
-                samples.lines(),
-                leftOut);
+        return new Report(Runtime.getRuntime().availableProcessors(), nodes, rounds, about, samples.lines(), leftOut);
     }
 
     /// The compilers of three nodes take more than a minute for what a start passes through.
@@ -106,8 +115,7 @@ public final class Bench {
         return work == Work.START1 || work == Work.START64;
     }
 
-    private Job job(Work work, Contender contender) {
-        Effort effort = settings.effort();
+    private static Job job(Work work, Contender contender, Effort effort) {
         return switch (work.suite()) {
             case LOCAL -> new Job(work, effort);
             // One caller makes few calls, so the JVM compiles their code later.
@@ -118,12 +126,13 @@ public final class Bench {
         };
     }
 
-    private void measure(int round, Contender contender, Job job) throws IOException {
-        Work work = job.work();
-        String what = "round %d of %d, %s, %s".formatted(round, settings.rounds(), work.id(), contender.title());
+    private void measure(int round, Trial trial) throws IOException {
+        Contender contender = trial.contender();
+        Work work = trial.job().work();
+        String what = "round %d of %d, %s, %s".formatted(round, trial.rounds(), work.id(), contender.title());
         Findings findings;
         try {
-            findings = measure(contender, job, settings.nodes(), settings.parallelism(), beam);
+            findings = measure(contender, trial.job(), nodes, parallelism, beam);
         } catch (IllegalArgumentException | IllegalStateException e) {
             String failure = what + ": " + e.getMessage();
             if (contender.column() == Column.PANDO) {

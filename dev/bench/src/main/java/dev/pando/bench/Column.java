@@ -11,7 +11,7 @@ public enum Column {
     JDK;
 
     /// The name and version of a runtime that runs in this JVM.
-    String about() {
+    public String about() {
         String java = "Java " + Runtime.version();
         return switch (this) {
             case PANDO -> "Pando on " + java;

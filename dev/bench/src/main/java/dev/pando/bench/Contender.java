@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 
 /// A runtime in one set-up. Several contenders can compete for one column.
-enum Contender {
+public enum Contender {
     PANDO(Column.PANDO, ""),
     /// As it comes: at least eight threads.
     PEKKO(Column.PEKKO, "default"),

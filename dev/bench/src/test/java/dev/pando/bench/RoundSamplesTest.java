@@ -14,12 +14,12 @@ final class RoundSamplesTest {
     private final RoundSamples samples = new RoundSamples();
 
     @Test
-    void aFigureIsTheMedianWithTheBestBesideIt() {
+    void aFigureIsTheMedianWithTheBestAndTheWorstBesideIt() {
         add(Contender.PANDO, Row.CALL1, 300, 100, 200);
         add(Contender.PANDO, Row.RING, 300, 100, 200, 400);
 
-        assertThat(line(Row.CALL1).figure(Column.PANDO)).contains(new Statistics(200, 300));
-        assertThat(line(Row.RING).figure(Column.PANDO)).contains(new Statistics(250, 100));
+        assertThat(line(Row.CALL1).figure(Column.PANDO)).contains(new Statistics(200, 300, 100, 3));
+        assertThat(line(Row.RING).figure(Column.PANDO)).contains(new Statistics(250, 100, 400, 4));
     }
 
     @Test
@@ -30,9 +30,9 @@ final class RoundSamplesTest {
         add(Contender.PEKKO_PROCESSORS, Row.RING, 50);
         add(Contender.PEKKO_VIRTUAL, Row.RING, 60);
 
-        assertThat(line(Row.CALL1).figure(Column.PEKKO)).contains(new Statistics(200, 200));
+        assertThat(line(Row.CALL1).figure(Column.PEKKO)).contains(new Statistics(200, 200, 200, 3));
         assertThat(line(Row.CALL1).pekko()).containsExactly(entry("default", 100.0), entry("processors", 200.0));
-        assertThat(line(Row.RING).figure(Column.PEKKO)).contains(new Statistics(50, 50));
+        assertThat(line(Row.RING).figure(Column.PEKKO)).contains(new Statistics(50, 50, 50, 1));
     }
 
     @Test
@@ -42,8 +42,8 @@ final class RoundSamplesTest {
         add(Contender.PEKKO_UNPACED, Row.STREAM1, 300);
         add(Contender.PEKKO_UNPACED, Row.STREAM1_LOST, 40);
 
-        assertThat(line(Row.STREAM1).figure(Column.PEKKO)).contains(new Statistics(300, 300));
-        assertThat(line(Row.STREAM1_LOST).figure(Column.PEKKO)).contains(new Statistics(40, 40));
+        assertThat(line(Row.STREAM1).figure(Column.PEKKO)).contains(new Statistics(300, 300, 300, 1));
+        assertThat(line(Row.STREAM1_LOST).figure(Column.PEKKO)).contains(new Statistics(40, 40, 40, 1));
         assertThat(line(Row.STREAM1_LOST).pekko()).containsExactly(entry("default", 0.0), entry("unpaced", 40.0));
     }
 

@@ -24,11 +24,14 @@ final class BenchReportTest {
                     new Report.Line(
                             Row.CALL1,
                             Map.of(
-                                    Column.PANDO, new Statistics(2_400_000, 2_512_345),
-                                    Column.PEKKO, new Statistics(960_000, 1_000_000),
-                                    Column.BEAM, new Statistics(800_000, 828_000)),
+                                    Column.PANDO, new Statistics(2_400_000, 2_512_345, 2_400_000, 3),
+                                    Column.PEKKO, new Statistics(960_000, 1_000_000, 960_000, 3),
+                                    Column.BEAM, new Statistics(800_000, 828_000, 800_000, 3)),
                             Map.of("default", 960_000.0, "ask", 9_999.0)),
-                    new Report.Line(Row.CALL1_ALLOCATED, Map.of(Column.PANDO, new Statistics(56.25, 56.25)), Map.of())),
+                    new Report.Line(
+                            Row.CALL1_ALLOCATED,
+                            Map.of(Column.PANDO, new Statistics(56.25, 56.25, 56.25, 3)),
+                            Map.of())),
             List.of());
 
     @Test
@@ -63,7 +66,8 @@ final class BenchReportTest {
                 3,
                 1,
                 Map.of(Column.PANDO, "Pando"),
-                List.of(new Report.Line(Row.RING, Map.of(Column.PANDO, new Statistics(266.4, 266.4)), Map.of())),
+                List.of(new Report.Line(
+                        Row.RING, Map.of(Column.PANDO, new Statistics(266.4, 266.4, 266.4, 3)), Map.of())),
                 List.of("round 1 of 1, ring, pekko default: failed with exit code 255; see above"));
 
         assertThat(BenchText.of(alone))
