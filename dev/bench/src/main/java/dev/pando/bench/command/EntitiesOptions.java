@@ -2,15 +2,10 @@ package dev.pando.bench.command;
 
 import static dev.pando.bench.command.BenchCommand.atLeast;
 
+import dev.pando.bench.child.TemporaryPostgres;
 import dev.pando.bench.entities.EntitiesBench;
 import dev.pando.bench.entities.EntitiesBench.Part;
 import dev.pando.cli.UsageException;
-import dev.pando.postgres.PostgresServer;
-import dev.pando.testkit.FreePorts;
-import dev.pando.testkit.TemporaryFolder;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,9 +14,6 @@ import picocli.CommandLine.Option;
 
 /// The options of `pando bench entities`.
 final class EntitiesOptions extends BenchCommand.Format {
-
-    /// Pando's pool, and Pekko's for each of its three starts: a terminated actor system does not close its pool.
-    private static final int CONNECTIONS_PER_NODE = 220;
 
     @Option(
             names = "--only",
@@ -69,11 +61,6 @@ final class EntitiesOptions extends BenchCommand.Format {
             description = "How many in-memory entities three nodes hold. Default: ${DEFAULT-VALUE}.")
     private int population = 10_000_000;
 
-    @FunctionalInterface
-    interface Work<T> {
-        T with(String url) throws Exception;
-    }
-
     EntitiesBench.Settings settings() {
         List<Part> all = List.of(Part.values());
         return new EntitiesBench.Settings(
@@ -90,33 +77,13 @@ final class EntitiesOptions extends BenchCommand.Format {
     }
 
     /// Does some work with the given database, or with a server that ends with the work.
-    <T> T withDatabase(Work<T> work) throws Exception {
+    <T> T withDatabase(TemporaryPostgres.Work<T> work) throws Exception {
         if (postgres != null) {
             if (!postgres.startsWith("jdbc:postgresql:")) {
                 throw new UsageException("--postgres: the URL must begin with jdbc:postgresql:");
             }
             return work.with(postgres);
         }
-        Path programs = PostgresServer.programs()
-                .orElseThrow(() -> new UsageException(PostgresServer.MISSING + "; or give a database with --postgres"));
-        try (TemporaryFolder folder = TemporaryFolder.create("bench");
-                PostgresServer server = PostgresServer.create(
-                        programs,
-                        folder.path(),
-                        FreePorts.take(1).getFirst(),
-                        "max_connections=" + CONNECTIONS_PER_NODE * nodes)) {
-            // A signal ends the JVM without leaving this block.
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server)));
-            server.start();
-            return work.with(server.url(PostgresServer.USER) + "?user=" + PostgresServer.USER);
-        }
-    }
-
-    private static void stop(PostgresServer server) {
-        try {
-            server.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return TemporaryPostgres.use(EntitiesBench.CONNECTIONS_PER_NODE * nodes, work);
     }
 }

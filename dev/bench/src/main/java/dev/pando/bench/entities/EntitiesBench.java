@@ -12,6 +12,9 @@ import java.util.function.Consumer;
 /// Runs the parts of `pando bench entities`, each in a new schema of one PostgreSQL database.
 public final class EntitiesBench {
 
+    /// Pando's pool, and Pekko's for each of its three starts: a terminated actor system does not close its pool.
+    public static final int CONNECTIONS_PER_NODE = 220;
+
     public enum Part {
         CHANGES,
         ACTIVATIONS,
