@@ -17,6 +17,9 @@ import dev.pando.bench.measure.Suite;
 import dev.pando.bench.measure.Work;
 import dev.pando.bench.service.ServiceBench;
 import dev.pando.bench.service.ServiceReport;
+import dev.pando.bench.table.Checkout;
+import dev.pando.bench.table.Part;
+import dev.pando.bench.table.Table;
 import dev.pando.bench.topics.TopicsBench;
 import dev.pando.bench.topics.TopicsReport;
 import dev.pando.cli.Json;
@@ -24,6 +27,7 @@ import dev.pando.cli.NodeJvm;
 import dev.pando.cli.Subcommand;
 import dev.pando.cli.UsageException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +65,24 @@ public final class BenchCommand implements Subcommand, Callable<Integer> {
     static class Format {
         @Option(names = "--json", description = "Prints the report as JSON.")
         boolean json;
+    }
+
+    @Command(
+            description = "Measures the published table, in about 35 minutes. After each part it rewrites"
+                    + " dev/bench/results.jsonl, docs/reference/benchmarks.md and the README of the current checkout."
+                    + " Exits with 1 when a part fails; that part keeps its old rows.")
+    int table(@Mixin TableOptions options) throws Exception {
+        if (options.onlyRenders()) {
+            Checkout.around(Path.of("")).render();
+            return 0;
+        }
+        List<Part> parts = options.parts();
+        int rounds = options.rounds();
+        List<Part> failed = Table.measure(Checkout.around(Path.of("")), parts, rounds, this::progress);
+        if (!failed.isEmpty()) {
+            progress("pando: these parts have failed, and keep their old rows: " + failed);
+        }
+        return failed.isEmpty() ? 0 : 1;
     }
 
     @Command(description = "Measures one node beside Pekko and the BEAM.")

@@ -22,10 +22,10 @@ import java.util.function.Consumer;
 public final class TopicsBench {
 
     public static final int NODES = 3;
+    public static final int MEASURED_MESSAGES = 15;
 
     private static final int MESSAGE_BYTES = 1024;
     private static final int WARM_UP_MESSAGES = 10;
-    private static final int MEASURED_MESSAGES = 15;
     private static final double NANOS_PER_MILLI = 1e6;
 
     private enum Contender {

@@ -25,6 +25,9 @@ final class BenchCommandTest {
     @ValueSource(
             strings = {
                 "bench",
+                "bench table --only nothing",
+                "bench table --rounds 0",
+                "bench table --render --only local",
                 "bench local --rounds 0",
                 "bench codec --rounds 0",
                 "bench local --parallelism 0",

@@ -1,0 +1,48 @@
+package dev.pando.bench.table;
+
+import dev.pando.bench.measure.Statistics;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Optional;
+
+/// One product's figure in one row, in the row's unit.
+///
+/// @param version empty for Pando, whose version is that of the checkout
+/// @param range empty if there was only one sample, or the run did not record it
+/// @param samples how many rounds, turns or messages the median is taken of
+record Figure(Product product, Optional<String> version, double median, Optional<Range> range, int samples) {
+
+    /// One digit more than the pages show.
+    private static final MathContext STORED_DIGITS = new MathContext(4);
+
+    record Range(double min, double max) {}
+
+    Figure {
+        if (!(median > 0) || samples < 1) {
+            throw new IllegalArgumentException(
+                    product + " needs a positive median and a sample, but has " + median + " and " + samples);
+        }
+    }
+
+    static Figure of(Product product, Optional<String> version, Statistics statistics) {
+        double best = rounded(statistics.best());
+        double worst = rounded(statistics.worst());
+        return new Figure(
+                product,
+                version,
+                rounded(statistics.median()),
+                statistics.rounds() == 1
+                        ? Optional.empty()
+                        : Optional.of(new Range(Math.min(best, worst), Math.max(best, worst))),
+                statistics.rounds());
+    }
+
+    private static double rounded(double value) {
+        return BigDecimal.valueOf(value).round(STORED_DIGITS).doubleValue();
+    }
+
+    /// The product with its version.
+    String name() {
+        return product.title() + version.map(number -> " " + number).orElse("");
+    }
+}

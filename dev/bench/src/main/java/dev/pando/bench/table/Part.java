@@ -1,0 +1,33 @@
+package dev.pando.bench.table;
+
+import java.util.Locale;
+
+/// A section of the published table. Its rows are measured and replaced together.
+public enum Part {
+    LOCAL("One node"),
+    SAVINA("Savina programs, one node"),
+    CLUSTER("Two nodes"),
+    REGISTRY("`HordeRegistry`, three nodes"),
+    FAILOVER("Distributed workers, three nodes"),
+    GLOBAL("`GlobalRegistry`, three voters"),
+    TOPICS("Topics, three nodes"),
+    SERVICE("Donation service on PostgreSQL"),
+    /// The last part, because Pekko's connection pools stay open in the command's own JVM.
+    ENTITIES("Entities on PostgreSQL");
+
+    private final String title;
+
+    Part(String title) {
+        this.title = title;
+    }
+
+    String title() {
+        return title;
+    }
+
+    /// The name on the command line.
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

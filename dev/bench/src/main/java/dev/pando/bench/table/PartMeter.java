@@ -1,0 +1,211 @@
+package dev.pando.bench.table;
+
+import dev.pando.bench.Bench;
+import dev.pando.bench.Column;
+import dev.pando.bench.Contender;
+import dev.pando.bench.Report;
+import dev.pando.bench.child.TemporaryPostgres;
+import dev.pando.bench.entities.EntitiesBench;
+import dev.pando.bench.entities.EntitiesReport;
+import dev.pando.bench.measure.Statistics;
+import dev.pando.bench.measure.Unit;
+import dev.pando.bench.service.ServiceBench;
+import dev.pando.bench.service.ServiceReport;
+import dev.pando.bench.topics.TopicsBench;
+import dev.pando.bench.topics.TopicsReport;
+import dev.pando.cli.UsageException;
+import dev.pando.donations.LedgerConfig;
+import dev.pando.postgres.PostgresServer;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Measures a part with the benchmark that it comes from, and converts that benchmark's report to rows of the table.
+record PartMeter(int rounds, Consumer<String> progress) implements Table.Meter {
+
+    private static final Pattern VERSION = Pattern.compile("\\d[\\w.-]*");
+
+    private static final int SUBSCRIBERS = 1_000_000;
+    private static final int STORED_ENTITIES = 5_000;
+    private static final int ENTITIES_TURNS = 5;
+    private static final Duration ENTITIES_TURN = Duration.ofSeconds(3);
+
+    private static final ServiceBench.Load SERVICE_LOAD =
+            new ServiceBench.Load(96, Duration.ofSeconds(45), Duration.ofSeconds(10));
+
+    /// A round of the service takes over three minutes.
+    private static final int SERVICE_ROUNDS_MAX = 2;
+
+    private static final int SERVICE_DATABASE_CONNECTIONS = 100;
+
+    /// Without this check, a run would fail late, or publish a table without Erlang.
+    ///
+    /// @throws UsageException if a program that these parts need is not installed
+    static void checkPrograms(List<Part> parts) throws InterruptedException {
+        if (parts.stream()
+                .flatMap(part -> SuiteTrials.of(part, 1).stream())
+                .anyMatch(trial -> trial.contender() == Contender.BEAM)) {
+            checkProgram("erlc", "erlang-base");
+        }
+        if (parts.contains(Part.SERVICE)) {
+            checkProgram("wrk", "wrk");
+        }
+        if (parts.contains(Part.SERVICE) || parts.contains(Part.ENTITIES)) {
+            var _ = TemporaryPostgres.programs();
+        }
+    }
+
+    private static void checkProgram(String name, String debianPackage) throws InterruptedException {
+        try {
+            new ProcessBuilder(name)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start()
+                    .waitFor();
+        } catch (IOException _) {
+            throw new UsageException("the table needs " + name + " on the PATH (Debian: apt-get install "
+                    + debianPackage + "); install it, or choose other parts with --only");
+        }
+    }
+
+    @Override
+    public List<Result> measure(Part part) throws Exception {
+        Run run = Run.here("./pando bench table --rounds " + rounds);
+        return switch (part) {
+            case LOCAL, SAVINA, CLUSTER, REGISTRY, FAILOVER, GLOBAL -> suite(part, run);
+            case TOPICS -> topics(run);
+            case SERVICE -> service(run);
+            case ENTITIES -> entities(run);
+        };
+    }
+
+    private List<Result> suite(Part part, Run run) throws IOException, InterruptedException {
+        List<Bench.Trial> trials = SuiteTrials.of(part, rounds);
+        int nodes = trials.getFirst().job().work().suite().nodes();
+        return results(part, Bench.run(trials, nodes, OptionalInt.empty(), progress), run);
+    }
+
+    static List<Result> results(Part part, Report report, Run run) {
+        List<Result> results = new ArrayList<>();
+        for (PublishedRow row : PublishedRow.of(part)) {
+            Report.Line line = report.lines().stream()
+                    .filter(measured -> measured.row() == row.source().orElseThrow())
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalStateException("nothing has measured " + row.title()));
+            List<Figure> figures = line.figures().entrySet().stream()
+                    .map(entry -> figure(entry.getKey(), entry.getValue(), report.about()))
+                    .toList();
+            results.add(new Result(row, run, figures));
+        }
+        return results;
+    }
+
+    private static Figure figure(Column column, Statistics statistics, Map<Column, String> about) {
+        Optional<String> version = version(Objects.requireNonNull(about.get(column)));
+        return switch (column) {
+            case PANDO -> pando(statistics);
+            case PEKKO -> Figure.of(Product.PEKKO, version, statistics);
+            case BEAM -> Figure.of(Product.ERLANG, version, statistics);
+            case JDK -> throw new IllegalArgumentException("bare virtual threads are no peer");
+        };
+    }
+
+    /// The first version number in a text such as `Erlang/OTP 29, erts 17.0`.
+    private static Optional<String> version(String about) {
+        return VERSION.matcher(about).results().map(MatchResult::group).findFirst();
+    }
+
+    private static Figure pando(Statistics statistics) {
+        return Figure.of(Product.PANDO, Optional.empty(), statistics);
+    }
+
+    private static Figure pekko(Statistics statistics) {
+        return Figure.of(Product.PEKKO, version(Column.PEKKO.about()), statistics);
+    }
+
+    private List<Result> topics(Run run) throws IOException {
+        List<TopicsReport.FanOut> fanOuts =
+                TopicsBench.run(SUBSCRIBERS, 1, false, progress).fanOuts();
+        return List.of(new Result(
+                PublishedRow.FAN_OUT,
+                run,
+                List.of(pando(statistics(fanOuts.getFirst())), pekko(statistics(fanOuts.getLast())))));
+    }
+
+    private static Statistics statistics(TopicsReport.FanOut fanOut) {
+        return new Statistics(
+                fanOut.medianMillis(), fanOut.bestMillis(), fanOut.worstMillis(), TopicsBench.MEASURED_MESSAGES);
+    }
+
+    private List<Result> service(Run run) throws Exception {
+        ServiceBench.Settings settings = new ServiceBench.Settings(
+                EnumSet.allOf(ServiceBench.Part.class),
+                SERVICE_LOAD,
+                Math.min(rounds, SERVICE_ROUNDS_MAX),
+                rounds,
+                Optional.empty());
+        ServiceReport report = TemporaryPostgres.use(
+                SERVICE_DATABASE_CONNECTIONS,
+                url -> ServiceBench.run(LedgerConfig.of(url, PostgresServer.USER, ""), settings, progress));
+        return results(report, run);
+    }
+
+    static List<Result> results(ServiceReport report, Run run) {
+        if (!report.faults().isEmpty()) {
+            throw new IllegalStateException(String.join("; ", report.faults()));
+        }
+        Figure plain = Figure.of(
+                Product.HELIDON,
+                Optional.empty(),
+                Statistics.of(Unit.PER_SECOND, report.perSecond(ServiceBench.Part.PLAIN)));
+        List<Result> results = new ArrayList<>(List.of(
+                result(PublishedRow.DONATIONS, run, report.perSecond(ServiceBench.Part.ONE), List.of(plain)),
+                result(PublishedRow.DONATIONS_CLUSTER, run, report.perSecond(ServiceBench.Part.THREE), List.of(plain)),
+                result(PublishedRow.READY_UNCACHED, run, report.startSeconds(ServiceBench.Build.UNCACHED), List.of())));
+        // Only a build of jars has a cache.
+        List<Double> cached = report.startSeconds(ServiceBench.Build.CACHED);
+        if (!cached.isEmpty()) {
+            results.add(result(PublishedRow.READY, run, cached, List.of()));
+        }
+        return results;
+    }
+
+    private static Result result(PublishedRow row, Run run, List<Double> pando, List<Figure> peers) {
+        return new Result(
+                row,
+                run,
+                Stream.concat(Stream.of(pando(Statistics.of(row.unit(), pando))), peers.stream())
+                        .toList());
+    }
+
+    private List<Result> entities(Run run) throws Exception {
+        return TemporaryPostgres.use(
+                EntitiesBench.CONNECTIONS_PER_NODE,
+                url -> List.of(
+                        entities(url, EntitiesBench.Part.CHANGES, PublishedRow.ENTITY_CHANGES, run),
+                        entities(url, EntitiesBench.Part.ACTIVATIONS, PublishedRow.ENTITY_ACTIVATIONS, run),
+                        entities(url, EntitiesBench.Part.FAILOVER, PublishedRow.ENTITY_FAILOVER, run)));
+    }
+
+    /// The table has the first figure of each part of that benchmark.
+    private Result entities(String url, EntitiesBench.Part part, PublishedRow row, Run run) throws Exception {
+        int turns = part == EntitiesBench.Part.FAILOVER ? rounds : ENTITIES_TURNS;
+        EntitiesBench.Settings settings =
+                new EntitiesBench.Settings(List.of(part), 1, turns, ENTITIES_TURN, STORED_ENTITIES, 1);
+        EntitiesReport.Figure measured =
+                EntitiesBench.run(url, settings, progress).figures().getFirst();
+        List<Figure> peers =
+                measured.pekko().isEmpty() ? List.of() : List.of(pekko(Statistics.of(row.unit(), measured.pekko())));
+        return result(row, run, measured.pando(), peers);
+    }
+}

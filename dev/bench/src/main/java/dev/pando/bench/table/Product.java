@@ -1,0 +1,20 @@
+package dev.pando.bench.table;
+
+/// Pando, or a peer that the table compares it with.
+enum Product {
+    PANDO("Pando"),
+    PEKKO("Pekko"),
+    ERLANG("Erlang/OTP"),
+    /// A web server with one `INSERT` for each request.
+    HELIDON("plain Helidon");
+
+    private final String title;
+
+    Product(String title) {
+        this.title = title;
+    }
+
+    String title() {
+        return title;
+    }
+}

@@ -1,0 +1,48 @@
+package dev.pando.bench.table;
+
+import dev.pando.bench.measure.Unit;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// One row of the table, and one line of the data file. All its figures are of the same run.
+record Result(PublishedRow row, Run run, List<Figure> figures) {
+
+    private static final MathContext RATIO_DIGITS = new MathContext(2);
+
+    Result {
+        figures = List.copyOf(figures);
+        if (figures.stream().noneMatch(figure -> figure.product() == Product.PANDO)) {
+            throw new IllegalArgumentException(row + " has no figure of Pando");
+        }
+    }
+
+    Optional<Figure> figure(Product product) {
+        return figures.stream().filter(figure -> figure.product() == product).findFirst();
+    }
+
+    Figure pando() {
+        return figure(Product.PANDO).orElseThrow();
+    }
+
+    Optional<Figure> bestPeer() {
+        return figures.stream()
+                .filter(figure -> figure.product() != Product.PANDO)
+                .min(Comparator.comparingDouble(this::leadOver));
+    }
+
+    /// How many times better Pando's median is than the best peer's, as the table shows it.
+    Optional<BigDecimal> ratio() {
+        return bestPeer().map(peer -> BigDecimal.valueOf(leadOver(peer)).round(RATIO_DIGITS));
+    }
+
+    boolean isBehind() {
+        return ratio().filter(ratio -> ratio.compareTo(BigDecimal.ONE) < 0).isPresent();
+    }
+
+    private double leadOver(Figure peer) {
+        return row.unit() == Unit.PER_SECOND ? pando().median() / peer.median() : peer.median() / pando().median();
+    }
+}

@@ -1,0 +1,49 @@
+package dev.pando.bench.table;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+
+/// When, where and how a row was measured.
+///
+/// @param date in ISO format, in UTC
+/// @param machine its processors and JDK
+/// @param command that measured the row
+record Run(String date, String machine, String command) {
+
+    private static final Path CPU_INFO = Path.of("/proc/cpuinfo");
+    private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMMM uuuu", Locale.ENGLISH);
+
+    Run {
+        var _ = LocalDate.parse(date);
+    }
+
+    /// Today, on this machine.
+    static Run here(String command) throws IOException {
+        int processors = Runtime.getRuntime().availableProcessors();
+        String machine = processors + (processors == 1 ? " processor (" : " processors (") + processorModel()
+                + "), JDK " + Runtime.version().feature();
+        return new Run(LocalDate.now(ZoneOffset.UTC).toString(), machine, command);
+    }
+
+    private static String processorModel() throws IOException {
+        String architecture = System.getProperty("os.arch");
+        if (!Files.isReadable(CPU_INFO)) {
+            return architecture;
+        }
+        return Files.readAllLines(CPU_INFO).stream()
+                .filter(line -> line.startsWith("model name"))
+                .map(line -> line.substring(line.indexOf(':') + 1).strip())
+                .findFirst()
+                .orElse(architecture);
+    }
+
+    /// The date as the manual writes it.
+    String day() {
+        return DAY.format(LocalDate.parse(date));
+    }
+}
