@@ -106,6 +106,7 @@ final class Connections implements ServerConnectionSelector {
             });
         } finally {
             client.linger();
+            client.waiting().cancelTimer();
             open.remove(client.waiting());
         }
     }

@@ -4,9 +4,13 @@ import dev.pando.core.spi.Host;
 import dev.pando.core.spi.Scheduler;
 import io.helidon.webserver.CloseConnectionException;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /// Bounds the time for which the thread of a connection blocks on its socket. An interrupt closes the socket, and is
 /// sent only while the thread is in [#until], so it never reaches a handler that talks to the ledger.
+///
+/// A timer for each read and write would cost two insertions into the host's timer queue for each request. So one
+/// timer stays set across waits, no later than the current deadline. If it fires early, it is set again.
 final class SocketWait {
 
     private final Host host;
@@ -16,6 +20,9 @@ final class SocketWait {
     private OptionalLong evictableSince = OptionalLong.empty();
     private boolean isWaiting;
     private boolean isAborted;
+    private long deadline;
+    private Scheduler.@Nullable Timer timer;
+    private long timerDue;
 
     SocketWait(Host host) {
         this.host = host;
@@ -34,12 +41,14 @@ final class SocketWait {
             }
             isWaiting = true;
             evictableSince = since;
+            this.deadline = deadline;
+            if (timer == null || deadline - timerDue < 0) {
+                setTimer();
+            }
         }
-        Scheduler.Timer timer = host.scheduler().at(deadline, this::abort);
         try {
             io.run();
         } finally {
-            timer.cancel();
             synchronized (this) {
                 isWaiting = false;
                 evictableSince = OptionalLong.empty();
@@ -47,6 +56,30 @@ final class SocketWait {
         }
         if (isAborted()) {
             throw closed();
+        }
+    }
+
+    private synchronized void setTimer() {
+        cancelTimer();
+        timerDue = deadline;
+        timer = host.scheduler().at(deadline, this::checkDeadline);
+    }
+
+    /// Call it after the last wait, so that the host does not keep a closed connection.
+    synchronized void cancelTimer() {
+        if (timer != null) {
+            timer.cancel();
+            timer = null;
+        }
+    }
+
+    private synchronized void checkDeadline() {
+        if (!isWaiting) {
+            cancelTimer();
+        } else if (host.clock().nanos() - deadline >= 0) {
+            abort();
+        } else {
+            setTimer();
         }
     }
 
