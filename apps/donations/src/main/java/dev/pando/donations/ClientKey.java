@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -53,11 +52,6 @@ public record ClientKey(Optional<String> client, String key) {
         return id(client.orElse("") + "\n" + unquoted(key));
     }
 
-    /// All ids under which the row of this key can be.
-    List<String> ids() {
-        return List.of(clientId(), id(), otherId());
-    }
-
     /// The [#id] of the key's other spelling, with or without quotes.
     String otherId() {
         String bare = unquoted(key);
@@ -65,11 +59,7 @@ public record ClientKey(Optional<String> client, String key) {
         return id(key.equals(bare) ? quoted : bare);
     }
 
-    /// Whether a row under one of the [#ids] is this key's.
-    boolean matches(Optional<String> clientOfRow) {
-        return matches(client, clientOfRow);
-    }
-
+    /// Whether a row under one of the ids of a client's key is that client's.
     static boolean matches(Optional<String> client, Optional<String> clientOfRow) {
         return client.isEmpty() || clientOfRow.isEmpty() || client.equals(clientOfRow);
     }
@@ -81,6 +71,9 @@ public record ClientKey(Optional<String> client, String key) {
     }
 
     private static String unquoted(String key) {
+        if (!key.startsWith("\"")) {
+            return key;
+        }
         Matcher quoted = QUOTED.matcher(key);
         return quoted.matches() ? ESCAPED.matcher(quoted.group(1)).replaceAll("$1") : key;
     }

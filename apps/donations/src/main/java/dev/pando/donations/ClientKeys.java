@@ -27,30 +27,27 @@ enum ClientKeys {
     }
 
     void insertHashes(Connection connection, Map<String, Submission.Key> keys) throws SQLException {
-        if (keys.isEmpty()) {
-            return;
-        }
-        try (PreparedStatement insert = connection.prepareStatement(
-                "insert into client_key (kind, id, client, key_hash) values (?, ?, ?, ?)")) {
-            for (Map.Entry<String, Submission.Key> row : keys.entrySet()) {
-                insert.setString(1, kind());
-                insert.setString(2, row.getKey());
-                insert.setString(3, row.getValue().client().orElse(null));
-                insert.setString(4, row.getValue().hash());
-                insert.addBatch();
-            }
-            insert.executeBatch();
-        }
+        new BulkInsert<Map.Entry<String, Submission.Key>>("client_key")
+                .text("kind", _ -> kind())
+                .text("id", Map.Entry::getKey)
+                .text("client", row -> row.getValue().client().orElse(null))
+                .text("key_hash", row -> row.getValue().hash())
+                .execute(connection, keys.entrySet());
     }
 
     /// The row that was recorded under a key.
     ///
     /// @param rows finds a row by its id
     <T> Optional<T> find(Connection connection, ClientKey key, Function<String, Optional<T>> rows) throws SQLException {
+        return find(connection, Submission.Key.of(key), rows);
+    }
+
+    <T> Optional<T> find(Connection connection, Submission.Key key, Function<String, Optional<T>> rows)
+            throws SQLException {
         for (String id : key.ids()) {
             // The row first: once it is visible, so is its client.
             Optional<T> row = rows.apply(id);
-            if (row.isPresent() && key.matches(client(connection, id))) {
+            if (row.isPresent() && ClientKey.matches(key.client(), client(connection, id))) {
                 return row;
             }
         }

@@ -12,13 +12,6 @@ import java.util.function.Predicate;
 /// Reads and writes the table `donation`, with its totals. The table's key decides which donation is recorded.
 final class DonationTable {
 
-    private static final String INSERT = """
-        insert into donation
-          (id, donor, amount, currency, zakat, region, donated_at, source, node, worker, token, counted)
-        values
-          (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
-        """;
-
     /// They need the locks and privileges of [#write], and change no row.
     static final List<String> PROBES = List.of(
             "insert into donation (id) select id from donation where 1 = 0",
@@ -59,25 +52,21 @@ final class DonationTable {
         var slots = new SlotChanges();
         entries.stream().filter(isCounted).forEach(entry -> slots.add(entry, Sum.of(entry)));
         slots.write(connection);
-        LedgerDialect dialect = LedgerDialect.of(connection);
-        try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
-            for (Entry entry : entries) {
-                Donation donation = entry.donation();
-                insert.setString(1, donation.id());
-                insert.setString(2, donation.donor().name());
-                insert.setBigDecimal(3, donation.amount().getAmount());
-                insert.setString(4, donation.amount().getCurrencyUnit().getCode());
-                insert.setBigDecimal(5, entry.zakat().getAmount());
-                insert.setString(6, donation.region());
-                insert.setObject(7, dialect.time(donation.time()));
-                insert.setString(8, entry.source());
-                insert.setString(9, entry.node());
-                insert.setString(10, entry.worker());
-                insert.setString(11, entry.token().toString());
-                insert.setBoolean(12, isCounted.test(entry));
-                insert.addBatch();
-            }
-            insert.executeBatch();
-        }
+        new BulkInsert<Entry>("donation")
+                .text("id", entry -> entry.donation().id())
+                .text("donor", entry -> entry.donation().donor().name())
+                .decimal("amount", entry -> entry.donation().amount().getAmount())
+                .text(
+                        "currency",
+                        entry -> entry.donation().amount().getCurrencyUnit().getCode())
+                .decimal("zakat", entry -> entry.zakat().getAmount())
+                .text("region", entry -> entry.donation().region())
+                .time("donated_at", entry -> entry.donation().time())
+                .text("source", Entry::source)
+                .text("node", Entry::node)
+                .text("worker", Entry::worker)
+                .text("token", entry -> entry.token().toString())
+                .flag("counted", isCounted)
+                .execute(connection, entries);
     }
 }

@@ -29,7 +29,7 @@ record DonationWrites(DonationTable table, RoundTrip roundTrip)
                     Stream.of("insert into client_key (id) select id from client_key where 1 = 0"))
             .toList();
 
-    record Write(Entry entry, Optional<ClientKey> key) {
+    record Write(Entry entry, Optional<Submission.Key> key) {
 
         String id() {
             return entry.donation().id();
@@ -37,7 +37,7 @@ record DonationWrites(DonationTable table, RoundTrip roundTrip)
 
         /// The ids under which its row can be, unless an erasure has renamed it.
         List<String> ids() {
-            return key.map(ClientKey::ids).orElseGet(() -> List.of(id()));
+            return key.map(Submission.Key::ids).orElseGet(() -> List.of(id()));
         }
 
         Entry under(String id) {
@@ -123,9 +123,9 @@ record DonationWrites(DonationTable table, RoundTrip roundTrip)
     @Override
     public List<Recording> write(Connection connection, List<Write> writes) throws SQLException {
         table.write(connection, writes.stream().map(Write::entry).toList());
-        SortedMap<String, ClientKey> keys = new TreeMap<>();
+        SortedMap<String, Submission.Key> keys = new TreeMap<>();
         writes.forEach(write -> write.key().ifPresent(key -> keys.put(write.id(), key)));
-        ClientKeys.DONATION.insert(connection, keys);
+        ClientKeys.DONATION.insertHashes(connection, keys);
         return Collections.nCopies(writes.size(), new Recording.Recorded());
     }
 

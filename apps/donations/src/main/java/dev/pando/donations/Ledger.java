@@ -132,7 +132,7 @@ public final class Ledger implements AutoCloseable {
     /// @throws IllegalArgumentException if the donation's id is not [ClientKey#id] or [ClientKey#clientId]
     public Recording record(Entry entry, ClientKey key) {
         key.requireId(entry.donation().id());
-        return record(new DonationWrites.Write(entry, Optional.of(key)));
+        return record(new DonationWrites.Write(entry, Optional.of(Submission.Key.of(key))));
     }
 
     private Recording record(DonationWrites.Write write) {

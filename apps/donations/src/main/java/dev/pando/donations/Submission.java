@@ -27,6 +27,7 @@ public record Submission(Key key, Donation donation, String source, boolean hasT
             return new Key(key.client(), key.clientId(), key.id(), key.otherId());
         }
 
+        /// All ids under which the row of this key can be.
         List<String> ids() {
             return List.of(hash, id, otherId);
         }

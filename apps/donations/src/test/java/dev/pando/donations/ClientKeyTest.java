@@ -32,10 +32,11 @@ class ClientKeyTest {
             assertThat(key(quoted).clientId())
                     .as(quoted)
                     .isEqualTo(key(bare.toString()).clientId());
-            assertThat(Set.copyOf(key(quoted).ids()))
+            assertThat(Set.copyOf(Submission.Key.of(key(quoted)).ids()))
                     .as(quoted)
                     .hasSize(3)
-                    .isEqualTo(Set.copyOf(key(bare.toString()).ids()));
+                    .isEqualTo(
+                            Set.copyOf(Submission.Key.of(key(bare.toString())).ids()));
         }
     }
 

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
 import java.util.List;
 import org.flywaydb.core.Flyway;
 import org.jdbi.v3.core.Handle;
@@ -96,6 +97,46 @@ class LedgerMigrationTest {
         @AfterEach
         void end() throws SQLException {
             place.close();
+        }
+
+        /// On PostgreSQL the values are sent as arrays of text.
+        @Test
+        void aBulkInsertKeepsArraySyntaxAndExtremeValues() {
+            List<Donation> donations = List.of(
+                    new Donation(
+                            "NULL",
+                            new Donor("{\"a\", NULL}\\ \n"),
+                            Money.parse("KWD 0.001"),
+                            "{}",
+                            Instant.parse("0001-01-01T00:00:00Z")),
+                    new Donation(
+                            "d,'2'",
+                            new Donor("NULL"),
+                            Money.parse("JPY 999999999999999"),
+                            "é",
+                            Instant.parse("9999-12-31T23:59:59.999999Z")));
+            try (Ledger ledger = migrated()) {
+                for (Donation donation : donations) {
+                    Entry entry = Samples.entry(donation, "alpha", Samples.token(1));
+                    assertThat(ledger.record(entry)).isEqualTo(new Recorded());
+                    assertThat(ledger.find(donation.id())).contains(entry);
+                }
+            }
+        }
+
+        @Test
+        void aLedgerThatLacksOnlyTheLatestMigrationGetsIt() {
+            Flyway.configure()
+                    .dataSource(config.url(), config.user(), config.password())
+                    .locations("classpath:db/donations")
+                    .table(LedgerMigration.HISTORY)
+                    .target(String.valueOf(LedgerTable.SCHEMA - 1))
+                    .load()
+                    .migrate();
+
+            try (Ledger ledger = migrated()) {
+                assertThat(ledger.report().rows()).isZero();
+            }
         }
 
         /// A ledger of the first version, with rows in it.

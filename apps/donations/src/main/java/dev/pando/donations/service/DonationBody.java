@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.joda.money.CurrencyUnit;
+import org.joda.money.IllegalCurrencyException;
 import org.joda.money.Money;
 
 /// The body of `POST /donations`. An ambiguous value is an error.
@@ -28,7 +29,6 @@ record DonationBody(Donor donor, Money amount, String region, String source, Opt
     private static final int SOURCE_LENGTH_MAX = 100;
     private static final int DIGITS_MAX = 15;
     private static final Pattern AMOUNT = Pattern.compile("[0-9]{1,15}(\\.[0-9]{1,4})?");
-    private static final Pattern CURRENCY = Pattern.compile("[A-Z]{3}");
 
     /// @throws Problem if something is missing, unknown or ambiguous
     static DonationBody read(byte[] json) {
@@ -48,12 +48,15 @@ record DonationBody(Donor donor, Money amount, String region, String source, Opt
     }
 
     private static CurrencyUnit currency(String code) {
-        return Optional.of(code)
-                .filter(text -> CURRENCY.matcher(text).matches())
-                .flatMap(text -> CurrencyUnit.registeredCurrencies().stream()
-                        .filter(currency -> currency.getCode().equals(text) && !currency.isPseudoCurrency())
-                        .findFirst())
-                .orElseThrow(() -> Problem.field("currency", "is no currency's ISO 4217 code, such as EUR"));
+        try {
+            CurrencyUnit currency = CurrencyUnit.of(code);
+            if (!currency.isPseudoCurrency()) {
+                return currency;
+            }
+        } catch (IllegalCurrencyException _) {
+            // Its message repeats the value.
+        }
+        throw Problem.field("currency", "is no currency's ISO 4217 code, such as EUR");
     }
 
     private static Money amount(JsonNode value, CurrencyUnit currency) {
@@ -104,6 +107,7 @@ record DonationBody(Donor donor, Money amount, String region, String source, Opt
 
     /// @throws Problem if the region or the time is invalid
     Submission submitted(ClientKey key, Instant now) {
-        return new Submission(Submission.Key.of(key), under(key.id(), now), source, time.isPresent(), now);
+        Submission.Key hashes = Submission.Key.of(key);
+        return new Submission(hashes, under(hashes.id(), now), source, time.isPresent(), now);
     }
 }

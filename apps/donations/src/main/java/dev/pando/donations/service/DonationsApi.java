@@ -101,7 +101,7 @@ final class DonationsApi {
 
     private Reply record(Submission sent, ClientKey key, Duration within) throws InterruptedException {
         // The second id is needed only if another client has used the key before.
-        for (String id : List.of(key.id(), key.clientId())) {
+        for (String id : List.of(sent.key().id(), sent.key().hash())) {
             Donation donation = sent.under(id);
             Receipt receipt = route(new DonationRouter.Route(donation, sent.source(), within), key);
             if (receipt.recorded()) {

@@ -17,7 +17,8 @@ import java.util.Locale;
 /// Reads the body of a request, chunked or not, up to a limit. [ClientConnection] disconnects a slow client.
 final class RequestBody {
 
-    private static final int BUFFER_BYTES = 8 * 1024;
+    private static final int JSON_BUFFER_BYTES = 256;
+    private static final int FILE_BUFFER_BYTES = 8 * 1024;
 
     private RequestBody() {}
 
@@ -27,7 +28,7 @@ final class RequestBody {
     static byte[] read(ServerRequest request, ServiceLimits limits) throws IOException {
         requireType(request, Reply.JSON);
         var body = new ByteArrayOutputStream();
-        copy(request, body, limits.bodyBytes());
+        copy(request, body, limits.bodyBytes(), JSON_BUFFER_BYTES);
         return body.toByteArray();
     }
 
@@ -38,13 +39,14 @@ final class RequestBody {
     static void save(ServerRequest request, Path file, long bytesMax, Duration time) throws IOException {
         ClientConnection.CURRENT.get().allowUpload(time);
         try (OutputStream out = Files.newOutputStream(file)) {
-            copy(request, out, bytesMax);
+            copy(request, out, bytesMax, FILE_BUFFER_BYTES);
         }
     }
 
-    private static void copy(ServerRequest request, OutputStream out, long bytesMax) throws IOException {
+    private static void copy(ServerRequest request, OutputStream out, long bytesMax, int bufferBytes)
+            throws IOException {
         InputStream in = request.content().inputStream();
-        byte[] buffer = new byte[BUFFER_BYTES];
+        byte[] buffer = new byte[bufferBytes];
         long total = 0;
         try {
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {

@@ -8,6 +8,8 @@ import io.micrometer.core.instrument.Timer;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +24,12 @@ final class RequestMeters {
             .toArray(Duration[]::new);
 
     private final Node node;
-    private volatile @Nullable MeterRegistry registry;
+    private volatile @Nullable Timers timers;
+
+    private record Series(String method, String path, int status) {}
+
+    /// Keeps the timers of a registry, since a lookup there costs more than the recording.
+    private record Timers(MeterRegistry registry, Map<Series, Timer> bySeries) {}
 
     RequestMeters(Node node) {
         this.node = node;
@@ -34,7 +41,7 @@ final class RequestMeters {
             timer(meters, operation, INTERNAL_ERROR);
             timer(meters, operation, Problem.UNAVAILABLE);
         });
-        registry = meters;
+        timers = new Timers(meters, new ConcurrentHashMap<>());
     }
 
     private static boolean isMeasured(Operation operation) {
@@ -56,12 +63,19 @@ final class RequestMeters {
                 status = response.status().code();
                 throw e;
             } finally {
-                MeterRegistry meters = registry;
-                if (meters != null) {
-                    timer(meters, operation, status).record(node.host().clock().nanos() - start, TimeUnit.NANOSECONDS);
-                }
+                record(operation, status, node.host().clock().nanos() - start);
             }
         };
+    }
+
+    private void record(Operation operation, int status, long nanos) {
+        Timers bound = timers;
+        if (bound != null) {
+            var series = new Series(operation.method().text(), operation.path(), status);
+            bound.bySeries()
+                    .computeIfAbsent(series, _ -> timer(bound.registry(), operation, status))
+                    .record(nanos, TimeUnit.NANOSECONDS);
+        }
     }
 
     private Timer timer(MeterRegistry meters, Operation operation, int status) {

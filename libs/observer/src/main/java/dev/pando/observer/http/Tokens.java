@@ -2,6 +2,7 @@ package dev.pando.observer.http;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +10,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -63,7 +63,17 @@ public final class Tokens<R extends Enum<R>> {
     /// The sender of a request.
     public record Client<R>(String name, R role) {}
 
-    private record Entry<R>(Client<R> client, String hash) {}
+    private record Entry<R>(Client<R> client, Hash hash) {}
+
+    /// The SHA-256 hash of a token.
+    private record Hash(long first, long second, long third, long fourth) {
+
+        /// Takes constant time, unlike `equals`.
+        boolean matches(Hash other) {
+            return ((first ^ other.first) | (second ^ other.second) | (third ^ other.third) | (fourth ^ other.fourth))
+                    == 0;
+        }
+    }
 
     private Tokens(List<Entry<R>> entries, boolean needed) {
         this.entries = List.copyOf(entries);
@@ -208,10 +218,10 @@ public final class Tokens<R extends Enum<R>> {
 
     /// Compares in constant time, however much of the token matches.
     private Optional<Client<R>> holder(String token) {
-        byte[] shown = hash(token).getBytes(StandardCharsets.US_ASCII);
+        Hash shown = hash(token);
         Optional<Client<R>> found = Optional.empty();
         for (Entry<R> entry : entries) {
-            if (MessageDigest.isEqual(entry.hash().getBytes(StandardCharsets.US_ASCII), shown)) {
+            if (entry.hash().matches(shown)) {
                 found = Optional.of(entry.client());
             }
         }
@@ -226,10 +236,11 @@ public final class Tokens<R extends Enum<R>> {
         return LOOPBACK.matcher(authority).matches();
     }
 
-    private static String hash(String token) {
+    private static Hash hash(String token) {
         try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8)));
+            ByteBuffer hash = ByteBuffer.wrap(
+                    MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8)));
+            return new Hash(hash.getLong(), hash.getLong(), hash.getLong(), hash.getLong());
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }
