@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.ServiceLoader.Provider;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -51,14 +50,14 @@ public final class Main implements Runnable {
         Optional<Subcommand> named = ServiceLoader.load(Subcommand.class).stream()
                 .filter(provider -> args.length > 0 && name(provider).equals(args[0]))
                 .findFirst()
-                .map(Provider::get);
+                .map(ServiceLoader.Provider::get);
         named.ifPresent(Subcommand::prepare);
         return named.map(subcommand -> commandLine(List.of(subcommand)))
                 .orElseGet(Main::commandLine)
                 .execute(args);
     }
 
-    private static String name(Provider<Subcommand> provider) {
+    private static String name(ServiceLoader.Provider<Subcommand> provider) {
         return Objects.requireNonNull(provider.type().getAnnotation(Command.class))
                 .name();
     }

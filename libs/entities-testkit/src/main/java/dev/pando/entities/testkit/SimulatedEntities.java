@@ -151,7 +151,7 @@ public final class SimulatedEntities implements AutoCloseable {
     /// latency, and not while they are partitioned from it.
     ///
     /// ```java
-    /// SimulatedEntities.start(17, 9, Regions.threeContinents(), Wallet.class);
+    /// SimulatedEntities.start(17, 9, Regions.threeContinents(), Order.class);
     /// ```
     public static SimulatedEntities start(long seed, int nodes, Regions regions, Class<?>... types) {
         return start(seed, nodes, regions, UnaryOperator.identity(), types);
