@@ -106,8 +106,7 @@ final class Markdown {
     }
 
     private static String cell(Result result, Optional<Figure> figure) {
-        Optional<Figure> best =
-                result.isBehind() ? result.bestPeer() : result.bestPeer().map(_ -> result.pando());
+        Optional<Figure> best = result.best();
         return figure.map(shown -> cell(result.row().unit(), shown, figure.equals(best)))
                 .orElse("");
     }

@@ -96,18 +96,19 @@ enum PublishedRow {
                 "because a call has a timeout and switches virtual threads twice, whereas Pekko's figure is"
                         + " tell-and-reply between actors, which has neither";
             case CALL_ALLOCATED -> "because each of a call's two thread switches allocates 24 bytes in the JDK";
-            case RING -> "because each hop switches virtual threads, which takes about half of the time";
+            case RING ->
+                "because each hop switches virtual threads, and a thread that starts before its loop is compiled"
+                        + " stays in slower code";
             case RING_COLD ->
                 "because each of the 1,000 threads stays in interpreted code for a while after it has started";
             case SKYNET_COLD -> "because the JIT compiler is still at work, on the same processors";
             case PROCESS_HEAP ->
                 "because a process in `receive` keeps its virtual thread and stack, which an idle server does not";
             case BIG, CHAMENEOS -> "because nearly every message costs a switch of virtual threads";
-            case REMOTE_CALL_P99 -> "because the slowest calls share a processor with other threads of the JVM";
             case GLOBAL_REGISTER ->
                 "because the voters force each name to one shared disk, whereas Erlang's `global` stores nothing";
-            case DONATIONS_CLUSTER -> "because three JVMs and their cluster traffic share the same processors";
-            default -> "and the cause has not been profiled";
+            case DONATIONS_CLUSTER -> "partly because three JVMs share the same processors, and are still compiling";
+            default -> "and the cause is not known";
         };
     }
 }

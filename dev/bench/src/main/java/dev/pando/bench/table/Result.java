@@ -38,6 +38,11 @@ record Result(PublishedRow row, Run run, List<Figure> figures) {
         return bestPeer().map(peer -> BigDecimal.valueOf(leadOver(peer)).round(RATIO_DIGITS));
     }
 
+    /// The figure with the best median, if there is a peer.
+    Optional<Figure> best() {
+        return bestPeer().map(peer -> leadOver(peer) < 1 ? peer : pando());
+    }
+
     boolean isBehind() {
         return ratio().filter(ratio -> ratio.compareTo(BigDecimal.ONE) < 0).isPresent();
     }
