@@ -65,7 +65,7 @@ final class Membership extends GMS {
     }
 
     @Override
-    public Object up(Event event) {
+    public @Nullable Object up(Event event) {
         if (event.getType() == Event.SUSPECT) {
             Collection<Address> suspects = event.getArg();
             links.unanswered(suspects);

@@ -49,7 +49,7 @@ class CrashDetectionIT {
         }
         LocalCluster.assertTogether(ring);
         List<Address> members = view(0).getMembers();
-        ring.sort(Comparator.comparing(party -> members.indexOf(address(party))));
+        ring.sort(Comparator.comparingInt(party -> members.indexOf(address(party))));
         for (int index = 0; index < size; index++) {
             Party party = ring.get(index);
             SocketDetector detector = protocol(party, SocketDetector.class);
