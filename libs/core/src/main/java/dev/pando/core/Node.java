@@ -380,7 +380,7 @@ public final class Node implements AutoCloseable {
         requireNonNull(message, "message");
         // A send may block on the queue to another node, so it must not run on the shared timer thread.
         Object item = Traced.later(message);
-        Runnable delivery = () -> spawn(() -> deliver(to, item));
+        Runnable delivery = () -> starter.launchDelivery(() -> deliver(to, item));
         if (to instanceof Pid pid && isOurs(pid)) {
             LocalProcess process = here(pid);
             return process == null ? () -> false : ProcessTimer.ofOthers(process, delay, delivery);

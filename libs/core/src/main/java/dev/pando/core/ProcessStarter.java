@@ -38,6 +38,10 @@ final class ProcessStarter {
     /// Set once the top-level processes have stopped and the remaining processes are being killed.
     private volatile boolean stopped;
 
+    /// The body of a process that sends a timer's message.
+    @FunctionalInterface
+    interface Delivery extends ProcessBody {}
+
     ProcessStarter(Node node, ProcessTable<LocalProcess> processes, ConcurrentHashMap<Name, LocalProcess> names) {
         this.node = node;
         this.processes = processes;
@@ -51,6 +55,18 @@ final class ProcessStarter {
         LocalProcess process = make(launch, null);
         run(process, launch.behaviour());
         return process.pid;
+    }
+
+    /// Starts a delivery, also during the node's shutdown, because a server may be waiting for it. Does nothing after
+    /// the shutdown.
+    void launchDelivery(Delivery delivery) {
+        try {
+            launch(Launch.of(delivery));
+        } catch (IllegalStateException e) {
+            if (!stopped) {
+                throw e;
+            }
+        }
     }
 
     /// Starts a process, and passes its pid to a callback before the process runs.
@@ -232,13 +248,14 @@ final class ProcessStarter {
     }
 
     /// Whether a closing node refuses a start. Servers keep handling messages during the shutdown, and their
-    /// handlers may need plain processes.
+    /// handlers may need plain processes and timers.
     private boolean refuses(Behaviour behaviour) {
         if (!closed) {
             return false;
         }
         LocalProcess caller = Self.orNull();
-        return stopped || !(behaviour instanceof ProcessBody) || caller == null || !node.isHere(caller.pid);
+        boolean isForProcess = behaviour instanceof Delivery || (caller != null && node.isHere(caller.pid));
+        return stopped || !(behaviour instanceof ProcessBody) || !isForProcess;
     }
 
     /// Stops the top-level processes, last started first, and runs `then`. Does nothing when the node is closed

@@ -83,6 +83,37 @@ final class TimerTest {
     }
 
     @Test
+    void aMessageForAnotherProcessArrivesDuringTheShutdown() {
+        CompletableFuture<Object> received = new CompletableFuture<>();
+        Pid receiver = node.start(new Receiver(received));
+        node.start(new SendsWhenItStops(receiver, received));
+
+        node.close();
+
+        assertThat(received).isCompletedWithValue("farewell");
+    }
+
+    private record SendsWhenItStops(Pid receiver, CompletableFuture<Object> received)
+            implements GenServer<String, Integer> {
+        @Override
+        public Integer init() {
+            Self.trapExits(true);
+            return 0;
+        }
+
+        @Override
+        public Step<Integer> handle(String message, Integer state) {
+            return Step.noReply(state);
+        }
+
+        @Override
+        public void terminate(ExitReason reason, Integer state) {
+            Self.sendAfter(SOON, receiver, "farewell");
+            Steps.get(received, "message");
+        }
+    }
+
+    @Test
     void aMessageForNobodyIsNoFailure() {
         try (Logged logged = new Logged()) {
             node.sendAfter(Duration.ZERO, new Name("nobody"), "lost");
