@@ -352,10 +352,12 @@ final class Calls {
     }
 
     /// A local server that a virtual thread has woken waits for that thread's carrier. So the caller yields first:
-    /// a timed park would cost a timer, and its wake-up another carrier.
+    /// a timed park would cost a timer, and its wake-up another carrier. An interrupted caller does not yield,
+    /// or a cancelled task would go on calling for as long as its server answers at once.
     private @Nullable Object awaitOutside(ReplySlot slot, long deadline) {
         Object outcome = slot.outcome();
-        if (slot instanceof Request && Thread.currentThread().isVirtual()) {
+        Thread caller = Thread.currentThread();
+        if (slot instanceof Request && caller.isVirtual() && !caller.isInterrupted()) {
             for (int turns = SpinPolicy.TURNS; outcome == null && turns > 0; turns--) {
                 node.host().scheduler().giveWayFromOutside();
                 outcome = slot.outcome();
@@ -363,7 +365,7 @@ final class Calls {
         }
         while (outcome == null && isBefore(deadline)) {
             node.parkUntil(deadline);
-            if (Thread.currentThread().isInterrupted()) {
+            if (caller.isInterrupted()) {
                 throw new ExitException(ExitReason.killed(), "interrupted while waiting for an answer");
             }
             outcome = slot.outcome();

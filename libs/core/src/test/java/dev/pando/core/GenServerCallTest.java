@@ -409,6 +409,20 @@ final class GenServerCallTest {
     }
 
     @Test
+    void anInterruptEndsALoopOfCallsThatAreAnsweredAtOnce() {
+        Pid server = node.start(new Pliable());
+        Runnable calls = () -> IntStream.range(0, 100).forEach(_ -> node.call(server, Ask.forState()));
+
+        CompletableFuture<Object> outcome = Steps.inBackground(() -> {
+            calls.run();
+            Thread.currentThread().interrupt();
+            return reason(calls::run);
+        });
+
+        assertThat(Steps.get(outcome, "interrupted caller")).isInstanceOf(ExitReason.Killed.class);
+    }
+
+    @Test
     void aCallerThatEndsForWantOfAnAnswerDoesNotEndNormally() {
         Pid server = node.start(new Pliable());
         Pid caller = node.spawn(() -> {
