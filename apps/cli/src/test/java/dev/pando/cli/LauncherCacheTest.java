@@ -19,6 +19,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// When the launcher creates and uses an ahead-of-time cache. A script stands in for the JVM, and prints its arguments.
 @Timeout(60)
@@ -71,6 +72,21 @@ class LauncherCacheTest {
         var _ = run(Map.of(), "--create-cache");
         assertThat(serve().out()).contains(USES_CACHE);
         assertThat(caches()).filteredOn(name -> name.endsWith(".aot")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "cac", "cachE\n"})
+    void aDamagedCacheIsReportedAndReplacedAndNeverReachesTheJvm(String content) throws Exception {
+        var _ = run(Map.of(), "--create-cache");
+        Files.writeString(Path.of(caches().getFirst()), content);
+
+        Output start = serve();
+
+        assertThat(start.out()).contains("serve").doesNotContain(USES_CACHE);
+        assertThat(start.err()).contains("damaged", "--create-cache", CREATES_CACHE);
+        var _ = run(Map.of(), "--create-cache");
+        assertThat(serve().out()).contains(USES_CACHE);
+        assertThat(caches()).hasSize(1);
     }
 
     @Test
