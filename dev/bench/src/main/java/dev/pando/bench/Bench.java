@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /// Pando beside its peers, on one node or on several. Each work is measured in a virtual machine of its own for each
@@ -67,8 +68,19 @@ public final class Bench {
     /// @throws IllegalStateException when Pando fails, or the outcome of its work is wrong; where a peer does, its
     /// figures of that round are left out
     public static Report run(Settings settings, Consumer<String> progress) throws IOException, InterruptedException {
+        return run(settings, Contender::at, progress);
+    }
+
+    /// As [#run(Settings, Consumer)], without Pando's peers.
+    public static Report runAlone(Settings settings, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        return run(settings, _ -> List.of(Contender.PANDO), progress);
+    }
+
+    private static Report run(Settings settings, Function<Work, List<Contender>> contenders, Consumer<String> progress)
+            throws IOException, InterruptedException {
         List<Trial> trials = settings.works().stream()
-                .flatMap(work -> Contender.at(work).stream()
+                .flatMap(work -> contenders.apply(work).stream()
                         .map(contender ->
                                 new Trial(contender, job(work, contender, settings.effort()), settings.rounds())))
                 .toList();
@@ -79,8 +91,9 @@ public final class Bench {
     public static Report run(List<Trial> trials, int nodes, OptionalInt parallelism, Consumer<String> progress)
             throws IOException, InterruptedException {
         warnOfLoad(progress);
-        Optional<Beam> beam = Beam.compile();
-        if (beam.isEmpty()) {
+        boolean needsBeam = trials.stream().anyMatch(trial -> trial.contender() == Contender.BEAM);
+        Optional<Beam> beam = needsBeam ? Beam.compile() : Optional.empty();
+        if (needsBeam && beam.isEmpty()) {
             progress.accept("no erlc on the PATH: the BEAM is left out");
         }
         return new Bench(nodes, parallelism, beam, progress).run(trials);

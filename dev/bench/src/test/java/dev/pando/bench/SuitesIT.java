@@ -40,6 +40,17 @@ final class SuitesIT {
         assertThat(findings.samples()).extracting(Sample::row).containsExactly(Row.CALL1, Row.CALL1_ALLOCATED);
     }
 
+    @Test
+    void pandoCanRunWithoutItsPeers() throws Exception {
+        var settings = new Bench.Settings(List.of(Work.RING), 1, 1, Meters.TINY, OptionalInt.empty());
+
+        Report report = Bench.runAlone(settings, _ -> {});
+
+        assertThat(report.lines())
+                .hasSize(2)
+                .allSatisfy(line -> assertThat(line.figures()).containsOnlyKeys(Column.PANDO));
+    }
+
     @Tag("thorough")
     @ParameterizedTest
     @EnumSource(

@@ -320,7 +320,8 @@ public final class BenchCommand implements Subcommand, Callable<Integer> {
     private int compare(SuiteOptions options, List<Work> works, int nodes, Effort effort) throws Exception {
         Bench.Settings settings = new Bench.Settings(works, nodes, options.rounds(), effort, options.parallelism());
         return orFailure(() -> {
-            Report report = Bench.run(settings, this::progress);
+            Report report =
+                    options.hasPeers() ? Bench.run(settings, this::progress) : Bench.runAlone(settings, this::progress);
             return print(options, BenchRow.of(report), BenchText.of(report), true);
         });
     }

@@ -28,6 +28,9 @@ final class SuiteOptions extends BenchCommand.Format {
     @Option(names = "--quick", description = "One short round, for a first look.")
     private boolean quick;
 
+    @Option(names = "--no-peers", description = "Measures only Pando, for example before and after a change.")
+    private boolean noPeers;
+
     @Option(names = "--rounds", paramLabel = "N", description = "How many rounds. Default: 3, or 1 with --quick.")
     private @Nullable Integer rounds;
 
@@ -70,6 +73,10 @@ final class SuiteOptions extends BenchCommand.Format {
                 .filter(one -> idOf.apply(one).equalsIgnoreCase(id))
                 .findFirst()
                 .orElseThrow(() -> new UsageException("--only: '" + id + "' is none of " + all));
+    }
+
+    boolean hasPeers() {
+        return !noPeers;
     }
 
     int rounds() {
