@@ -46,6 +46,8 @@ public final class Main implements Runnable {
 
     /// Runs the command, and returns its exit code. If the first argument names a subcommand, picocli builds no model
     /// of the others, which shortens the start.
+    ///
+    /// @hidden
     public static int execute(String... args) {
         Optional<Subcommand> named = ServiceLoader.load(Subcommand.class).stream()
                 .filter(provider -> args.length > 0 && name(provider).equals(args[0]))

@@ -8,5 +8,7 @@ public interface Subcommand {
 
     /// Called before the options are parsed, if the command line names this subcommand. It may begin work in the
     /// background.
+    ///
+    /// @hidden
     default void prepare() {}
 }

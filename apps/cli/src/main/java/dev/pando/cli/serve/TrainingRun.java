@@ -24,7 +24,7 @@ import java.util.concurrent.TimeoutException;
 ///
 /// It runs `pando serve` as a cluster of one node on 127.0.0.1, with a ledger in a temporary folder, and sends it some
 /// donations. It touches none of the user's data.
-public final class TrainingRun {
+final class TrainingRun {
 
     private static final int DONATIONS = 200;
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -41,7 +41,7 @@ public final class TrainingRun {
     }
 
     /// Exits with 0 if the service has recorded all donations and has shut down gracefully.
-    public static void main(String[] arguments)
+    static void main(String[] arguments)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
         MinRunnable.ensure();
         int exitCode;
