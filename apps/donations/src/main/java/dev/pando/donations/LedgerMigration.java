@@ -47,7 +47,8 @@ final class LedgerMigration {
     }
 
     /// Whether the latest migration is applied. One query takes a fraction of the time that Flyway needs to find that
-    /// out at each start of a node. PostgreSQL commits a script together with its row in the history.
+    /// out at each start of a node. PostgreSQL commits a script together with its row in the history. Flyway
+    /// validates the checksums of earlier scripts only when there is something to migrate.
     private static boolean isCurrent(LedgerConfig config) {
         // Like Flyway, it looks in the first schema of the search path only.
         String query = "select 1 from %s where version = '%d' and success and tableoid = %s"
