@@ -107,7 +107,10 @@ enum PublishedRow {
             case BIG, CHAMENEOS -> "because nearly every message costs a switch of virtual threads";
             case GLOBAL_REGISTER ->
                 "because the voters force each name to one shared disk, whereas Erlang's `global` stores nothing";
-            case DONATIONS_CLUSTER -> "partly because three JVMs share the same processors, and are still compiling";
+            case DONATIONS -> "because each donation starts a worker, and adds rows to three tables instead of one";
+            case DONATIONS_CLUSTER ->
+                "because each donation starts a distributed worker, and three JVMs on the same processors are still"
+                        + " compiling that code";
             default -> "and the cause is not known";
         };
     }
