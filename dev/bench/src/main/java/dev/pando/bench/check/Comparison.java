@@ -15,11 +15,12 @@ import dev.pando.bench.savina.Big;
 import dev.pando.bench.savina.Chameneos;
 import dev.pando.bench.savina.Philosophers;
 import dev.pando.bench.savina.Program;
+import dev.pando.bench.service.ServiceBench.Part;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Something that Pando does, and a baseline that does the same in the same JVM.
+/// Something that Pando does, and a baseline that does the same. Both run in one JVM, except for [ServiceRatios].
 ///
 /// The baseline is plain code, or Pekko for the Savina programs. These and skynet have a tenth of the size that
 /// `pando bench local` runs, so that a turn stays short.
@@ -35,12 +36,20 @@ enum Comparison {
     BANKING("Savina banking"),
     PHILOSOPHERS("Savina philosophers"),
     CHAMENEOS("Savina chameneos"),
-    CODEC("write and read a message");
+    CODEC("write and read a message"),
+    DONATION("donation over HTTP, one node"),
+    DONATION3("donation over HTTP, three nodes"),
+    READY("start with the ahead-of-time cache");
 
     private final String title;
 
     Comparison(String title) {
         this.title = title;
+    }
+
+    /// Whether it needs the programs of [ServiceRatios].
+    boolean isOfService() {
+        return this == DONATION || this == DONATION3 || this == READY;
     }
 
     /// How many times as long Pando takes.
@@ -58,6 +67,9 @@ enum Comparison {
             case PHILOSOPHERS -> savina(meter, new Philosophers(20, 1_000));
             case CHAMENEOS -> savina(meter, new Chameneos(100, 20_000));
             case CODEC -> meter.ratio(messages(MeasuredCodec.Kind.PANDO), messages(MeasuredCodec.Kind.HAND));
+            case DONATION -> ServiceRatios.donation(Part.ONE);
+            case DONATION3 -> ServiceRatios.donation(Part.THREE);
+            case READY -> ServiceRatios.start();
         };
     }
 

@@ -37,11 +37,18 @@ public final class SpeedCheck {
         }
     }
 
-    /// Takes about two minutes.
+    /// Takes about six minutes, or two without PostgreSQL and `wrk`.
     ///
     /// @throws IllegalStateException when a JVM fails
     public static List<Outcome> run(Consumer<String> progress) throws IOException {
-        return run(StatedRatio.all(), CheckJvm::run, progress);
+        List<StatedRatio> stated = StatedRatio.all();
+        if (!ServiceRatios.canRun()) {
+            progress.accept("PostgreSQL or wrk is not installed: the donation service is left out");
+            stated = stated.stream()
+                    .filter(one -> !one.comparison().isOfService())
+                    .toList();
+        }
+        return run(stated, CheckJvm::run, progress);
     }
 
     static List<Outcome> run(List<StatedRatio> stated, Round round, Consumer<String> progress) throws IOException {

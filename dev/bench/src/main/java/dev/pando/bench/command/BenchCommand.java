@@ -52,7 +52,7 @@ public final class BenchCommand implements Subcommand, Callable<Integer> {
 
     @Option(
             names = "--check",
-            description = "Compares Pando with baselines, for two minutes. Exits with 1 and names the row when a ratio"
+            description = "Compares Pando with baselines, for six minutes. Exits with 1 and names the row when a ratio"
                     + " is above its limit.")
     private boolean check;
 

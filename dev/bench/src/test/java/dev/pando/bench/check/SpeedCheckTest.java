@@ -92,7 +92,7 @@ final class SpeedCheckTest {
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"BIG", "BANKING", "PHILOSOPHERS", "CHAMENEOS"})
+            names = {"BIG", "BANKING", "PHILOSOPHERS", "CHAMENEOS", "DONATION", "DONATION3", "READY"})
     void bothSidesOfAComparisonWork(Comparison comparison) throws Exception {
         RatioMeter once = new RatioMeter(System::nanoTime, Duration.ZERO, Duration.ZERO, 1);
         double ratio = comparison.measure(once);
