@@ -81,15 +81,15 @@ public final class Rules {
             // Read the ids and the nested types of entities.
             .and(notWithin("dev\\.pando\\.entities\\.internal\\.base\\.(EntityId|Kind)"))
             .and(notWithin("dev\\.pando\\.testkit\\.SimulatedClusterExtension"))
-            // A proxy of `java.sql.Connection`, which has over 50 methods.
-            .and(notWithin("dev\\.pando\\.sql\\.internal\\.jdbc\\.SharedConnection"))
+            // JDBC's interfaces have up to 200 methods.
+            .and(notWithin("dev\\.pando\\.sql\\.internal\\.jdbc\\.Proxies"))
             .should()
             .dependOnClassesThat(resideInAPackage("java.lang.reflect..")
                     .or(named("java.lang.invoke.MethodHandles$Lookup", "java.lang.invoke.VarHandle")))
             .orShould()
             .accessTargetWhere(target("java.lang.Class", Rules::reflects))
             .as("only core.wire reflects, only Mailbox, ProducerEnd and ReplySlot hold a VarHandle, only JdkThreads"
-                    + " opens the JDK, only SharedConnection is a proxy,"
+                    + " opens the JDK, only Proxies makes proxies,"
                     + " and only the JUnit extension looks at tests (and JMH's own code at its"
                     + " parameters)");
 

@@ -4,8 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import dev.pando.entities.internal.transition.Effect;
 import dev.pando.entities.internal.transition.HandlerScope;
+import dev.pando.sql.internal.entities.Write;
 import java.time.Duration;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /// What a handler does besides changing its state. The effects commit with that state, or not at all.
 ///
@@ -98,6 +100,34 @@ public final class Effects<M> {
     /// them.
     public void perform(Action action) {
         scope.add(new Effect.Perform(requireNonNull(action, "action")));
+    }
+
+    /// Runs a statement on the application's tables, in the transaction that stores the state. If the database refuses
+    /// it, the request fails with the database's message and SQLState, and nothing has changed.
+    ///
+    /// ```java
+    /// effects().write("update orders set status = ? where id = ?", status, id);
+    /// ```
+    ///
+    /// Writes run after the handler, in their order, at the isolation level READ COMMITTED. Those of one request
+    /// may run for 9 seconds. A locked row, a deadlock or a lost connection is retried. An
+    /// [InMemoryEntity] cannot write.
+    ///
+    /// @param sql one statement, with a `?` for each parameter
+    /// @param parameters whatever the driver's `setObject` takes, an [Instant], or an enum for its name
+    public void write(String sql, @Nullable Object... parameters) {
+        requireNonNull(parameters, "the parameters are null. For one SQL null, pass (Object) null");
+        scope.add(new Effect.RunSql(Write.Statement.of(requireNonNull(sql, "sql"), parameters)));
+    }
+
+    /// As [#write(String, Object...)], for code on the transaction's connection. In Spring Boot, repositories and
+    /// `JdbcClient` join that transaction.
+    ///
+    /// The code runs again after a conflict, so it must change nothing but the database. It cannot call entities or
+    /// add effects.
+    public void write(SqlWork code) {
+        Write.Code write = requireNonNull(code, "code")::run;
+        scope.add(new Effect.RunSql(write));
     }
 
     /// Deletes this entity's state and timers, whatever state the handler returns and whatever timers it sets. Its

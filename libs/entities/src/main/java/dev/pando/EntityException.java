@@ -11,8 +11,8 @@ public final class EntityException extends RuntimeException {
     public enum Reason {
         /// The request cannot be handled as it is: it is not serializable, for instance. Nothing has changed.
         REJECTED,
-        /// The handler has thrown an exception or was ended, or its result cannot be stored. Nothing has
-        /// changed.
+        /// The handler has thrown an exception or was ended, its result cannot be stored, or one of its writes has
+        /// failed. Nothing has changed.
         FAILED,
         /// The entity or the database could not be reached in time, or the entity is overloaded. This call has
         /// changed nothing, so you can try again. An earlier call with an unknown outcome may still take

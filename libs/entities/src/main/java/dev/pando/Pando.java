@@ -21,9 +21,11 @@ import dev.pando.entities.internal.Launcher;
 import dev.pando.entities.internal.Lifecycle;
 import dev.pando.entities.internal.base.Settings;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -46,9 +48,9 @@ import javax.sql.DataSource;
 /// first request, and leaves memory when it is idle.
 ///
 /// A call is retried while its entity moves or the database is unavailable, until its timeout of 15 seconds by
-/// default. It takes effect at most once, and exactly once if it returns. No answer is older than a confirmed
-/// change, even during a partition or after a long pause of a JVM. Confirmed changes survive a failover of the
-/// database only if its standby is synchronous.
+/// default. It takes effect at most once, and exactly once if it returns. By default, no answer of a durable entity is
+/// older than a confirmed change, even during a partition or after a long pause of a JVM. Confirmed changes survive a
+/// failover of the database only if its standby is synchronous.
 ///
 /// Thread-safe. Transactions, security contexts and thread-locals of the caller do not follow a request.
 public final class Pando implements AutoCloseable {
@@ -178,6 +180,30 @@ public final class Pando implements AutoCloseable {
     /// @param max a shorter page is the last one
     public <E extends Entity<?, ?>> List<E> ids(Class<E> kind, Optional<E> after, int max) {
         return runtime.catalog().ids(kind, after, max);
+    }
+
+    /// As [#ids(Class)], with each entity's stored state, for small lists and exports. It activates no entity.
+    ///
+    /// Each page is a snapshot of its own, and regions follow one another. The stream throws an [EntityException]
+    /// at a state that this build cannot read. To filter many entities, let them write a table.
+    public <E extends Entity<?, S>, S> Stream<Map.Entry<E, S>> states(Class<E> kind) {
+        return runtime.catalog().states(kind);
+    }
+
+    /// The database that this node was started on, for the application's own tables.
+    ///
+    /// On SQLite, a transaction takes the write lock at its first statement, unless its connection is read-only.
+    /// Entities wait until it ends, so a call from inside it is rejected: use [#outbox].
+    ///
+    /// @throws IllegalStateException on a node of the test kit, which has no SQL database
+    public DataSource dataSource() {
+        return runtime.dataSource();
+    }
+
+    /// An outbox in the transactions of a connection to Pando's database. It never commits or closes that connection,
+    /// and is for one thread at a time. In auto-commit mode, each message is a transaction.
+    public Outbox outbox(Connection connection) {
+        return runtime.outbox(requireNonNull(connection, "connection"));
     }
 
     /// One page of the cluster's dead letters. With regional entities, it omits the databases that are unreachable.
@@ -375,7 +401,8 @@ public final class Pando implements AutoCloseable {
         }
 
         /// How many connections the node keeps of the application's pool, so that callers which hold the rest
-        /// cannot starve it. By default 2, but at most half of the free ones. It borrows more under load.
+        /// cannot starve it. By default 2, and 3 once an entity has written, but at most half of the free
+        /// ones. It borrows more under load.
         ///
         /// With 0, a call times out if all connections are held by threads that wait for entities.
         public Builder reservedConnections(int connections) {

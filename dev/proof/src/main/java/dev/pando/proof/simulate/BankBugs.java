@@ -80,7 +80,7 @@ final class BankBugs implements Interceptor {
     /// @param second gets the part of the operation that the bug moves to a second transaction
     private Operation withBug(Operation operation, List<Operation> second) {
         return switch (operation) {
-            case Operation.Verify(Checkpoint confirmed, long number)
+            case Operation.Verify(Checkpoint confirmed, long number, int _, var _)
             when trial.has(Bug.UNNOTICED_RESTORE) -> new Operation.Verify(new Checkpoint(confirmed.epoch(), 0), number);
             case Commit commit
             when trial.has(Bug.SEND_AFTER_COMMIT) -> {

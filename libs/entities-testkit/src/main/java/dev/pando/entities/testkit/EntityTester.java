@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// As in production, requests, answers, states and effects must be serializable, and a handler that throws changes
 /// nothing. Its exception reaches the test unwrapped, unless it is a checked one. Timers fire in [#advance], and
-/// `afterCommit` code runs at once. Messages, publications and actions are only recorded.
+/// `afterCommit` code runs at once. Messages, publications, actions and writes are only recorded.
 ///
 /// There is no node, so use [SimulatedEntities] or [InMemoryPando] for a handler that needs `Pando.current()` or
 /// `Self.resource`. Not thread-safe.
@@ -57,6 +57,7 @@ public final class EntityTester<E extends Entity<M, S>, M, S> {
     private final List<Message> messages = new ArrayList<>();
     private final List<Publication> publications = new ArrayList<>();
     private final List<Action> actions = new ArrayList<>();
+    private final List<SqlWrite> writes = new ArrayList<>();
     private final Map<String, Timer> timers = new LinkedHashMap<>();
     private Instant now = START;
 
@@ -123,6 +124,7 @@ public final class EntityTester<E extends Entity<M, S>, M, S> {
         });
         changes.messages().forEach(sent -> messages.add(new Message(sent.receiver(), sent.message())));
         changes.actions().forEach(performed -> actions.add(performed.action()));
+        changes.writes().forEach(write -> writes.add(SqlWrite.from(write)));
         for (Changeset.AfterCommit next : changes.afterCommit()) {
             switch (next) {
                 case Changeset.Publication published ->
@@ -157,6 +159,11 @@ public final class EntityTester<E extends Entity<M, S>, M, S> {
     /// All actions that the entity has asked for, in their order.
     public List<Action> actions() {
         return List.copyOf(actions);
+    }
+
+    /// All that the entity has written to the application's tables, in its order.
+    public List<SqlWrite> writes() {
+        return List.copyOf(writes);
     }
 
     /// The timers that are set, by name.

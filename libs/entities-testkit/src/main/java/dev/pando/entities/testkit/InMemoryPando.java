@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 /// ```
 ///
 /// Requests and states are serialized as in production. All data is lost when the node closes. The node runs the
-/// regional entities of all regions.
+/// regional entities of all regions. It has no SQL database, so it skips `effects().write`.
 public final class InMemoryPando {
 
     /// Starts a node that stores its entities in memory.

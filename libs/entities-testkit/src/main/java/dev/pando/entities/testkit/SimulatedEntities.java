@@ -25,14 +25,17 @@ import dev.pando.testkit.TestCluster.Member;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A cluster of entities with its database, in virtual time. The same seed gives the same run.
 ///
@@ -75,6 +78,7 @@ public final class SimulatedEntities implements AutoCloseable {
     private final Map<String, RegionalDatabase> regional = new TreeMap<>();
     private final boolean ignoresRegions;
     private Duration skipped = Duration.ZERO;
+    private Predicate<SqlWrite> refused = _ -> false;
 
     private SimulatedEntities(
             Simulation simulation,
@@ -249,6 +253,23 @@ public final class SimulatedEntities implements AutoCloseable {
                 .map(holder -> NodeName.of(holder).name());
     }
 
+    /// The writes that have committed, in their order. Those of the shared database come first, and then those of
+    /// each region. A simulation only records them.
+    public List<SqlWrite> writes() {
+        return Stream.concat(Stream.of(tables), regional.values().stream().map(RegionalDatabase::tables))
+                .flatMap(store -> store.writes().stream())
+                .map(SqlWrite::from)
+                .toList();
+    }
+
+    /// Makes the databases refuse matching writes, as a constraint would. Replaces the previous condition, and
+    /// outlasts [#heal].
+    ///
+    /// @param condition may be asked several times for one write, and must give the same answer
+    public void refuseWrites(Predicate<SqlWrite> condition) {
+        refused = Objects.requireNonNull(condition, "condition");
+    }
+
     /// Crashes, pauses, partitions, adds and shuts down nodes. Its `heal` also ends the faults of the [#database].
     public SimulatedNodes<Pando> nodes() {
         return nodes;
@@ -292,7 +313,9 @@ public final class SimulatedEntities implements AutoCloseable {
     }
 
     private MemoryEntityStore newTables() {
-        return new MemoryEntityStore(simulation.host(DATABASE_MACHINE).clock()::now);
+        var store = new MemoryEntityStore(simulation.host(DATABASE_MACHINE).clock()::now);
+        store.refuseWrites(write -> refused.test(SqlWrite.from(write)));
+        return store;
     }
 
     private RegionalDatabase existing(String region) {

@@ -19,6 +19,7 @@ import dev.pando.entities.internal.base.Kinds;
 import dev.pando.entities.internal.base.Settings;
 import dev.pando.entities.internal.base.StartGate;
 import dev.pando.entities.internal.client.Client;
+import dev.pando.entities.internal.client.ConnectionOutbox;
 import dev.pando.entities.internal.region.Gateway;
 import dev.pando.entities.internal.region.Gateways;
 import dev.pando.entities.internal.region.Router;
@@ -26,10 +27,12 @@ import dev.pando.entities.internal.shard.ShardGroup;
 import dev.pando.entities.internal.shard.ShardGroups;
 import dev.pando.entities.internal.turn.Quarantine;
 import dev.pando.sql.DatabaseCluster;
+import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,17 +46,25 @@ public final class EntityRuntime {
     private final Topics topics;
     private final Stores stores;
     private final Optional<DatabaseCluster> discovery;
+    private final Optional<DataSource> dataSource;
     private final ShardGroups groups = new ShardGroups();
     private final Router router;
     private final Client client;
     private final Inspector inspector;
 
-    EntityRuntime(Settings settings, Kinds kinds, Cluster cluster, Stores stores, Optional<DatabaseCluster> discovery) {
+    EntityRuntime(
+            Settings settings,
+            Kinds kinds,
+            Cluster cluster,
+            Stores stores,
+            Optional<DatabaseCluster> discovery,
+            Optional<DataSource> dataSource) {
         this.environment = new Environment(cluster.node(), settings, kinds);
         this.cluster = cluster;
         this.topics = Topics.of(cluster);
         this.stores = stores;
         this.discovery = discovery;
+        this.dataSource = dataSource;
         this.router = new Router(environment, groups, new Gateways(cluster));
         this.client = new Client(router);
         this.inspector = new Inspector(
@@ -128,6 +139,15 @@ public final class EntityRuntime {
 
     public Catalog catalog() {
         return new Catalog(router, cluster);
+    }
+
+    public DataSource dataSource() {
+        return dataSource.orElseThrow(() -> new IllegalStateException(
+                "this node of the test kit has no SQL database. Start one with Pando.start on a temporary folder"));
+    }
+
+    public ConnectionOutbox outbox(Connection connection) {
+        return new ConnectionOutbox(environment, groups, connection);
     }
 
     /// How the node finds its peers; empty in the test kit.

@@ -13,6 +13,7 @@ import dev.pando.entities.internal.base.Kinds;
 import dev.pando.entities.internal.base.Settings;
 import dev.pando.entities.internal.base.StartGate;
 import dev.pando.sql.DatabaseCluster;
+import dev.pando.sql.internal.jdbc.ImmediateTransactions;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -53,7 +54,7 @@ public final class Launcher {
                 given.regionalDatabaseId(),
                 given.checkRegion());
         var lifecycle = new Lifecycle(
-                new EntityRuntime(settings, kinds, attachment.cluster(), stores, Optional.empty()),
+                new EntityRuntime(settings, kinds, attachment.cluster(), stores, Optional.empty(), Optional.empty()),
                 attachment.leases(),
                 () -> {});
         return startTree(lifecycle, List.of(), facade);
@@ -67,7 +68,13 @@ public final class Launcher {
             DatabaseCluster discovery = databases.join(node);
             databases.checkKinds(kinds, discovery.cluster().location().region());
             var lifecycle = new Lifecycle(
-                    new EntityRuntime(settings, kinds, discovery.cluster(), databases.stores(), Optional.of(discovery)),
+                    new EntityRuntime(
+                            settings,
+                            kinds,
+                            discovery.cluster(),
+                            databases.stores(),
+                            Optional.of(discovery),
+                            Optional.of(ImmediateTransactions.wrap(database))),
                     databases::leases,
                     databases::close);
             // A node that believed itself alone would place all shards on itself, and the database would refuse it.

@@ -7,10 +7,13 @@ import dev.pando.sql.internal.entities.Member;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Packet;
 import dev.pando.sql.internal.entities.Result;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SortedSet;
 
 /// The store of a database that was unavailable when the node started.
@@ -44,6 +47,21 @@ record LazyEntityStore(Lazy<EntityStore> store) implements EntityStore {
     @Override
     public List<String> ids(String kind, Optional<String> after, int max) {
         return store.get().ids(kind, after, max);
+    }
+
+    @Override
+    public SequencedMap<String, byte[]> states(String kind, Optional<String> after, int max) {
+        return store.get().states(kind, after, max);
+    }
+
+    @Override
+    public Sender sender(Connection connection, String name) throws SQLException {
+        return store.get().sender(connection, name);
+    }
+
+    @Override
+    public boolean isLockedByCurrentThread() {
+        return store.ifOpened().filter(EntityStore::isLockedByCurrentThread).isPresent();
     }
 
     @Override

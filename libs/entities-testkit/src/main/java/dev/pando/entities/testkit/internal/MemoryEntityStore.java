@@ -14,9 +14,12 @@ import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Packet;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Row;
+import dev.pando.sql.internal.entities.Write;
+import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
@@ -24,12 +27,15 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// An [EntityStore] on the heap. Each method is atomic, and never waits or fails. Several nodes may share it.
@@ -50,6 +56,8 @@ public final class MemoryEntityStore implements EntityStore {
     private final Map<Key, Written> rows = new LinkedHashMap<>();
     private final Map<AnswerKey, Changes.Answer> answers = new HashMap<>();
     private final Map<Holder, Long> counters = new HashMap<>();
+    private final List<Write> writes = new ArrayList<>();
+    private Predicate<Write> refused = _ -> false;
     private int shardCount;
     private long epoch = Checkpoint.NO_EPOCH;
 
@@ -82,18 +90,23 @@ public final class MemoryEntityStore implements EntityStore {
     }
 
     private boolean verify(Holder holder, Operation.Verify verify, List<Operation> operations) {
-        boolean isIntact = verify.accepts(checkpoint(holder))
-                && operations.stream()
-                        .noneMatch(
-                                one -> one instanceof Operation.Guarded guarded && shards.isReissued(holder, guarded));
+        boolean isIntact =
+                verify.lanes().stream().allMatch(lane -> verify.accepts(lane, checkpoint(holder.inLane(lane))))
+                        && operations.stream()
+                                .noneMatch(one ->
+                                        one instanceof Operation.Guarded guarded && shards.isReissued(holder, guarded));
         if (isIntact && operations.stream().anyMatch(Operation::isCounted)) {
-            counters.put(holder, verify.number());
+            counters.put(holder.inLane(verify.lane()), verify.number());
         }
         return isIntact;
     }
 
     @Override
     public synchronized List<Result> execute(Holder holder, Instant now, List<Operation> operations) {
+        Optional<Result> refusal = Operation.Writes.among(operations).flatMap(sql -> refusal(sql, operations));
+        if (refusal.isPresent()) {
+            return Collections.nCopies(operations.size(), refusal.get());
+        }
         if (!operations.isEmpty()
                 && operations.getFirst() instanceof Operation.Verify verify
                 && !verify(holder, verify, operations)) {
@@ -111,8 +124,20 @@ public final class MemoryEntityStore implements EntityStore {
         return List.of(results);
     }
 
+    private Optional<Result> refusal(Operation.Writes application, List<Operation> operations) {
+        if (application.sql().stream().anyMatch(refused)) {
+            return Optional.of(new Result.WriteFailed(
+                    Result.WriteFailed.Reason.REFUSED, "the simulated database refuses it (SQLState 23000)"));
+        }
+        return operations.stream().anyMatch(this::isFenced) ? Optional.of(new Result.Fenced()) : Optional.empty();
+    }
+
+    private boolean isFenced(Operation operation) {
+        return operation instanceof Operation.Guarded guarded && guarded.token() != shards.token(guarded.shard());
+    }
+
     private Result apply(Holder holder, Instant now, Operation operation) {
-        if (operation instanceof Operation.Guarded guarded && guarded.token() != shards.token(guarded.shard())) {
+        if (isFenced(operation)) {
             return new Result.Fenced();
         }
         return switch (operation) {
@@ -122,6 +147,10 @@ public final class MemoryEntityStore implements EntityStore {
                 yield DONE;
             }
             case Operation.Verify _, Operation.Check _ -> DONE;
+            case Operation.Writes application -> {
+                writes.addAll(application.sql());
+                yield DONE;
+            }
             case Operation.Load load -> load(load, now);
             case Operation.Commit commit -> {
                 commit(commit.key(), commit.changes(), now);
@@ -230,6 +259,26 @@ public final class MemoryEntityStore implements EntityStore {
     }
 
     @Override
+    public synchronized SequencedMap<String, byte[]> states(String kind, Optional<String> after, int max) {
+        Map<String, byte[]> all = new HashMap<>();
+        rows.forEach((key, written) -> {
+            byte[] state = written.row().state();
+            if (state != null && key.kind().equals(kind)) {
+                all.put(key.id(), state);
+            }
+        });
+        SequencedMap<String, byte[]> page = new LinkedHashMap<>();
+        ids(kind, after, max).forEach(id -> page.put(id, Objects.requireNonNull(all.get(id))));
+        return page;
+    }
+
+    @Override
+    public Sender sender(Connection connection, String name) {
+        throw new IllegalArgumentException(
+                "this node of the test kit has no SQL database. Start one with Pando.start on a temporary folder");
+    }
+
+    @Override
     public synchronized SortedSet<String> kinds() {
         SortedSet<String> kinds = new TreeSet<>(inboxes.kinds());
         withState().forEach(key -> kinds.add(key.kind()));
@@ -301,6 +350,8 @@ public final class MemoryEntityStore implements EntityStore {
         rows.putAll(backup.rows);
         answers.clear();
         answers.putAll(backup.answers);
+        writes.clear();
+        writes.addAll(backup.writes);
         counters.clear();
         counters.putAll(backup.counters);
         shardCount = backup.shardCount;
@@ -326,5 +377,14 @@ public final class MemoryEntityStore implements EntityStore {
     /// All messages, timers and actions by number, also those that wait and the dead letters.
     public synchronized List<Item> items() {
         return inboxes.all().stream().map(Inboxes.Entry::item).toList();
+    }
+
+    /// The application's SQL that has committed. None of it has run.
+    public synchronized List<Write> writes() {
+        return List.copyOf(writes);
+    }
+
+    public synchronized void refuseWrites(Predicate<Write> condition) {
+        refused = condition;
     }
 }

@@ -10,10 +10,13 @@ import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Packet;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.testkit.SimulatedDatabase;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SortedSet;
 import java.util.function.Supplier;
 
@@ -93,6 +96,16 @@ public record SimulatedEntityStore(
     @Override
     public List<String> ids(String kind, Optional<String> after, int max) {
         return read(() -> tables.ids(kind, after, max));
+    }
+
+    @Override
+    public SequencedMap<String, byte[]> states(String kind, Optional<String> after, int max) {
+        return read(() -> tables.states(kind, after, max));
+    }
+
+    @Override
+    public Sender sender(Connection connection, String name) throws SQLException {
+        return tables.sender(connection, name);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.pando.entities.internal.admin;
 
 import dev.pando.DeadLetter;
+import dev.pando.Entity;
 import dev.pando.EntityException;
 import dev.pando.RegionalEntity;
 import dev.pando.cluster.Cluster;
@@ -18,16 +19,18 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Lists what the databases of all groups have: ids and dead letters.
+/// Lists what the databases of all groups have: ids, states and dead letters.
 public final class Catalog {
 
     private static final Logger log = LoggerFactory.getLogger(Catalog.class);
@@ -70,15 +73,19 @@ public final class Catalog {
     }
 
     public <E> List<E> ids(Class<E> type, Optional<E> after, int max) {
+        return ids(type, regionsOf(type), after, max);
+    }
+
+    private Collection<String> regionsOf(Class<?> type) {
         if (!storedKind(type).regional) {
-            return ids(type, List.of(Address.GLOBAL), after, max);
+            return List.of(Address.GLOBAL);
         }
         NavigableSet<String> regions = router.gateways().seenRegions();
         cluster.location().region().ifPresent(regions::add);
         if (regions.isEmpty()) {
             throw unavailable("the ids of " + type.getSimpleName(), new StoreQuery.Failed("no node has a region"), "");
         }
-        return ids(type, regions, after, max);
+        return regions;
     }
 
     /// Skips the ids that this build cannot read, and still fills the page: a shorter one is the last.
@@ -102,11 +109,7 @@ public final class Catalog {
             }
             last = Optional.of(page.getLast());
         }
-        skipped.forEach(id -> log.warn(
-                "the list omits stored ids that do not fit the components of {}, such as '{}'. To reach these entities,"
-                        + " restore the former components",
-                type.getName(),
-                id));
+        skipped.forEach(id -> warnOfSkipped(type, id));
         return List.copyOf(entities);
     }
 
@@ -124,6 +127,60 @@ public final class Catalog {
             ids.sort(BY_UTF_8);
         }
         return ids.subList(0, Math.min(ids.size(), query.max()));
+    }
+
+    private static void warnOfSkipped(Class<?> type, String id) {
+        log.warn(
+                "the list omits stored ids that do not fit the components of {}, such as '{}'. To reach these entities,"
+                        + " restore the former components",
+                type.getName(),
+                id);
+    }
+
+    public <E extends Entity<?, S>, S> Stream<Map.Entry<E, S>> states(Class<E> type) {
+        Kind kind = storedKind(type);
+        var warned = new AtomicBoolean();
+        // The iterator of a flatMap over the regions would buffer all states of one.
+        return regionsOf(type).stream()
+                .map(region -> statePages(kind, region))
+                .reduce(Stream.empty(), Stream::concat)
+                .flatMap(List::stream)
+                .<Map.Entry<E, S>>mapMulti((stored, states) -> {
+                    Optional<E> entity = kind.id.tryRead(stored.id()).map(type::cast);
+                    if (entity.isPresent()) {
+                        states.accept(Map.entry(entity.get(), read(kind, entity.get(), stored.bytes())));
+                    } else if (!warned.getAndSet(true)) {
+                        warnOfSkipped(type, stored.id());
+                    }
+                });
+    }
+
+    private Stream<List<StoreQuery.State>> statePages(Kind kind, String region) {
+        Function<Optional<String>, List<StoreQuery.State>> pageAfter = after -> {
+            StoreQuery.Result result = router.query(region, new StoreQuery.States(kind.name, after, PAGE));
+            if (result instanceof StoreQuery.StatePage page) {
+                return page.states();
+            }
+            throw unavailable("the states of " + kind.name, result, "");
+        };
+        return Stream.iterate(
+                pageAfter.apply(Optional.empty()),
+                page -> !page.isEmpty(),
+                page -> pageAfter.apply(Optional.of(page.getLast().id())));
+    }
+
+    @SuppressWarnings("unchecked") // the format checks the state's class
+    private <S> S read(Kind kind, Entity<?, S> entity, byte[] state) {
+        try {
+            return (S) kind.newFormat()
+                    .read(
+                            environment.node().codec().acrossPackages(),
+                            state,
+                            ((Entity<?, Object>) entity).migrations());
+        } catch (RuntimeException e) {
+            throw new EntityException(
+                    EntityException.Reason.FAILED, "the state of " + entity + " cannot be read: " + e.getMessage(), e);
+        }
     }
 
     private Kind storedKind(Class<?> type) {

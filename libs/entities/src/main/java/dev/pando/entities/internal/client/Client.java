@@ -23,6 +23,7 @@ import dev.pando.entities.internal.shard.ShardGroups;
 import dev.pando.entities.internal.transition.Effect;
 import dev.pando.entities.internal.transition.HandlerScope;
 import dev.pando.entities.internal.turn.CallChain;
+import dev.pando.entities.internal.turn.RequestWrites;
 import dev.pando.sql.internal.entities.Key;
 import java.time.Duration;
 import java.util.List;
@@ -173,6 +174,14 @@ public final class Client {
                             + " ApplicationRunner, and not from a constructor or @PostConstruct",
                     null);
         }
+        if (RequestWrites.isRunning()) {
+            throw new EntityException(
+                    Reason.REJECTED,
+                    entity
+                            + " cannot be called from a write, which holds locks and may run again. Call it in the"
+                            + " handler, or use effects().send or an outbox",
+                    null);
+        }
         try {
             Address address = environment.kinds().addressOf(entity);
             if (ask == null) {
@@ -204,6 +213,16 @@ public final class Client {
     }
 
     private byte[] await(Request request, Duration timeout) {
+        if (groups.of(request.address().region())
+                .filter(group -> group.database().store().isLockedByCurrentThread())
+                .isPresent()) {
+            throw new EntityException(
+                    Reason.REJECTED,
+                    request.subject()
+                            + " cannot be called from a transaction that holds SQLite's write lock, because it needs"
+                            + " that lock too. Send the request through an outbox, or call after the commit",
+                    null);
+        }
         if (Self.inProcess()) {
             return afterSends(request, CallChain.waitingFor(request.address().region()), timeout);
         }

@@ -19,6 +19,11 @@ public sealed interface Abort {
     /// As [NotRun], but the database would refuse the same operation again.
     record Refused(String cause) implements Abort {}
 
+    /// As [NotRun], but the application's SQL is at fault.
+    ///
+    /// @param cause empty if only its code has thrown
+    record WriteRefused(String cause) implements Abort {}
+
     /// The operation may have committed, or may still do so. The shard needs a new token, which fences it.
     record InDoubt(String cause) implements Abort {}
 }

@@ -10,7 +10,6 @@ import dev.pando.core.Signal;
 import dev.pando.core.StateStoreException;
 import dev.pando.core.Step;
 import dev.pando.entities.internal.base.Problems;
-import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Operation;
@@ -24,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -208,7 +206,7 @@ public record Committer(GroupDatabase database) implements GenServer<Committer.M
             // A circuit breaker: an attempt would probably fail too, and put the outcome of its requests in doubt.
             Optional<String> outage = database.lease().outage();
             if (outage.isPresent() && !database.hasCurrentLease()) {
-                failQueued(unavailable(outage.get()));
+                failQueued(database.unavailable(outage.get()));
                 return;
             }
             if (!queue.isEmpty() && queue.getFirst().alone()) {
@@ -227,7 +225,9 @@ public record Committer(GroupDatabase database) implements GenServer<Committer.M
                     && batch.size() < BATCH_OPERATIONS_MAX
                     && bytes < BATCH_BYTES_MAX) {
                 batch.add(queue.remove());
-                bytes += size(batch.getLast().operation());
+                bytes += batch.getLast().operation() instanceof Operation.Commit commit
+                        ? commit.changes().bytes()
+                        : 0;
             }
             int loading = Math.min(loads.size(), loadsMax);
             for (int i = 0; i < loading; i++) {
@@ -239,22 +239,6 @@ public record Committer(GroupDatabase database) implements GenServer<Committer.M
             deferred.reversed().forEach(loads::addFirst);
             loadsMax = Math.clamp(
                     2L * (deferred.isEmpty() ? loadsMax : loading - deferred.size()), 1, BATCH_OPERATIONS_MAX);
-        }
-
-        private static long size(Operation operation) {
-            if (!(operation instanceof Operation.Commit commit)) {
-                return 0;
-            }
-            Changes changes = commit.changes();
-            return Stream.of(
-                            changes.row().flatMap(row -> Optional.ofNullable(row.state())).stream(),
-                            changes.timers().stream().map(Changes.Timer::payload),
-                            changes.messages().stream().map(Changes.Message::payload),
-                            changes.actions().stream().map(Changes.Action::payload),
-                            changes.answers().stream().map(Changes.Answer::content))
-                    .flatMap(contents -> contents)
-                    .mapToLong(content -> content.length)
-                    .sum();
         }
 
         /// Splits a batch that the database refuses, until the operation at fault fails alone.
@@ -270,7 +254,7 @@ public record Committer(GroupDatabase database) implements GenServer<Committer.M
                         .execute(database, batch.stream().map(Submit::operation).toList());
             } catch (StateStoreException e) {
                 if (e.isTemporary()) {
-                    String cause = unavailable(String.valueOf(e.getMessage()));
+                    String cause = database.unavailable(String.valueOf(e.getMessage()));
                     reportFailure(batch, start, e);
                     failInDoubt(batch, cause);
                     failQueued(cause);
@@ -417,10 +401,6 @@ public record Committer(GroupDatabase database) implements GenServer<Committer.M
                 waiting.clear();
             }
             database.environment().counters().setQueued(0);
-        }
-
-        private String unavailable(String cause) {
-            return database.description() + " is unavailable: " + cause;
         }
 
         private static void answer(Submit submit, Outcome outcome) {

@@ -1,12 +1,15 @@
 package dev.pando.entities.internal.commit;
 
+import dev.pando.core.ChildSpec;
 import dev.pando.core.Name;
 import dev.pando.core.Self;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Settlement;
+import dev.pando.sql.internal.entities.Write;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /// The database of one shard group, as one node uses it. Thread-safe.
@@ -19,6 +22,7 @@ public record GroupDatabase(
         Timeline timeline,
         CommitFailures failures,
         Name committer,
+        Name writer,
         String description) {
 
     public boolean hasCurrentLease() {
@@ -67,5 +71,20 @@ public record GroupDatabase(
     public Committer.Outcome executeAlone(Operation operation) {
         Self.cast(committer, new Committer.Submit(operation, Self.pid(), true));
         return Self.receive(Committer.Outcome.class);
+    }
+
+    /// As [#execute], after the application's SQL. It waits for as long as another session holds a lock.
+    public Committer.Outcome executeAfter(List<Write> sql, Operation.Commit commit) {
+        Self.cast(writer, new Writer.Submit(commit, sql, Self.pid(), environment.nanos()));
+        return Self.receive(Committer.Outcome.class);
+    }
+
+    /// The process behind [#executeAfter].
+    public ChildSpec writerSpec(String id) {
+        return ChildSpec.of(id, new Writer(this)).name(writer);
+    }
+
+    String unavailable(String cause) {
+        return description + " is unavailable: " + cause;
     }
 }

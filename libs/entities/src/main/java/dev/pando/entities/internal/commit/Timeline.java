@@ -1,11 +1,15 @@
 package dev.pando.entities.internal.commit;
 
+import dev.pando.core.StateStoreException;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.sql.internal.entities.Checkpoint;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,24 +20,34 @@ import org.slf4j.LoggerFactory;
  *            requires the number of the last such transaction that was answered. A lost answer leaves the stored
  *            number too high, which does no harm. A node that finds it too low starts a new epoch, which all other
  *            nodes notice in turn. Each then fences its own tokens, and takes higher ones.
- * Invariant. A database goes back to a prefix of its commits. So if it has a node's last confirmed number, it has
+ *            Transactions with the application's SQL commit in any order. So each of their lanes stores a number of
+ *            its own, and every transaction requires those of all lanes.
+ * Invariant. A database goes back to a prefix of its commits. So if it has a node's last confirmed numbers, it has
  *            everything that this node has written or read under its current tokens.
  */
-/// Runs a node's transactions, and notices when its database has gone back in time. Only the [Committer] uses it,
-/// and it outlives a restart of that process.
+
+/// Runs a node's transactions, and notices when its database has gone back in time. It outlives a restart of the
+/// [Committer]. Other processes use only [#executeInLane].
 public final class Timeline {
 
     private static final Logger log = LoggerFactory.getLogger(Timeline.class);
 
-    private Checkpoint confirmed = Checkpoint.NONE;
+    private static final int COMMITTER = 0;
+
+    // Only the committer uses these fields.
     private long confirmedNanos;
+    private long highestToken;
 
-    /// As [#confirmed], without reads of inboxes. They do not wait for the disk, so a mere crash can lose them.
-    private Checkpoint synced = Checkpoint.NONE;
+    /// The committer's confirmed number, without reads of inboxes. They do not wait for the disk, so a mere crash can
+    /// lose them.
+    private long synced;
 
+    // The monitor guards changes of these fields. It is never held during a transaction.
+    private final SortedMap<Integer, Long> confirmedByLane = new TreeMap<>();
+    private long epoch = Checkpoint.NO_EPOCH;
     private boolean joined;
     private long lastNumber;
-    private long highestToken;
+    private int busyLanes;
 
     /// The tokens up to this one are from before the database went back.
     private long staleToken;
@@ -41,23 +55,22 @@ public final class Timeline {
     /// Returns the results of the operations. After a [Result.Rewound] all tokens so far are [#isStale].
     List<Result> execute(GroupDatabase database, List<Operation> operations) {
         join(database);
-        var next = new Checkpoint(confirmed.epoch(), ++lastNumber);
-        List<Operation> batch = new ArrayList<>(operations.size() + 1);
-        batch.add(new Operation.Verify(confirmed, next.counter()));
-        for (Operation operation : operations) {
-            batch.add(
-                    operation instanceof Operation.Acquire acquire
-                            ? new Operation.Acquire(acquire.shard(), staleToken)
-                            : operation);
-        }
-        List<Result> results = database.store()
-                .execute(database.lease().holder(), database.environment().now(), batch);
+        Operation.Verify verify = next(COMMITTER);
+        List<Result> results = run(
+                database,
+                verify,
+                operations.stream()
+                        .map(operation -> operation instanceof Operation.Acquire acquire
+                                ? new Operation.Acquire(acquire.shard(), staleToken)
+                                : operation)
+                        .toList());
         if (results.getFirst() instanceof Result.Rewound) {
             rewind();
-        } else if (results.getFirst() instanceof Result.Done && batch.stream().anyMatch(Operation::isCounted)) {
-            confirmed = next;
+        } else if (results.getFirst() instanceof Result.Done
+                && operations.stream().anyMatch(Operation::isCounted)) {
+            confirm(verify);
             confirmedNanos = database.environment().nanos();
-            synced = batch.stream().anyMatch(Operation::writes) ? next : synced;
+            synced = operations.stream().anyMatch(Operation::writes) ? verify.number() : synced;
             for (Result result : results) {
                 if (result instanceof Result.Acquired acquired) {
                     highestToken = Math.max(highestToken, acquired.token());
@@ -67,18 +80,66 @@ public final class Timeline {
         return results.subList(1, results.size());
     }
 
+    /// Runs commits with the application's SQL, and returns the result that all of them have. A [Result.Rewound]
+    /// takes effect once the committer meets it too.
+    Result executeInLane(GroupDatabase database, int lane, List<Operation.Commit> commits, Operation.Writes writes) {
+        Operation.Verify verify;
+        synchronized (this) {
+            if (commits.stream().anyMatch(commit -> isStale(commit.token()))) {
+                return new Result.Fenced();
+            }
+            verify = next(lane);
+            busyLanes++;
+        }
+        try {
+            List<Operation> operations = new ArrayList<>(commits);
+            operations.add(writes);
+            Result result = run(database, verify, operations).getFirst();
+            if (result instanceof Result.Done) {
+                confirm(verify);
+            }
+            return result;
+        } finally {
+            synchronized (this) {
+                busyLanes--;
+            }
+        }
+    }
+
+    private static List<Result> run(GroupDatabase database, Operation.Verify verify, List<Operation> operations) {
+        List<Operation> batch = new ArrayList<>(operations.size() + 1);
+        batch.add(verify);
+        batch.addAll(operations);
+        return database.store()
+                .execute(database.lease().holder(), database.environment().now(), batch);
+    }
+
+    private synchronized Operation.Verify next(int lane) {
+        SortedMap<Integer, Long> others = new TreeMap<>(confirmedByLane);
+        others.remove(lane);
+        return new Operation.Verify(confirmed(lane), ++lastNumber, lane, others);
+    }
+
+    private synchronized Checkpoint confirmed(int lane) {
+        return new Checkpoint(epoch, confirmedByLane.getOrDefault(lane, 0L));
+    }
+
+    private synchronized void confirm(Operation.Verify verify) {
+        confirmedByLane.merge(verify.lane(), verify.number(), Math::max);
+    }
+
     /// Returns whether a checkpoint shows that the database has gone back, and then makes all tokens stale.
     ///
     /// @param afterNanos the checkpoint was read after this time
     boolean rewindTo(Checkpoint stored, long afterNanos) {
-        boolean wentBack = joined && confirmedNanos - afterNanos < 0 && !stored.includes(confirmed);
+        boolean wentBack = joined && confirmedNanos - afterNanos < 0 && !stored.includes(confirmed(COMMITTER));
         if (wentBack) {
             rewind();
         }
         return wentBack;
     }
 
-    private void rewind() {
+    private synchronized void rewind() {
         joined = false;
         staleToken = highestToken;
     }
@@ -93,15 +154,18 @@ public final class Timeline {
             return;
         }
         Environment environment = database.environment();
-        long epoch = database.store()
-                .join(
-                        database.lease().holder(),
-                        environment.settings().shards(),
-                        synced,
-                        environment.random().nextLong(1, Long.MAX_VALUE));
-        if (epoch == synced.epoch()) {
+        long stored = epoch;
+        for (Map.Entry<Integer, Long> lane : syncedByLane().entrySet()) {
+            stored = database.store()
+                    .join(
+                            database.lease().holder().inLane(lane.getKey()),
+                            environment.settings().shards(),
+                            new Checkpoint(epoch, lane.getValue()),
+                            environment.random().nextLong(1, Long.MAX_VALUE));
+        }
+        if (stored == epoch) {
             log.info("{} has restarted, so this node reads its entities again", database.description());
-        } else if (synced.epoch() != Checkpoint.NO_EPOCH) {
+        } else if (epoch != Checkpoint.NO_EPOCH) {
             log.error(
                     "{} has gone back in time: it was restored, failed over to a standby that was behind, or its"
                             + " tables were emptied. Confirmed commits may be lost. This node has forgotten its cache,"
@@ -109,11 +173,27 @@ public final class Timeline {
                     database.description());
             database.lease().wentBack(environment.nanos());
         }
-        if (epoch != synced.epoch()) {
-            synced = new Checkpoint(epoch, 0);
-        }
-        confirmed = synced;
+        joined(stored);
         confirmedNanos = environment.nanos();
+    }
+
+    /// A lane that began before the rewind would pass its check once the committer's number has risen again.
+    private synchronized SortedMap<Integer, Long> syncedByLane() {
+        if (busyLanes > 0) {
+            throw new StateStoreException("writes from before its restart are still running", true, null);
+        }
+        SortedMap<Integer, Long> lanes = new TreeMap<>(confirmedByLane);
+        lanes.put(COMMITTER, synced);
+        return lanes;
+    }
+
+    private synchronized void joined(long storedEpoch) {
+        if (storedEpoch != epoch) {
+            epoch = storedEpoch;
+            synced = 0;
+            confirmedByLane.clear();
+        }
+        confirmedByLane.put(COMMITTER, synced);
         joined = true;
     }
 }

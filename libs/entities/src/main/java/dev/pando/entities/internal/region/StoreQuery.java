@@ -28,6 +28,8 @@ public sealed interface StoreQuery {
     @WireName("dev.pando.entities.internal.HomeQuery$Ids")
     record Ids(String kind, Optional<String> after, int max) implements StoreQuery {}
 
+    record States(String kind, Optional<String> after, int max) implements StoreQuery {}
+
     /// Lists dead letters. Here and below, a number is that of the store.
     @WireName("dev.pando.entities.internal.HomeQuery$DeadLetters")
     record DeadLetters(long after, int max) implements StoreQuery {}
@@ -45,6 +47,11 @@ public sealed interface StoreQuery {
 
     @WireName("dev.pando.entities.internal.HomeQuery$IdPage")
     record IdPage(List<String> ids) implements Result {}
+
+    record StatePage(List<State> states) implements Result {}
+
+    @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+    record State(String id, byte[] bytes) {}
 
     @WireName("dev.pando.entities.internal.HomeQuery$DeadLetterPage")
     record DeadLetterPage(List<DeadLetter> letters) implements Result {}
@@ -74,6 +81,10 @@ public sealed interface StoreQuery {
         try {
             return switch (this) {
                 case Ids(String kind, Optional<String> after, int max) -> new IdPage(store.ids(kind, after, max));
+                case States(String kind, Optional<String> after, int max) ->
+                    new StatePage(store.states(kind, after, max).entrySet().stream()
+                            .map(state -> new State(state.getKey(), state.getValue()))
+                            .toList());
                 case DeadLetters(long after, int max) ->
                     new DeadLetterPage(store.deadLetters(after, max).stream()
                             .map(dead -> describe(group, dead))

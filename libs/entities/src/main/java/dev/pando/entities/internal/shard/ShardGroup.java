@@ -84,7 +84,7 @@ public final class ShardGroup {
         this.shards =
                 new Shards(cluster, prefix(), region, environment.settings().shards());
         var holder = new EntityStore.Holder(
-                environment.random().nextLong(1, Long.MAX_VALUE),
+                environment.random().nextLong(1, Long.MAX_VALUE - EntityStore.Holder.LANE_MAX),
                 environment.node().name().toString());
         var database = new GroupDatabase(
                 environment,
@@ -93,6 +93,7 @@ public final class ShardGroup {
                 new Timeline(),
                 new CommitFailures(),
                 name("committer"),
+                name("writer"),
                 essential ? "the database of " + Address.describe(region) : "the shared database");
         this.context = new TurnContext(
                 environment,
@@ -127,6 +128,7 @@ public final class ShardGroup {
                         .shutdown(POLLER_SHUTDOWN)));
         if (takesShards()) {
             children.addAll(List.of(
+                    database().writerSpec(id + "writer"),
                     shards.supervisor(),
                     ChildSpec.of(id + "members", new StartGate(() -> shards.awaitMembers(this::peers))),
                     ChildSpec.of(id + "actions", new ActionRunner(context)).name(context.actionRunner()),

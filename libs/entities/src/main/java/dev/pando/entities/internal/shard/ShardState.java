@@ -207,7 +207,7 @@ final class ShardState {
                 switch (abort) {
                     case Abort.Fenced _ -> lost();
                     case Abort.InDoubt _ -> inDoubt = true;
-                    case Abort.NotRun _, Abort.Refused _ -> {}
+                    case Abort.NotRun _, Abort.Refused _, Abort.WriteRefused _ -> {}
                 }
             }
         });

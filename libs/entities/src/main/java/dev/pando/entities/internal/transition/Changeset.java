@@ -5,6 +5,7 @@ import dev.pando.Entity;
 import dev.pando.entities.internal.base.Address;
 import dev.pando.entities.internal.base.ShardProtocol.Value;
 import dev.pando.entities.internal.base.StoredText;
+import dev.pando.sql.internal.entities.Write;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,7 @@ public record Changeset(
         SequencedMap<String, Optional<Timer>> timers,
         List<Message> messages,
         List<Performed> actions,
+        List<Write> writes,
         List<AfterCommit> afterCommit,
         long bytes) {
 

@@ -2,6 +2,7 @@ package dev.pando.entities.internal.transition;
 
 import dev.pando.Action;
 import dev.pando.Entity;
+import dev.pando.sql.internal.entities.Write;
 import java.time.Instant;
 
 /// One call of a method of [dev.pando.Effects], before it is serialized.
@@ -20,6 +21,8 @@ public sealed interface Effect {
     record AfterCommit(Runnable code) implements Effect {}
 
     record Perform(Action action) implements Effect {}
+
+    record RunSql(Write write) implements Effect {}
 
     record Delete() implements Effect {}
 }

@@ -9,6 +9,7 @@ import dev.pando.entities.internal.base.Kind;
 import dev.pando.entities.internal.base.Payloads;
 import dev.pando.entities.internal.base.ShardProtocol.Value;
 import dev.pando.entities.internal.base.StoredText;
+import dev.pando.sql.internal.entities.Write;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -69,6 +70,11 @@ public record Transition(Node node, Destinations destinations) {
             effects.setTimer(Changeset.STATE_TIMEOUT, Optional.empty());
         }
         scope.effects().forEach(effects::add);
+        if (kind.inMemory && !effects.writes.isEmpty()) {
+            throw new IllegalStateException(
+                    "an InMemoryEntity cannot write, because its state does not commit. Make it an Entity, or send one"
+                            + " a message");
+        }
 
         boolean stopped = step instanceof Step.Stop;
         boolean losesState = effects.deletes || (stopped && kind.inMemory);
@@ -126,6 +132,7 @@ public record Transition(Node node, Destinations destinations) {
         final SequencedMap<String, Optional<Changeset.Timer>> timers = new LinkedHashMap<>();
         final List<Changeset.Message> messages = new ArrayList<>();
         final List<Changeset.Performed> actions = new ArrayList<>();
+        final List<Write> writes = new ArrayList<>();
         final List<Changeset.AfterCommit> afterCommit = new ArrayList<>();
         boolean deletes;
         long bytes;
@@ -151,6 +158,7 @@ public record Transition(Node node, Destinations destinations) {
                     afterCommit.add(new Changeset.Publication(topic, message, publication(topic, type, message)));
                 }
                 case Effect.AfterCommit(Runnable code) -> afterCommit.add(new Changeset.Code(code));
+                case Effect.RunSql(Write write) -> writes.add(write);
                 case Effect.Delete _ -> deletes = true;
             }
         }
@@ -185,7 +193,8 @@ public record Transition(Node node, Destinations destinations) {
         }
 
         Changeset toChangeset(@Nullable Object state, Value answer, boolean stopped) {
-            return new Changeset(state, answer, stopped, deletes, timers, messages, actions, afterCommit, bytes);
+            return new Changeset(
+                    state, answer, stopped, deletes, timers, messages, actions, writes, afterCommit, bytes);
         }
     }
 }

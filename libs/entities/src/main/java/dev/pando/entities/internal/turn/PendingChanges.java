@@ -4,6 +4,7 @@ import dev.pando.entities.internal.transition.Changeset;
 import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Row;
 import dev.pando.sql.internal.entities.Settlement;
+import dev.pando.sql.internal.entities.Write;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -39,6 +40,9 @@ final class PendingChanges {
     final List<Changes.Message> messages = new ArrayList<>();
     final List<Changes.Action> actions = new ArrayList<>();
     final List<Changes.Answer> answers = new ArrayList<>();
+
+    /// The application's SQL. A request that has any commits alone.
+    List<Write> writes = List.of();
 
     /// The user's code, the starts of actions, and the replies, in their order.
     final List<Runnable> afterCommit = new ArrayList<>();
@@ -78,7 +82,12 @@ final class PendingChanges {
     }
 
     boolean hasEffects() {
-        return cancelsAllTimers || !timers.isEmpty() || !settled.isEmpty() || !messages.isEmpty() || !actions.isEmpty();
+        return cancelsAllTimers
+                || !timers.isEmpty()
+                || !settled.isEmpty()
+                || !messages.isEmpty()
+                || !actions.isEmpty()
+                || !writes.isEmpty();
     }
 
     Changes toChanges(Optional<Row> row, List<Changes.Answer> storedAnswers) {

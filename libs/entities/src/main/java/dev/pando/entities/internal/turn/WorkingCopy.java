@@ -6,6 +6,7 @@ import dev.pando.entities.internal.base.Envelope;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.Settings;
 import dev.pando.entities.internal.commit.Abort;
+import dev.pando.entities.internal.commit.Committer;
 import dev.pando.entities.internal.transition.Changeset;
 import dev.pando.entities.internal.turn.Handler.Handled;
 import dev.pando.sql.internal.entities.Changes;
@@ -116,6 +117,7 @@ final class WorkingCopy {
             case UserProcess.Threw<Handled>(Fault fault) -> Optional.of(fault);
             case UserProcess.Returned<Handled>(Handled handled) -> {
                 if (PendingChanges.isLarge(handled.changes())
+                        || !handled.changes().writes().isEmpty()
                         || activation.failures().isIsolated()) {
                     yield applyAlone(handled, callers, success);
                 }
@@ -134,20 +136,30 @@ final class WorkingCopy {
                     Fault.of("its " + handled.changes().items() + " effects have failed to commit several times."
                             + " Do a part of the work, and send this entity a message for the rest"));
         }
+        var writes = new RequestWrites(environment, handled.changes().writes());
+        pending.writes = writes.sql();
+        pending.afterCommit.add(() -> writes.afterCommit().forEach(code -> runAfterCommit(code, callers)));
+        List<String> formerTimers = List.copyOf(changedTimers);
+        boolean formerCancelledAll = cancelledAllTimers;
         success.record(handled, apply(handled, callers));
         List<Changes.Answer> answers = pending.answers;
         try {
             commit();
             return Optional.empty();
         } catch (FencedTurn.Aborted e) {
-            if (!(e.abort instanceof Abort.Refused(String cause))) {
-                throw e;
-            }
+            Fault fault = switch (e.abort) {
+                case Abort.Refused(String cause) -> Fault.of(cause);
+                case Abort.WriteRefused(String error) -> writes.fault(error);
+                default -> throw e;
+            };
+            changedTimers.clear();
+            changedTimers.addAll(formerTimers);
+            cancelledAllTimers = formerCancelledAll;
             state = activation.state;
             header = Header.read(activation.header);
             stopped = false;
             idempotent.forget(answers);
-            return Optional.of(Fault.of(cause));
+            return Optional.of(fault);
         }
     }
 
@@ -155,7 +167,10 @@ final class WorkingCopy {
     @SuppressWarnings("ReferenceEquality") // an unchanged state is the same object
     private boolean apply(Handled handled, List<String> callers) {
         Changeset changes = handled.changes();
-        boolean changed = changes.state() != state || changes.cancelsAllTimers() || changes.items() > 0;
+        boolean changed = changes.state() != state
+                || changes.cancelsAllTimers()
+                || changes.items() > 0
+                || !changes.writes().isEmpty();
         if (changes.cancelsAllTimers()) {
             var _ = delete();
         }
@@ -272,15 +287,22 @@ final class WorkingCopy {
         List<Changes.Answer> answers = isDurable ? changes.answers : List.of();
         if (row.isPresent() || changes.hasEffects() || !answers.isEmpty()) {
             var commit = new Operation.Commit(activation.key, turn.token(), changes.toChanges(row, answers));
+            var _ = turn.resultOf(execute(commit, changes));
             if (changes.isLarge()) {
-                var _ = turn.resultOf(context.database().executeAlone(commit));
                 activation.failures().largeCommitEnded(true);
-            } else {
-                var _ = turn.execute(commit);
             }
         } else if (isDurable && changes.needsCurrentState && !turn.isVerified()) {
             var _ = turn.execute(new Operation.Check(activation.key.shard(), turn.token()));
         }
+    }
+
+    private Committer.Outcome execute(Operation.Commit commit, PendingChanges changes) {
+        if (!changes.writes.isEmpty()) {
+            return context.database().executeAfter(changes.writes, commit);
+        }
+        return changes.isLarge()
+                ? context.database().executeAlone(commit)
+                : context.database().execute(commit);
     }
 
     private void failed(PendingChanges changes, Abort abort) {

@@ -3,6 +3,7 @@ package dev.pando.sql.internal.entities;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What one commit of an entity writes. The components apply in their order.
 ///
@@ -43,4 +44,17 @@ public record Changes(
     /// The answer to a request with an idempotency key.
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
     public record Answer(String idempotencyKey, byte[] content, Instant expires) {}
+
+    /// The size of the state, the payloads and the answers.
+    public long bytes() {
+        return Stream.of(
+                        row.flatMap(written -> Optional.ofNullable(written.state())).stream(),
+                        timers.stream().map(Timer::payload),
+                        messages.stream().map(Message::payload),
+                        actions.stream().map(Action::payload),
+                        answers.stream().map(Answer::content))
+                .flatMap(contents -> contents)
+                .mapToLong(content -> content.length)
+                .sum();
+    }
 }

@@ -2,10 +2,13 @@ package dev.pando.sql.internal.entities;
 
 import dev.pando.core.StateStoreException;
 import dev.pando.core.TimerStore.Position;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
@@ -26,7 +29,16 @@ public interface EntityStore extends AutoCloseable {
     /// One run of a node.
     ///
     /// @param id random, and not 0
-    record Holder(long id, String node) {}
+    record Holder(long id, String node) {
+
+        public static final int LANE_MAX = 15;
+
+        /// The holder under which a *lane* stores its [Checkpoint]. Transactions of different lanes run concurrently.
+        /// Leases and shards belong to lane 0. This is a stored format.
+        public Holder inLane(int lane) {
+            return new Holder(id + lane, node);
+        }
+    }
 
     /// Stores the number of shards unless one is stored, and returns the stored number. Many nodes may call this
     /// at once.
@@ -104,6 +116,25 @@ public interface EntityStore extends AutoCloseable {
 
     /// Lists the ids of a kind's entities that have a state, in the order of their UTF-8 bytes.
     List<String> ids(String kind, Optional<String> after, int max);
+
+    /// As [#ids], with the states. The page also ends at [Operation.Load#BYTES_MAX], so only an empty one is the last.
+    SequencedMap<String, byte[]> states(String kind, Optional<String> after, int max);
+
+    /// Lets a transaction of the application store messages. They take no lock on a shard.
+    ///
+    /// @throws IllegalArgumentException if the connection does not reach this store's tables
+    Sender sender(Connection connection, String name) throws SQLException;
+
+    /// Stores messages on the application's connection, and never commits.
+    @FunctionalInterface
+    interface Sender {
+        void send(Key receiver, byte[] payload, Instant now) throws SQLException;
+    }
+
+    /// Whether the calling thread has a transaction open that keeps this store from committing.
+    default boolean isLockedByCurrentThread() {
+        return false;
+    }
 
     /// The kinds that have a stored state or an item. The work does not grow with the number of entities.
     SortedSet<String> kinds();

@@ -1,6 +1,11 @@
 package dev.pando.sql.internal.entities;
 
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /// One part of a transaction, see [EntityStore#execute].
 public sealed interface Operation {
@@ -16,17 +21,30 @@ public sealed interface Operation {
     }
 
     /// Checks that the database has not gone back in time, and stores the number of a counted transaction. Gives
-    /// [Result.Done]. It is the first operation of its transaction, and a holder runs one of those at a time.
+    /// [Result.Done]. It is the first operation of its transaction, and a holder runs one at a time in each lane.
     ///
     /// All operations give [Result.Rewound] if the stored checkpoint does not include `confirmed`, if another
     /// holder has one of their tokens, or if it arrives after a counted transaction with a higher number.
     ///
     /// @param confirmed the last counted transaction whose answer has arrived
     /// @param number above that of each earlier transaction of this holder
-    record Verify(Checkpoint confirmed, long number) implements Operation {
+    /// @param lane of this transaction, see [EntityStore.Holder#inLane]
+    /// @param otherLanes the confirmed numbers of the holder's other lanes, which must be stored too
+    record Verify(Checkpoint confirmed, long number, int lane, SortedMap<Integer, Long> otherLanes)
+            implements Operation {
 
-        public boolean accepts(Checkpoint stored) {
-            return stored.includes(confirmed) && stored.counter() < number;
+        public Verify(Checkpoint confirmed, long number) {
+            this(confirmed, number, 0, Collections.emptySortedMap());
+        }
+
+        public List<Integer> lanes() {
+            return Stream.concat(Stream.of(lane), otherLanes.keySet().stream()).toList();
+        }
+
+        public boolean accepts(int ofLane, Checkpoint stored) {
+            return ofLane == lane
+                    ? stored.includes(confirmed) && stored.counter() < number
+                    : stored.counter() >= otherLanes.getOrDefault(ofLane, 0L);
         }
     }
 
@@ -82,6 +100,23 @@ public sealed interface Operation {
         @Override
         public int shard() {
             return key.shard();
+        }
+    }
+
+    /// Runs the application's SQL before all other operations. Gives [Result.Done].
+    ///
+    /// Its transaction commits whole or not at all: if a token is not current, all operations give [Result.Fenced].
+    /// If the SQL fails, they give [Result.WriteFailed].
+    ///
+    /// @param timeout for all of the SQL; at most [Write#TIMEOUT_MAX]
+    record Writes(List<Write> sql, Duration lockTimeout, Duration statementTimeout, Duration timeout)
+            implements Operation {
+
+        /// A transaction has at most one, as its last operation.
+        public static Optional<Writes> among(List<Operation> operations) {
+            return !operations.isEmpty() && operations.getLast() instanceof Writes writes
+                    ? Optional.of(writes)
+                    : Optional.empty();
         }
     }
 

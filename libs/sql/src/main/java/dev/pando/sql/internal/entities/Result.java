@@ -21,6 +21,18 @@ public sealed interface Result {
     /// Another session has locked a row that one of the transaction's operations changes. None of them has run.
     record Locked() implements Result {}
 
+    /// The application's SQL has failed, and nothing of the transaction is committed. A conflict gives [Locked].
+    ///
+    /// @param error that of the database; empty if only the application's code has thrown
+    record WriteFailed(Reason reason, String error) implements Result {
+
+        public enum Reason {
+            REFUSED,
+            TIMED_OUT,
+            UNAVAILABLE
+        }
+    }
+
     /// Earlier loads of the transaction have reached [Operation.Load#BYTES_MAX], so this one must be repeated.
     record Deferred() implements Result {}
 

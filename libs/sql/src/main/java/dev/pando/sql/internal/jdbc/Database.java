@@ -33,6 +33,21 @@ public interface Database extends AutoCloseable {
     /// @throws StateStoreException that quotes no values
     <T> T run(Mode mode, Work<T> work);
 
+    /// Runs the application's SQL and then the work, in one transaction and without a retry. On PostgreSQL the work is
+    /// [Mode#SELF_CONTAINED]. It may roll back.
+    ///
+    /// @throws StateStoreException if the outcome is unknown
+    <T> T runAfter(ApplicationSql first, Work<T> work) throws ApplicationSql.Failure;
+
+    /// Identifies the database, so that [#qualifier] needs no second connection. Returns its name; on SQLite, its file.
+    String locate(String table);
+
+    /// Checks a connection of the application, and returns the prefix with which it reaches Pando's tables.
+    ///
+    /// @param table one of those tables
+    /// @throws IllegalArgumentException if it is to another database, or to another installation's schema
+    String qualifier(Connection connection, String table) throws SQLException;
+
     /// The statements with which [Mode#SELF_CONTAINED] work must begin on PostgreSQL, without a final semicolon. They
     /// set the isolation level and the schema, and return no rows, so [Sql#firstRows] skips them.
     String begin();

@@ -68,7 +68,8 @@ public record Migration(Scripts scripts) {
 
     private Found inspect(DataSource source) throws SQLException {
         if (source instanceof NodeDatabase) {
-            return new Transactions(NodeDatabase.HOST, source).inSession(false, session -> inspect(source, session));
+            return new Transactions(NodeDatabase.HOST, source)
+                    .inSession(Sessions.Use.ORDINARY, session -> inspect(source, session));
         }
         // Without a timeout, because H2 may have to recover its file first.
         try (Session session = Session.of(NodeDatabase.HOST, source.getConnection())) {

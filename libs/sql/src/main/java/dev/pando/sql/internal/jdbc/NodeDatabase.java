@@ -27,7 +27,7 @@ public final class NodeDatabase implements DataSource, AutoCloseable {
     static final Host HOST = Host.jvm();
 
     /// Of a data source without a pool.
-    static final int IDLE_SESSIONS_MAX = 6;
+    static final int IDLE_SESSIONS_MAX = 11;
 
     private static final Logger log = LoggerFactory.getLogger("dev.pando.sql");
 

@@ -30,14 +30,14 @@ import org.jspecify.annotations.Nullable;
 /// that the pool can retire it and suspects no leak, but only after its successor has arrived.
 ///
 /// **Invariant.** Of a reserve of two or more, ordinary transactions leave one connection to urgent ones. They also
-/// never hold a whole pool of two or more.
+/// never hold a whole pool of two or more. Those with the application's SQL leave one more, unless there is only one.
 final class PoolReserve implements Sessions {
 
     private static final Duration REFILL_INTERVAL = Duration.ofMillis(250);
     private static final int DEFAULT_RESERVE = 2;
 
     private static final class Waiter {
-        final boolean urgent;
+        final Use use;
 
         @Nullable
         Session session;
@@ -45,8 +45,12 @@ final class PoolReserve implements Sessions {
         @Nullable
         SQLException failure;
 
-        Waiter(boolean urgent) {
-            this.urgent = urgent;
+        Waiter(Use use) {
+            this.use = use;
+        }
+
+        boolean isUrgent() {
+            return use == Use.URGENT;
         }
     }
 
@@ -63,6 +67,7 @@ final class PoolReserve implements Sessions {
 
     private final Set<Session> idle = new LinkedHashSet<>();
     private final Set<Session> inOrdinaryUse = new LinkedHashSet<>();
+    private final Set<Session> inApplicationUse = new LinkedHashSet<>();
     private final List<Waiter> waiters = new ArrayList<>();
 
     /// The sessions that go back to the pool once the lock is released.
@@ -72,9 +77,11 @@ final class PoolReserve implements Sessions {
     private int capacity;
 
     private int borrowing;
+    private boolean runsApplicationSql;
     private boolean closed;
 
-    /// @param configured the size of the reserve. By default it is two, but at most half of the free connections
+    /// @param configured the size of the reserve. By default it is two, and three once the application's SQL has run,
+    ///     but at most half of the free connections
     PoolReserve(Host host, DataSource source, Pool pool, OptionalInt configured) {
         this.host = host;
         this.source = source;
@@ -100,7 +107,7 @@ final class PoolReserve implements Sessions {
     }
 
     private int reserve() {
-        return configured.orElse(Math.min(DEFAULT_RESERVE, capacity / 2));
+        return configured.orElse(Math.min(DEFAULT_RESERVE + (runsApplicationSql ? 1 : 0), capacity / 2));
     }
 
     private void refill() {
@@ -119,12 +126,13 @@ final class PoolReserve implements Sessions {
     }
 
     @Override
-    public Session take(boolean urgent) throws SQLException {
-        var waiter = new Waiter(urgent);
+    public Session take(Use use) throws SQLException {
+        var waiter = new Waiter(use);
         lock.lock();
         try {
+            runsApplicationSql |= use == Use.APPLICATION;
             waiters.add(waiter);
-            serve(urgent);
+            serve(waiter.isUrgent());
             if (waiter.session == null) {
                 borrow();
             }
@@ -156,6 +164,7 @@ final class PoolReserve implements Sessions {
         lock.lock();
         try {
             inOrdinaryUse.remove(session);
+            inApplicationUse.remove(session);
             if (reusable && !closed) {
                 idle.add(session);
             } else {
@@ -177,12 +186,15 @@ final class PoolReserve implements Sessions {
     private void serve(boolean urgent) {
         for (var each = waiters.iterator(); each.hasNext() && !idle.isEmpty() && (urgent || admitsOrdinary()); ) {
             Waiter waiter = each.next();
-            if (waiter.urgent == urgent) {
+            if (waiter.isUrgent() == urgent && (waiter.use != Use.APPLICATION || admitsApplication())) {
                 each.remove();
                 Session session = idle.iterator().next();
                 idle.remove(session);
                 if (!urgent) {
                     inOrdinaryUse.add(session);
+                }
+                if (waiter.use == Use.APPLICATION) {
+                    inApplicationUse.add(session);
                 }
                 waiter.session = session;
                 changed.signalAll();
@@ -191,7 +203,15 @@ final class PoolReserve implements Sessions {
     }
 
     private boolean admitsOrdinary() {
-        return inOrdinaryUse.size() < Math.clamp(held.size() - keptForUrgent(), 1, ordinaryMax());
+        return inOrdinaryUse.size() < ordinaryPlaces();
+    }
+
+    private boolean admitsApplication() {
+        return inApplicationUse.size() < Math.max(1, ordinaryPlaces() - 1);
+    }
+
+    private int ordinaryPlaces() {
+        return Math.clamp(held.size() - keptForUrgent(), 1, ordinaryMax());
     }
 
     private int keptForUrgent() {
@@ -204,13 +224,17 @@ final class PoolReserve implements Sessions {
 
     /// Asks the pool for the connections that the reserve and the waiters lack.
     private void borrow() {
-        long urgent = waiters.stream().filter(waiter -> waiter.urgent).count();
-        long admissible = urgent + Math.min(waiters.size() - urgent, ordinaryMax() - inOrdinaryUse.size());
+        long admissible = waiting(Use.URGENT)
+                + Math.min(waiting(Use.ORDINARY) + waiting(Use.APPLICATION), ordinaryMax() - inOrdinaryUse.size());
         long lacking = Math.max(admissible, reserve() - countFresh());
         while (!closed && borrowing < lacking) {
             borrowing++;
             var _ = host.scheduler().start("borrow a connection", this::borrowOne);
         }
+    }
+
+    private long waiting(Use use) {
+        return waiters.stream().filter(waiter -> waiter.use == use).count();
     }
 
     private void borrowOne() {
@@ -266,10 +290,13 @@ final class PoolReserve implements Sessions {
         }
     }
 
-    /// A fresh session stays while it has to replace a stale one that is in use.
+    /// A fresh session stays while it has to replace a stale one that is in use. Only one session with the
+    /// application's SQL counts as part of the reserve.
     private void releaseSurplus() {
         for (Session session : List.copyOf(held.keySet())) {
-            boolean spare = held.size() > reserve() && idle.size() > keptForUrgent() && idle.contains(session);
+            boolean spare = held.size() > reserve() + Math.max(inApplicationUse.size() - 1, 0)
+                    && idle.size() > keptForUrgent()
+                    && idle.contains(session);
             if (spare && (!isFresh(session) || countFresh() > reserve())) {
                 release(session);
             }

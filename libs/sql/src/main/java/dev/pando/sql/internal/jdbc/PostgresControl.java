@@ -13,7 +13,7 @@ record PostgresControl() implements TransactionControl {
 
     /// PostgreSQL ends a transaction whose client is silent for this long, and so frees the locks of a frozen node.
     /// It is below the 3 seconds that a durable server waits for its store by default.
-    private static final Duration IDLE_IN_TRANSACTION_TIMEOUT = Duration.ofSeconds(2);
+    static final Duration IDLE_IN_TRANSACTION_TIMEOUT = Duration.ofSeconds(2);
 
     private static final String READ_ONLY = "25006";
 
@@ -66,7 +66,7 @@ record PostgresControl() implements TransactionControl {
         }
     }
 
-    private static String millis(Duration timeout) {
+    static String millis(Duration timeout) {
         return Long.toString(timeout.toMillis());
     }
 

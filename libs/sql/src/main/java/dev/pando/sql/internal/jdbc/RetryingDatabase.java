@@ -2,6 +2,8 @@ package dev.pando.sql.internal.jdbc;
 
 import dev.pando.core.StateStoreException;
 import dev.pando.sql.SqlErrors;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Optional;
 import javax.sql.DataSource;
 
@@ -12,11 +14,13 @@ public final class RetryingDatabase implements Database {
 
     private final SessionCache sessions;
     private final Transactions transactions;
+    private final DatabaseIdentity identity;
     private volatile boolean closed;
 
     public RetryingDatabase(DataSource source) {
         this.sessions = new SessionCache(NodeDatabase.HOST, source, NodeDatabase.IDLE_SESSIONS_MAX);
         this.transactions = new Transactions(source, sessions, true);
+        this.identity = new DatabaseIdentity(transactions);
     }
 
     /// Why the database confirms commits that are not on the disk, and what to do about it; empty if it does not.
@@ -44,6 +48,29 @@ public final class RetryingDatabase implements Database {
                 }
             }
         }
+    }
+
+    @Override
+    public <T> T runAfter(ApplicationSql first, Work<T> work) throws ApplicationSql.Failure {
+        try {
+            return new ApplicationTransaction(first).run(transactions, work);
+        } catch (Transactions.Failure e) {
+            throw translate(e);
+        }
+    }
+
+    @Override
+    public String locate(String table) {
+        try {
+            return identity.locate(table);
+        } catch (Transactions.Failure e) {
+            throw translate(e);
+        }
+    }
+
+    @Override
+    public String qualifier(Connection connection, String table) throws SQLException {
+        return identity.qualifier(connection, table);
     }
 
     @Override

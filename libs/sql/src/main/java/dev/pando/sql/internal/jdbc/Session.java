@@ -24,7 +24,7 @@ public final class Session implements AutoCloseable {
     /// the server would keep the connection's place and its locks until it next writes to that socket.
     static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(9);
 
-    private static final String QUERY_CANCELED = "57014";
+    static final String QUERY_CANCELED = "57014";
 
     /// The network timeout covers only reads. Sending to a silent peer blocks once the socket's buffer is full.
     private static final Duration TRANSACTION_TIMEOUT = Duration.ofSeconds(20);
@@ -176,7 +176,7 @@ public final class Session implements AutoCloseable {
                 "the database has not confirmed a commit within " + timeout.toMillis() + " ms", QUERY_CANCELED);
     }
 
-    private Scheduler.Timer after(Duration delay, String name, Runnable task) {
+    Scheduler.Timer after(Duration delay, String name, Runnable task) {
         Scheduler scheduler = host.scheduler();
         return scheduler.at(host.clock().nanos() + delay.toNanos(), () -> scheduler.start(name, task));
     }

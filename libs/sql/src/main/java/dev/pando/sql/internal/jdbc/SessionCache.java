@@ -35,7 +35,7 @@ final class SessionCache implements Sessions {
     }
 
     @Override
-    public Session take(boolean urgent) throws SQLException {
+    public Session take(Use use) throws SQLException {
         List<Session> expired = new ArrayList<>();
         Idle latest;
         synchronized (this) {

@@ -5,10 +5,16 @@ import java.sql.SQLException;
 /// Lends sessions, each for one transaction. Thread-safe.
 sealed interface Sessions extends AutoCloseable permits SessionCache, PoolReserve {
 
+    enum Use {
+        /// A lease, which must not wait for other transactions.
+        URGENT,
+        ORDINARY,
+        /// The application's SQL, which may be slow.
+        APPLICATION
+    }
+
     /// Waits for [Session#NETWORK_TIMEOUT] at most.
-    ///
-    /// @param urgent whether the session is for a lease, which must not wait for other transactions
-    Session take(boolean urgent) throws SQLException;
+    Session take(Use use) throws SQLException;
 
     /// Takes back a session that [#take] has lent.
     ///

@@ -1,12 +1,8 @@
 package dev.pando.sql.internal.jdbc;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.util.List;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 
 /// Lends one open connection to Flyway, which asks its data source for two at a time.
 final class SharedConnection {
@@ -19,24 +15,9 @@ final class SharedConnection {
     ///     transaction
     static DataSource lend(DataSource source, Connection connection, boolean keepsTransaction) {
         List<String> ignored = keepsTransaction ? List.of("close", "commit", "setAutoCommit") : List.of("close");
-        var borrowed = (Connection) Proxy.newProxyInstance(
-                SharedConnection.class.getClassLoader(),
-                new Class<?>[] {Connection.class},
-                (_, method, arguments) ->
-                        ignored.contains(method.getName()) ? null : forward(connection, method, arguments));
-        return (DataSource) Proxy.newProxyInstance(
-                SharedConnection.class.getClassLoader(),
-                new Class<?>[] {DataSource.class},
-                (_, method, arguments) ->
-                        method.getName().equals("getConnection") ? borrowed : forward(source, method, arguments));
-    }
-
-    private static @Nullable Object forward(Object target, Method method, Object @Nullable [] arguments)
-            throws Throwable {
-        try {
-            return method.invoke(target, arguments);
-        } catch (InvocationTargetException e) {
-            throw e.getCause() == null ? e : e.getCause();
-        }
+        Connection borrowed =
+                Proxies.of(Connection.class, connection, call -> ignored.contains(call.name()) ? null : call.proceed());
+        return Proxies.of(
+                DataSource.class, source, call -> call.name().equals("getConnection") ? borrowed : call.proceed());
     }
 }

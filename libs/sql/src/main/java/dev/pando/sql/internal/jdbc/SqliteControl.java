@@ -24,7 +24,11 @@ record SqliteControl() implements TransactionControl {
                 connection.unwrap(SQLiteConnection.class).getConnectionConfig();
         TransactionMode former = driver.getTransactionMode();
         driver.setTransactionMode(TransactionMode.DEFERRED);
-        return () -> driver.setTransactionMode(former);
+        ImmediateTransactions.setEnabled(connection, false);
+        return () -> {
+            driver.setTransactionMode(former);
+            ImmediateTransactions.setEnabled(connection, true);
+        };
     }
 
     @Override

@@ -85,11 +85,12 @@ public final class Transactions {
 
     /// As [#read], for a short query that must not wait for a connection behind slow commits.
     public <T> T readUrgently(Work<T> work) throws Failure {
-        return inSession(true, session -> transact(session, Mode.READ, work));
+        return inSession(Sessions.Use.URGENT, session -> transact(session, Mode.READ, work));
     }
 
     public <T> T run(Mode mode, Work<T> work) throws Failure {
-        return inSession(mode == Mode.UNSYNCED_WRITE || mode == Mode.SELF_CONTAINED_RENEWAL, session -> {
+        boolean urgent = mode == Mode.UNSYNCED_WRITE || mode == Mode.SELF_CONTAINED_RENEWAL;
+        return inSession(urgent ? Sessions.Use.URGENT : Sessions.Use.ORDINARY, session -> {
             if (mode != Mode.UNSYNCED_WRITE || session.product() != Product.SQLITE) {
                 return transact(session, mode, work);
             }
@@ -124,11 +125,11 @@ public final class Transactions {
     }
 
     /// Runs work that ends its own transaction, unless it fails.
-    <T> T inSession(boolean urgent, SessionWork<T> work) throws Failure {
+    <T> T inSession(Sessions.Use use, SessionWork<T> work) throws Failure {
         Sessions sessions = source instanceof NodeDatabase node ? node.sessions() : own;
         Session session;
         try {
-            session = sessions.take(urgent);
+            session = sessions.take(use);
         } catch (SQLException e) {
             throw new Failure(e, Fault.UNAVAILABLE, false);
         }

@@ -55,12 +55,12 @@ final class PoolReserveTest {
         PoolReserve reserve = reserveOf(size);
         assertThat(active()).isEqualTo(reserved);
 
-        reserve.giveBack(reserve.take(false), true);
+        reserve.giveBack(reserve.take(Sessions.Use.ORDINARY), true);
         assertThat(active()).isEqualTo(reserved);
 
         reserve.close();
         assertThat(active()).isZero();
-        assertThatThrownBy(() -> reserve.take(false)).hasMessageContaining("closed");
+        assertThatThrownBy(() -> reserve.take(Sessions.Use.ORDINARY)).hasMessageContaining("closed");
     }
 
     @Test
@@ -76,10 +76,10 @@ final class PoolReserveTest {
         PoolReserve reserve = reserveOf(4);
         try (var _ = pool.getConnection();
                 var _ = pool.getConnection()) {
-            Session commit = reserve.take(false);
+            Session commit = reserve.take(Sessions.Use.ORDINARY);
             Future<Session> next = waitingInThePool(reserve);
 
-            Session renewal = reserve.take(true);
+            Session renewal = reserve.take(Sessions.Use.URGENT);
             reserve.giveBack(renewal, true);
             reserve.giveBack(commit, true);
 
@@ -95,15 +95,16 @@ final class PoolReserveTest {
         try (var _ = pool.getConnection()) {
             Future<Connection> caller = threads.submit(() -> pool.getConnection());
             Poll.until(() -> pool.getHikariPoolMXBean().getThreadsAwaitingConnection() > 0);
-            reserve.giveBack(reserve.take(false), false);
+            reserve.giveBack(reserve.take(Sessions.Use.ORDINARY), false);
             Connection held = caller.get();
-            assertThatThrownBy(() -> reserve.take(false)).hasMessageContaining("no connection");
+            assertThatThrownBy(() -> reserve.take(Sessions.Use.ORDINARY)).hasMessageContaining("no connection");
             Future<Connection> later = threads.submit(() -> pool.getConnection());
             Poll.until(() -> pool.getHikariPoolMXBean().getThreadsAwaitingConnection() >= 3);
 
             held.close();
 
-            assertThat(reserve.take(false).connection().isValid(1)).isTrue();
+            assertThat(reserve.take(Sessions.Use.ORDINARY).connection().isValid(1))
+                    .isTrue();
             assertThat(later).isNotDone();
         }
     }
@@ -115,14 +116,14 @@ final class PoolReserveTest {
         var running = new CountDownLatch(size - 1);
         for (int i = 0; i < 2 * size; i++) {
             var _ = threads.submit(() -> {
-                Session session = reserve.take(false);
+                Session session = reserve.take(Sessions.Use.ORDINARY);
                 running.countDown();
                 return session;
             });
         }
         running.await();
 
-        assertThat(reserve.take(true).connection().isValid(1)).isTrue();
+        assertThat(reserve.take(Sessions.Use.URGENT).connection().isValid(1)).isTrue();
     }
 
     @Test
@@ -130,7 +131,7 @@ final class PoolReserveTest {
         pool.setLeakDetectionThreshold(2000);
         PoolReserve reserve = reserveOf(2);
         assertThat(Pool.of(HOST, pool).holdTime()).isEqualTo(Duration.ofSeconds(1));
-        Session first = reserve.take(false);
+        Session first = reserve.take(Sessions.Use.ORDINARY);
         reserve.giveBack(first, true);
 
         while (!first.connection().isClosed()) {
@@ -157,7 +158,7 @@ final class PoolReserveTest {
     }
 
     private Future<Session> waitingInThePool(PoolReserve reserve) throws InterruptedException {
-        Future<Session> session = threads.submit(() -> reserve.take(false));
+        Future<Session> session = threads.submit(() -> reserve.take(Sessions.Use.ORDINARY));
         Poll.until(() -> pool.getHikariPoolMXBean().getThreadsAwaitingConnection() > 0);
         return session;
     }

@@ -76,12 +76,15 @@ record ClusterTable(Statements sql, int cluster) {
                 counter);
     }
 
-    /// Deletes the counters of holders that have neither a shard nor a lease, not even an ended one.
+    /// Deletes the counters of all lanes of holders that have neither a shard nor a lease, not even an ended one.
     boolean purgeCounters(int max) throws SQLException {
         String orphaned = """
-            cluster = ? and holder not in (select l.holder from pando_entity_lease l where l.cluster = ?)
-                and holder not in (select s.holder from pando_entity_shard s where s.cluster = ?)
-            """;
+            cluster = ?
+                and not exists (select 1 from pando_entity_lease l
+                    where l.cluster = ? and pando_entity_counter.holder - l.holder between 0 and %1$s)
+                and not exists (select 1 from pando_entity_shard s
+                    where s.cluster = ? and s.holder <> 0 and pando_entity_counter.holder - s.holder between 0 and %1$s)
+            """.formatted(Holder.LANE_MAX);
         return sql.deleteSome("pando_entity_counter", orphaned, "holder", max, cluster, cluster, cluster);
     }
 }

@@ -2,11 +2,15 @@ package dev.pando.sql.internal.entities.jdbc;
 
 import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Key;
+import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Row;
 import dev.pando.sql.internal.jdbc.Product;
 import java.sql.SQLException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SortedSet;
 
 /// The rows of entities, and their answers by idempotency key.
@@ -70,6 +74,34 @@ record EntityTable(Statements sql, int cluster) {
             """.formatted(after.isPresent() ? ">" : ">=");
         return sql.list(
                 query, row -> row.getString(1), cluster, kind, sql.product().id(after.orElse("")), max);
+    }
+
+    /// Reads the sizes first, because a driver may hold a whole result in memory.
+    SequencedMap<String, byte[]> states(String kind, Optional<String> after, int max) throws SQLException {
+        String page = """
+             from pando_entity where cluster = ? and kind = ? and id %s ? and empty_since is null
+            order by cluster, kind, id limit ?
+            """.formatted(after.isPresent() ? ">" : ">=");
+        Object start = sql.product().id(after.orElse(""));
+        List<Integer> sizes = sql.listUpTo(
+                Operation.Load.BYTES_MAX,
+                size -> size,
+                "select octet_length(state)" + page,
+                row -> row.getInt(1),
+                cluster,
+                kind,
+                start,
+                max);
+        SequencedMap<String, byte[]> states = new LinkedHashMap<>();
+        sql.list(
+                        "select id, state" + page,
+                        row -> Map.entry(row.getString(1), row.getBytes(2)),
+                        cluster,
+                        kind,
+                        start,
+                        Math.max(sizes.size(), 1))
+                .forEach(row -> states.put(row.getKey(), row.getValue()));
+        return states;
     }
 
     /// Jumps from kind to kind in the primary key.

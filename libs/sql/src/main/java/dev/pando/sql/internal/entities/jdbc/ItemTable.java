@@ -33,6 +33,8 @@ import java.util.stream.Stream;
 /// A sum such as `cluster + 0` keeps planners off the indexes on that column.
 record ItemTable(Statements sql, int cluster) {
 
+    static final String NAME = "pando_entity_item";
+
     /// The columns that [#item] reads.
     static final String ITEM = "i.nr, i.type, i.name, i.due_at, i.payload, i.attempts";
 
@@ -96,15 +98,16 @@ record ItemTable(Statements sql, int cluster) {
         return inbox(available);
     }
 
-    void insert(NewItem item) throws SQLException {
+    /// @param table [#NAME], with its schema if the connection is the application's
+    void insert(String table, NewItem item) throws SQLException {
         boolean waits = item.type() == Item.Type.TIMER;
         String insert = """
-            insert into pando_entity_item
+            insert into %s
                 (due_at, wake_at, cluster, shard, type, status, attempts, kind, id, owner, name, name_digest, payload)
             values (?, ?, ?, ?, ?, case when ? then {WAITING} else {READY} end, 0, ?, ?, ?, ?, ?, ?)
             """;
         var _ = sql.update(
-                insert,
+                insert.formatted(table),
                 item.due(),
                 waits ? item.due() : null,
                 cluster,

@@ -4,18 +4,24 @@ import dev.pando.core.StateStoreException;
 import dev.pando.core.TimerStore.Position;
 import dev.pando.sql.internal.entities.Checkpoint;
 import dev.pando.sql.internal.entities.EntityStore;
+import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Member;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Packet;
 import dev.pando.sql.internal.entities.Result;
+import dev.pando.sql.internal.jdbc.ApplicationSql;
 import dev.pando.sql.internal.jdbc.Database;
 import dev.pando.sql.internal.jdbc.Database.Mode;
+import dev.pando.sql.internal.jdbc.ImmediateTransactions;
 import dev.pando.sql.internal.jdbc.Product;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SortedSet;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +43,7 @@ public final class JdbcEntityStore implements EntityStore {
     private final Database database;
     private final Product product;
     private final String clusterName;
+    private final String place;
     private final Semaphore callers = new Semaphore(CALLER_CONNECTIONS, true);
 
     /// The cluster gets another number if its tables are emptied.
@@ -47,6 +54,7 @@ public final class JdbcEntityStore implements EntityStore {
         this.database = database;
         this.product = product;
         this.clusterName = clusterName;
+        this.place = database.locate(ItemTable.NAME);
         this.cluster = register();
     }
 
@@ -85,6 +93,10 @@ public final class JdbcEntityStore implements EntityStore {
         if (operations.isEmpty()) {
             return List.of();
         }
+        Optional<Operation.Writes> writes = Operation.Writes.among(operations);
+        if (writes.isPresent()) {
+            return executeAfter(new WriteStatements(writes.get(), product), holder, Columns.micros(now), operations);
+        }
         if (product == Product.POSTGRES) {
             var batch = new PostgresBatch(cluster, holder, Columns.micros(now), operations);
             return database.run(Mode.SELF_CONTAINED, connection -> batch.run(connection, database.begin()));
@@ -93,6 +105,28 @@ public final class JdbcEntityStore implements EntityStore {
                 ? Mode.WRITE
                 : operations.stream().anyMatch(Operation::isCounted) ? Mode.UNSYNCED_WRITE : Mode.READ;
         return run(mode, sql -> new SerialBatch(sql, cluster, Columns.micros(now)).run(holder, operations));
+    }
+
+    private List<Result> executeAfter(WriteStatements writes, Holder holder, long now, List<Operation> operations) {
+        try {
+            return database.runAfter(writes.asSql(), connection -> {
+                if (product == Product.POSTGRES) {
+                    return new PostgresBatch(cluster, holder, now, operations).run(connection, database.begin());
+                }
+                List<Result> results = runOn(
+                        connection, Mode.WRITE, sql -> new SerialBatch(sql, cluster, now).run(holder, operations));
+                Optional<Result> refusal = results.stream()
+                        .filter(result -> !(result instanceof Result.Done))
+                        .findFirst();
+                if (refusal.isEmpty()) {
+                    return results;
+                }
+                connection.rollback();
+                return Collections.nCopies(operations.size(), refusal.get());
+            });
+        } catch (ApplicationSql.Failure failure) {
+            return Collections.nCopies(operations.size(), writes.resultOf(failure));
+        }
     }
 
     @Override
@@ -169,6 +203,31 @@ public final class JdbcEntityStore implements EntityStore {
     }
 
     @Override
+    public SequencedMap<String, byte[]> states(String kind, Optional<String> after, int max) {
+        requirePositive("the size of a page", max);
+        return runForCaller(Mode.READ, sql -> new EntityTable(sql, cluster).states(kind, after, max));
+    }
+
+    @Override
+    public Sender sender(Connection connection, String name) throws SQLException {
+        String table = database.qualifier(connection, ItemTable.NAME) + ItemTable.NAME;
+        return (receiver, payload, now) -> {
+            int number = cluster;
+            try (var sql = new Statements(connection, product)) {
+                new ItemTable(sql, number)
+                        .insert(
+                                table,
+                                NewItem.of(number, receiver, Item.Type.MESSAGE, name, Columns.micros(now), payload));
+            }
+        };
+    }
+
+    @Override
+    public boolean isLockedByCurrentThread() {
+        return product == Product.SQLITE && ImmediateTransactions.isLockedByCurrentThread(place);
+    }
+
+    @Override
     public SortedSet<String> kinds() {
         return run(Mode.READ, sql -> {
             SortedSet<String> kinds = new EntityTable(sql, cluster).kinds();
@@ -237,15 +296,17 @@ public final class JdbcEntityStore implements EntityStore {
     }
 
     private <T> T run(Mode mode, Work<T> work) {
-        return database.run(mode, connection -> {
-            try (var sql = new Statements(connection, product)) {
-                if (product == Product.H2 && mode != Mode.READ) {
-                    // One writer at a time, as in SQLite.
-                    var _ = sql.exists("select 1 from pando_entity_cluster where cluster = ? for update", cluster);
-                }
-                return work.run(sql);
+        return database.run(mode, connection -> runOn(connection, mode, work));
+    }
+
+    private <T> T runOn(Connection connection, Mode mode, Work<T> work) throws SQLException {
+        try (var sql = new Statements(connection, product)) {
+            if (product == Product.H2 && mode != Mode.READ) {
+                // One writer at a time, as in SQLite.
+                var _ = sql.exists("select 1 from pando_entity_cluster where cluster = ? for update", cluster);
             }
-        });
+            return work.run(sql);
+        }
     }
 
     private static void requirePositive(String what, int value) {

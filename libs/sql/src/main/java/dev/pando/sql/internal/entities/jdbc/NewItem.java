@@ -26,7 +26,7 @@ record NewItem(Key key, byte[] owner, Item.Type type, String name, long due, byt
         return items;
     }
 
-    private static NewItem of(int cluster, Key key, Item.Type type, String name, long due, byte[] payload) {
+    static NewItem of(int cluster, Key key, Item.Type type, String name, long due, byte[] payload) {
         return new NewItem(key, Columns.owner(cluster, key), type, name, due, payload);
     }
 

@@ -5,7 +5,6 @@ import static dev.pando.sql.internal.entities.Operation.Load.ITEMS_MAX;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pando.sql.internal.entities.Changes;
-import dev.pando.sql.internal.entities.Checkpoint;
 import dev.pando.sql.internal.entities.EntityStore.Holder;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
@@ -51,7 +50,17 @@ final class PostgresBatch {
     private static final int UNGUARDED = 0;
 
     private static final String REWOUND = "PN001";
+    private static final String FENCED = "PN002";
     private static final String LOCK_TIMEOUT = "55P03";
+
+    /// The functions only skip a fenced commit. The application's SQL has run already, and must be rolled back.
+    private static final String REQUIRE_ALL_TOKENS = """
+        ; do $$ begin
+            if true = any(current_setting('pando.fenced')::boolean[]) then
+                raise 'a shard has moved' using errcode = '%s';
+            end if;
+        end $$
+        """.formatted(FENCED);
 
     private record Guard(int shard, long token) {}
 
@@ -137,7 +146,7 @@ final class PostgresBatch {
 
     private Outcome add(Operation operation) {
         return switch (operation) {
-            case Operation.Verify _ -> _ -> new Result.Done();
+            case Operation.Verify _, Operation.Writes _ -> _ -> new Result.Done();
             case Operation.Check check -> {
                 int guard = readGuards.positionOf(check);
                 yield output -> output.fencedReads.get(guard) ? new Result.Fenced() : new Result.Done();
@@ -237,7 +246,8 @@ final class PostgresBatch {
     /// @param connection not in auto-commit mode, so the driver sends `begin` in the same round trip
     List<Result> run(Connection connection, String begin) throws SQLException {
         FunctionCalls calls = calls();
-        String script = begin + "; " + calls.query() + "; commit";
+        String fence = Operation.Writes.among(operations).isPresent() ? REQUIRE_ALL_TOKENS : "";
+        String script = begin + "; " + calls.query() + fence + "; commit";
         var output = new Output();
         try (PreparedStatement statement = connection.prepareStatement(script)) {
             calls.bind(statement);
@@ -258,6 +268,9 @@ final class PostgresBatch {
         if (REWOUND.equals(error.getSQLState())) {
             return Optional.of(new Result.Rewound());
         }
+        if (FENCED.equals(error.getSQLState())) {
+            return Optional.of(new Result.Fenced());
+        }
         return LOCK_TIMEOUT.equals(error.getSQLState()) && commits()
                 ? Optional.of(new Result.Locked())
                 : Optional.empty();
@@ -272,12 +285,8 @@ final class PostgresBatch {
         var calls = new FunctionCalls();
         boolean synced = operations.stream().anyMatch(Operation::writes);
         calls.add("pando_entity_begin", List.of(cluster, holder.id(), synced));
-        if (operations.getFirst() instanceof Operation.Verify(Checkpoint confirmed, long number)) {
-            boolean counted = operations.stream().anyMatch(Operation::isCounted);
-            calls.add(
-                    "pando_entity_verify",
-                    List.of(cluster, holder.id(), confirmed.epoch(), confirmed.counter(), number, counted),
-                    allGuards.arguments);
+        if (operations.getFirst() instanceof Operation.Verify verify) {
+            verify(verify, calls);
         }
 
         calls.addIfUsed(
@@ -301,6 +310,30 @@ final class PostgresBatch {
         calls.addIfUsed("pando_entity_write_answers", List.of(cluster, now), answers);
         calls.addIfUsed("pando_entity_move", List.of(cluster, holder.id()), moves);
         return calls;
+    }
+
+    private void verify(Operation.Verify verify, FunctionCalls calls) {
+        if (verify.lane() != 0) {
+            // Marks the session, so that the lane's next transaction can end it if it stalls.
+            calls.add(
+                    "pando_entity_begin",
+                    List.of(cluster, holder.inLane(verify.lane()).id(), true));
+        }
+        for (int lane : verify.lanes()) {
+            boolean isOwn = lane == verify.lane();
+            List<Object> arguments = List.of(
+                    cluster,
+                    holder.inLane(lane).id(),
+                    verify.confirmed().epoch(),
+                    verify.otherLanes().getOrDefault(lane, verify.confirmed().counter()),
+                    isOwn ? verify.number() : Long.MAX_VALUE,
+                    isOwn && operations.stream().anyMatch(Operation::isCounted));
+            if (lane == 0) {
+                calls.add("pando_entity_verify", arguments, allGuards.arguments);
+            } else {
+                calls.add("pando_entity_verify", arguments);
+            }
+        }
     }
 
     private static void read(ResultSet row, Output output) throws SQLException {

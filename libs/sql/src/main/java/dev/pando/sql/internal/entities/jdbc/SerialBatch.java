@@ -50,7 +50,7 @@ final class SerialBatch {
                 case Operation.Load load -> results.set(i, load(load));
                 case Operation.Commit commit -> results.set(i, commit(commit));
                 case Operation.Settle(Settlement settlement) -> items.settle(settlement, now);
-                case Operation.Verify _, Operation.Acquire _, Operation.Release _ -> {}
+                case Operation.Verify _, Operation.Writes _, Operation.Acquire _, Operation.Release _ -> {}
             }
         }
         for (int i = 0; i < operations.size(); i++) {
@@ -64,8 +64,10 @@ final class SerialBatch {
     }
 
     private boolean verify(Holder holder, Operation.Verify verify, List<Operation> operations) throws SQLException {
-        if (!verify.accepts(clusters.checkpoint(holder))) {
-            return false;
+        for (int lane : verify.lanes()) {
+            if (!verify.accepts(lane, clusters.checkpoint(holder.inLane(lane)))) {
+                return false;
+            }
         }
         for (Operation operation : operations) {
             if (operation instanceof Operation.Guarded guarded
@@ -74,7 +76,7 @@ final class SerialBatch {
             }
         }
         if (operations.stream().anyMatch(Operation::isCounted)) {
-            clusters.setCounter(holder, verify.number());
+            clusters.setCounter(holder.inLane(verify.lane()), verify.number());
         }
         return true;
     }
@@ -120,7 +122,7 @@ final class SerialBatch {
             items.cancelTimer(timer);
         }
         for (NewItem item : NewItem.of(cluster, key, changes, now)) {
-            items.insert(item);
+            items.insert(ItemTable.NAME, item);
         }
         for (Changes.Answer answer : changes.answers()) {
             entities.writeAnswer(key, answer, now);

@@ -1,0 +1,135 @@
+package dev.pando.entities.testkit.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.Ask;
+import dev.pando.Entity;
+import dev.pando.InMemoryEntity;
+import dev.pando.core.Step;
+import dev.pando.entities.testkit.EntityTester;
+import dev.pando.entities.testkit.SqlWrite;
+import dev.pando.entities.testkit.internal.MemoryEntityStore;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// `effects().write` and `Pando.states` in the test kits.
+final class SimulatedWritesTest extends RuntimeFixture {
+
+    private static final String INSERT = "insert into words values (?)";
+    private static final Words WORDS = new Words("a");
+
+    record Words(String id) implements Entity<Words.Add, String> {
+
+        /// An empty word only reads.
+        record Add(String word) implements Ask<Words, String> {}
+
+        @Override
+        public String init() {
+            return "";
+        }
+
+        @Override
+        public Step<String> handle(Add add, String text) {
+            if (!add.word().isEmpty()) {
+                effects().write(INSERT, add.word());
+            }
+            return Step.reply(add, text + add.word(), text + add.word());
+        }
+    }
+
+    record Cache(String id) implements InMemoryEntity<Cache.Flush, String> {
+
+        record Flush() implements Ask<Cache, Void> {}
+
+        @Override
+        public String init() {
+            return "";
+        }
+
+        @Override
+        public Step<String> handle(Flush flush, String text) {
+            effects().write(_ -> {});
+            return Step.reply(flush, text);
+        }
+    }
+
+    @BeforeEach
+    void startCluster() {
+        start(UnaryOperator.identity(), Words.class, Cache.class, Journal.class);
+    }
+
+    private String add(String word) {
+        return cluster.call(WORDS, new Words.Add(word));
+    }
+
+    @Test
+    void aUnitTestAndASimulationSeeTheSameWritesAlsoAfterALostAnswer() {
+        var unit = EntityTester.of(WORDS);
+        unit.call(new Words.Add("a"));
+        loseTheNextCommitsAnswer();
+
+        assertThat(add("a")).isEqualTo("a");
+        assertThat(cluster.writes()).isEqualTo(unit.writes()).containsExactly(SqlWrite.of(INSERT, "a"));
+    }
+
+    @Test
+    void requestsThatQueueBehindARefusedWriteDoNotSeeItsState() {
+        cluster.refuseWrites(write -> write.parameters().contains("b"));
+
+        String text = cluster.callOn("n1", pando -> {
+            List.of("a", "b", "c").forEach(word -> pando.send(WORDS, new Words.Add(word)));
+            return pando.call(WORDS, new Words.Add(""));
+        });
+
+        assertThat(text).isEqualTo("ac");
+        assertThat(cluster.writes()).containsExactly(SqlWrite.of(INSERT, "a"), SqlWrite.of(INSERT, "c"));
+    }
+
+    @Test
+    void aRefusedWriteDoesNotUseUpItsIdempotencyKey() {
+        Supplier<String> once = () -> cluster.callOn("n1", pando -> pando.callOnce("key", WORDS, new Words.Add("a")));
+        cluster.refuseWrites(_ -> true);
+        assertThat(failure(once::get)).hasMessageContainingAll("Words/a", "SQLState 23000");
+
+        cluster.refuseWrites(_ -> false);
+
+        assertThat(List.of(once.get(), once.get())).containsOnly("a");
+        assertThat(cluster.writes()).hasSize(1);
+    }
+
+    @Test
+    void aReadNoticesARestoreThatHasLostOnlyAWrite() {
+        add("a");
+        MemoryEntityStore backup = cluster.tables().backup();
+        add("lost");
+
+        cluster.tables().restore(backup);
+
+        assertThat(add("")).isEqualTo("a");
+        assertThat(add("b")).isEqualTo("ab");
+    }
+
+    @Test
+    void anInMemoryEntityCannotWrite() {
+        assertThat(failure(() -> cluster.call(new Cache("a"), new Cache.Flush())))
+                .hasMessageContaining("InMemoryEntity cannot write");
+    }
+
+    @Test
+    void statesActivatesNoEntity() {
+        add("a");
+        append(ADA, "of another kind");
+        crashAndRestartAll();
+        operations.clear();
+
+        List<Map.Entry<Words, String>> states =
+                cluster.callOn("n1", pando -> pando.states(Words.class).toList());
+
+        assertThat(states).containsExactly(Map.entry(WORDS, "a"));
+        assertThat(activations("a")).isZero();
+    }
+}

@@ -1,0 +1,150 @@
+package dev.pando;
+
+import static dev.pando.Shop.AUDIT;
+import static dev.pando.Shop.fails;
+import static dev.pando.Shop.run;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.pando.EntityException.Reason;
+import dev.pando.Shop.Customer;
+import dev.pando.entities.internal.base.Problems;
+import dev.pando.sql.internal.jdbc.Product;
+import dev.pando.tools.Jdbc;
+import dev.pando.tools.Poll;
+import dev.pando.tools.TestEffort;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/// Writes that wait for a lock, are slow or hang.
+@Tag("slow")
+@Timeout(180)
+@Execution(ExecutionMode.CONCURRENT)
+final class BlockedWritesTest {
+
+    private static final String COUNT_UP = "update customers set email = email || '+'";
+    private static final int BLOCKED = 20;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void writesThatWaitForALockFailNoOtherCallEvenInAnExhaustedPool() throws Exception {
+        try (var shop = new Shop(Product.POSTGRES, folder);
+                Connection locker = lock(shop)) {
+            for (int i = 0; i < BLOCKED; i++) {
+                shop.pando.send(
+                        new Customer("blocked" + i),
+                        i % 2 == 0 ? shop.write(COUNT_UP) : shop.write(lent -> run(lent, COUNT_UP)));
+            }
+            Poll.until("health names each", () -> problems(shop).size() == BLOCKED);
+            assertThat(problems(shop).getFirst()).contains("Customer/blocked0", "waits for a lock");
+            List<Connection> held = new ArrayList<>();
+            while (held.size() < shop.pool.getMaximumPoolSize() - 3) {
+                held.add(shop.pool.getConnection());
+            }
+
+            int rounds = 0;
+            for (Instant end = Instant.now().plusSeconds(TestEffort.of(2, 60));
+                    Instant.now().isBefore(end);
+                    rounds++) {
+                callOthers(shop);
+            }
+            locker.rollback();
+
+            for (int i = 0; i < BLOCKED; i++) {
+                assertThat(shop.count("blocked" + i)).isEqualTo(1);
+            }
+            assertThat(Jdbc.number(shop::connect, "select length(email) from customers"))
+                    .isEqualTo(BLOCKED);
+            assertThat(shop.audit()).hasSize(2 * rounds);
+            assertThat(problems(shop)).isEmpty();
+        }
+    }
+
+    @Test
+    void aShardFailsOverWhileItsFormerHolderIsInsideAWriteWhichIsThenFenced() throws Exception {
+        try (var shop = new Shop(Product.POSTGRES, folder)) {
+            var entered = new CompletableFuture<Void>();
+            var failedOver = new CompletableFuture<Void>();
+            var call = shop.callAsync("ada", shop.write(lent -> {
+                run(lent, "insert into audit values ('" + (entered.complete(null) ? "fenced" : "retried") + "')");
+                failedOver.join();
+            }));
+            entered.join();
+
+            shop.execute(
+                    "select from pando_entity_shard for update nowait",
+                    "update pando_entity_shard set token = token + 1");
+            failedOver.complete(null);
+
+            assertThat(call.join()).isEqualTo(1);
+            assertThat(shop.audit()).containsExactly("retried");
+        }
+    }
+
+    @Test
+    void aWriteMayBeSlowButOneThatHangsFailsAndFreesItsLocks() throws Exception {
+        try (var shop = new Shop(Product.POSTGRES, folder)) {
+            shop.execute("insert into customers values ('', '')");
+            var never = new CompletableFuture<Void>();
+            var hungCode = shop.callAsync("a", shop.write(lent -> {
+                run(lent, COUNT_UP);
+                never.join();
+            }));
+            var hungStatement = shop.callAsync("b", shop.write("insert into audit select pg_sleep(60)"));
+
+            callOthers(shop);
+            assertThat(shop.call("c", shop.write("insert into audit select pg_sleep(2.5)")))
+                    .isEqualTo(1);
+
+            assertThatThrownBy(hungCode::join).hasMessageContainingAll("Customer/a", "at most 9 s");
+            assertThatThrownBy(hungStatement::join).hasMessageContainingAll("Customer/b", "at most 9 s", "pg_sleep");
+            never.complete(null);
+            assertThat(shop.call("a", shop.write(COUNT_UP))).isEqualTo(1);
+            assertThat(Jdbc.column(shop::connect, "select email from customers"))
+                    .containsExactly("+");
+        }
+    }
+
+    @Test
+    void anEndlessStatementIsCancelledOnSqlite() throws Exception {
+        try (var shop = new Shop(Product.SQLITE, folder)) {
+            var endless = shop.write("with recursive n as (select 1 union all select 1 from n) select count(*) from n");
+
+            assertThat(fails(Reason.FAILED, () -> shop.pando.call(new Customer("ada"), endless, Duration.ofMinutes(1))))
+                    .contains("at most 9 s");
+            assertThat(shop.call("ada", shop.write(AUDIT, "a"))).isEqualTo(1);
+        }
+    }
+
+    private static Connection lock(Shop shop) throws SQLException {
+        shop.execute("insert into customers values ('', '')");
+        Connection locker = shop.connect();
+        locker.setAutoCommit(false);
+        run(locker, COUNT_UP);
+        return locker;
+    }
+
+    private static void callOthers(Shop shop) {
+        shop.call("plain", shop.change(_ -> {}));
+        shop.call("statement", shop.write(AUDIT, "a"));
+        shop.call("code", shop.write(lent -> run(lent, "insert into audit values ('b')")));
+    }
+
+    private static List<String> problems(Shop shop) {
+        return shop.pando.runtime().inspector().problems(Problems.Type.FAILING);
+    }
+}

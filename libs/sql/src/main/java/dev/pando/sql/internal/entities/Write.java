@@ -1,0 +1,41 @@
+package dev.pando.sql.internal.entities;
+
+import dev.pando.sql.internal.jdbc.ApplicationSql;
+import dev.pando.sql.internal.jdbc.SqlText;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// SQL of the application that commits with an entity's state. See [Operation.Writes].
+public sealed interface Write {
+
+    /// For all writes of one transaction.
+    Duration TIMEOUT_MAX = ApplicationSql.TIMEOUT_MAX;
+
+    /// One statement.
+    ///
+    /// @param isShareable whether other entities' statements may run in its transaction and its JDBC batch
+    record Statement(String sql, List<@Nullable Object> parameters, boolean isShareable) implements Write {
+
+        /// Checks a statement, and copies its parameters.
+        public static Statement of(String sql, @Nullable Object... parameters) {
+            SqlText text = SqlText.of(sql);
+            // SQLite would ignore all statements after the first.
+            if (text.code().isBlank() || text.hasSeveralStatements()) {
+                throw new IllegalArgumentException(
+                        "a write needs exactly one statement. Call write once for each: " + sql);
+            }
+            return new Statement(
+                    sql, Collections.unmodifiableList(Arrays.asList(parameters.clone())), text.onlyChangesRows());
+        }
+    }
+
+    @FunctionalInterface
+    non-sealed interface Code extends Write {
+        void run(Connection connection) throws SQLException;
+    }
+}

@@ -1,0 +1,170 @@
+package dev.pando.sql.internal.jdbc;
+
+import dev.pando.core.spi.Scheduler;
+import dev.pando.sql.SqlErrors;
+import dev.pando.sql.internal.jdbc.ApplicationSql.Failure;
+import dev.pando.sql.internal.jdbc.ApplicationSql.Reason;
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// One transaction that runs the application's SQL, and then Pando's.
+///
+/// The application's part has the search path and the planner settings of its pool. Its deferred constraints are
+/// checked before Pando's part begins, because that part takes locks which a failover has to wait for.
+final class ApplicationTransaction {
+
+    private static final String BEGIN = """
+        set transaction isolation level read committed;
+        select set_config('lock_timeout', ?, true), set_config('statement_timeout', ?, true),
+            set_config('idle_in_transaction_session_timeout', ?, true),
+            set_config('pando.role', current_setting('role'), true)
+        """;
+
+    /// The application may have set a role for row-level security, which has no rights to Pando's tables.
+    private static final String HAND_OVER = """
+        set constraints all immediate;
+        select set_config('statement_timeout', '0', true), set_config('role', current_setting('pando.role'), true)
+        """;
+
+    private static final String ABORTED = "25P02";
+    private static final String IDLE_TOO_LONG = "25P03";
+    private static final String DISK_FULL = "53100";
+    private static final String SYSTEM_ERRORS = "58";
+
+    private final ApplicationSql sql;
+    private boolean timedOut;
+    private @Nullable Failure failure;
+
+    ApplicationTransaction(ApplicationSql sql) {
+        this.sql = sql;
+    }
+
+    /// @throws Transactions.Failure if the outcome is unknown
+    <T> T run(Transactions transactions, Database.Work<T> last) throws Failure, Transactions.Failure {
+        try {
+            return transactions
+                    .inSession(Sessions.Use.APPLICATION, session -> transact(session, last))
+                    .orElseThrow(() -> Objects.requireNonNull(failure));
+        } catch (Transactions.Failure e) {
+            if (failure != null) {
+                throw failure;
+            }
+            if (e.isInDoubt()) {
+                throw e;
+            }
+            Reason reason = switch (e.fault()) {
+                case ROW -> Reason.REFUSED;
+                case CONFLICT -> Reason.LOCKED;
+                case UNAVAILABLE -> Reason.UNAVAILABLE;
+            };
+            throw new Failure(reason, describe(e), e);
+        }
+    }
+
+    /// Empty after a [#failure]. Bad SQL costs no connection: an exhausted pool could not replace it.
+    private <T> Optional<T> transact(Session session, Database.Work<T> last) throws SQLException {
+        begin(session);
+        var lent = new LentConnection(session.connection());
+        try {
+            runBody(session, lent);
+            handOver(session, lent);
+        } catch (Exception e) {
+            failure = classify(e, lent);
+            rollBack(session, lent, failure);
+            return Optional.empty();
+        }
+        T result = session.committing(last);
+        session.commit();
+        return Optional.of(result);
+    }
+
+    private void begin(Session session) throws SQLException {
+        session.begin(new TransactionControl.Options(
+                Database.Mode.SELF_CONTAINED, Session.STATEMENT_TIMEOUT, Optional.empty(), false));
+        if (session.product() == Product.POSTGRES) {
+            Duration idle = sql.runsCode() ? Session.NETWORK_TIMEOUT : PostgresControl.IDLE_IN_TRANSACTION_TIMEOUT;
+            var _ = Sql.texts(
+                    session.connection(),
+                    BEGIN,
+                    PostgresControl.millis(sql.lockTimeout()),
+                    PostgresControl.millis(sql.statementTimeout()),
+                    PostgresControl.millis(idle));
+        }
+        if (sql.runsCode()) {
+            // Its release fails if the code has reached the driver's connection, and has ended the transaction there.
+            Sql.execute(session.connection(), "savepoint pando_write");
+        }
+    }
+
+    private void runBody(Session session, LentConnection lent) throws Exception {
+        Scheduler.Timer deadline = session.after(sql.timeout(), "cancel a write", lent::cancel);
+        try {
+            sql.body().run(lent.connection());
+        } finally {
+            timedOut = !deadline.cancel();
+        }
+        if (timedOut) {
+            throw new SQLTimeoutException("the write has returned too late");
+        }
+    }
+
+    private void handOver(Session session, LentConnection lent) throws SQLException {
+        lent.requireNoMisuse();
+        lent.takeBack();
+        if (sql.runsCode()) {
+            Sql.execute(session.connection(), "release savepoint pando_write");
+        }
+        if (session.product() == Product.POSTGRES) {
+            Sql.execute(session.connection(), HAND_OVER);
+        }
+    }
+
+    private static void rollBack(Session session, LentConnection lent, Failure failure) throws SQLException {
+        if (failure.reason() == Reason.UNAVAILABLE) {
+            throw new SQLException(failure.getMessage(), failure);
+        }
+        try {
+            lent.takeBack();
+            session.rollBack();
+        } catch (SQLException e) {
+            // Without its SQLState, because the node's other connections are sound.
+            throw new SQLException(e.getMessage(), e);
+        }
+    }
+
+    private Failure classify(Exception thrown, LentConnection lent) {
+        Optional<SQLException> error = SqlFailures.first(thrown) instanceof SQLException own && !isAborted(own)
+                ? Optional.of(own)
+                : lent.lastError();
+        Reason reason = timedOut
+                ? Reason.TIMED_OUT
+                : error.map(ApplicationTransaction::reasonOf).orElse(Reason.REFUSED);
+        return new Failure(reason, error.map(ApplicationTransaction::describe).orElse(""), thrown);
+    }
+
+    private static Reason reasonOf(SQLException error) {
+        String state = SqlErrors.state(error);
+        if (SqlFailures.isLostServer(error)
+                || Stream.of(IDLE_TOO_LONG, DISK_FULL, SYSTEM_ERRORS).anyMatch(state::startsWith)) {
+            return Reason.UNAVAILABLE;
+        }
+        if (state.equals(Session.QUERY_CANCELED)) {
+            return Reason.TIMED_OUT;
+        }
+        return SqlErrors.isConflict(error) ? Reason.LOCKED : Reason.REFUSED;
+    }
+
+    static boolean isAborted(SQLException error) {
+        return ABORTED.equals(error.getSQLState());
+    }
+
+    private static String describe(SQLException error) {
+        String state = SqlErrors.state(error);
+        return SqlFailures.line(error) + (state.isEmpty() ? "" : " (SQLState " + state + ")");
+    }
+}

@@ -1,0 +1,49 @@
+package dev.pando.sql.internal.jdbc;
+
+import java.util.regex.Pattern;
+
+/// Recognizes kinds of statements in the application's SQL. It catches mistakes, and is no defence against attacks.
+///
+/// @param code the SQL without its comments, and with a placeholder for each literal and quoted name
+public record SqlText(String code) {
+
+    private static final Pattern QUOTED_OR_COMMENT = Pattern.compile("""
+          \\b[eE]'(?:[^'\\\\]++|\\\\.|'')*+'
+        | '[^']*+'
+        | "[^"]*+"
+        | (?<!\\w)(\\$\\w*\\$).*?\\1
+        | (?<comment>--[^\\r\\n]*+ | /\\*.*?\\*/)
+        """, Pattern.COMMENTS | Pattern.DOTALL);
+
+    private static final Pattern TRANSACTION_CONTROL = Pattern.compile(
+            "(?i)(^|;)\\s*+(begin|start|commit|end|abort|prepare\\s+transaction|rollback(?![^;]*\\bto\\b))\\b");
+
+    private static final Pattern ROW_CHANGE = Pattern.compile("(?i)\\s*+(insert|update|delete|merge|replace)\\b");
+    private static final Pattern RESULT_OR_SETTING = Pattern.compile("(?i)\\b(returning|set_config)\\b");
+    private static final Pattern SECOND_STATEMENT = Pattern.compile(";\\s*+[^;]");
+    private static final Pattern NUMBERED_PARAMETER = Pattern.compile("(?<!\\w)\\$\\d");
+
+    public static SqlText of(String sql) {
+        return new SqlText(
+                QUOTED_OR_COMMENT.matcher(sql).replaceAll(found -> found.group("comment") == null ? " _ " : " "));
+    }
+
+    /// Whether it begins or ends a transaction. Savepoints do not count.
+    boolean controlsTransaction() {
+        return TRANSACTION_CONTROL.matcher(code).find();
+    }
+
+    boolean hasNumberedParameters() {
+        return NUMBERED_PARAMETER.matcher(code).find();
+    }
+
+    public boolean hasSeveralStatements() {
+        return SECOND_STATEMENT.matcher(code).find();
+    }
+
+    /// Whether it changes rows, returns none, and leaves the transaction's settings as they are.
+    public boolean onlyChangesRows() {
+        return ROW_CHANGE.matcher(code).lookingAt()
+                && !RESULT_OR_SETTING.matcher(code).find();
+    }
+}
