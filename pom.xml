@@ -61,13 +61,13 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Plugins of javac, see build/lint. -->
-    <errorprone.version>2.52.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.53.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <!-- Library and annotation processor. -->
     <jmh.version>1.37</jmh.version>
     <!-- Client, its HTTP client and the API server of the tests. -->
     <fabric8.version>8.0.0</fabric8.version>
-    <flyway.version>13.12.0</flyway.version>
+    <flyway.version>13.13.0</flyway.version>
     <!-- API and, for tests, its SDK. -->
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <!-- The starter imports its BOM; build/lint names single artifacts. -->
@@ -195,7 +195,7 @@
       <dependency>
         <groupId>com.typesafe</groupId>
         <artifactId>config</artifactId>
-        <version>1.4.9</version>
+        <version>1.4.10</version>
       </dependency>
       <!-- Membership, failure detection, reliable unicast and merge (ADR on the engine). -->
       <dependency>
@@ -238,14 +238,14 @@
       <dependency>
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-core</artifactId>
-        <version>1.17.2</version>
+        <version>1.18.1</version>
       </dependency>
 
       <!-- Observer: /metrics in the format that Prometheus and OpenMetrics define. -->
       <dependency>
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
-        <version>1.17.2</version>
+        <version>1.18.1</version>
       </dependency>
 
       <!-- OpenTelemetry: traces in the one form that all tracing systems read; the user picks the SDK. -->
@@ -271,7 +271,7 @@
       <dependency>
         <groupId>com.github.albfernandez</groupId>
         <artifactId>juniversalchardet</artifactId>
-        <version>2.5.0</version>
+        <version>2.5.2</version>
       </dependency>
       <!-- Donations: SQL stays SQL; no object mapping. -->
       <dependency>
@@ -289,7 +289,7 @@
       <dependency>
         <groupId>org.xerial</groupId>
         <artifactId>sqlite-jdbc</artifactId>
-        <version>3.53.4.0</version>
+        <version>3.54.1.0</version>
       </dependency>
       <!-- Donations: the ledgers that releases 0.1 and 0.2 have created, and ledgers in memory. -->
       <dependency>
@@ -320,7 +320,7 @@
       <dependency>
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
-        <version>42.7.14</version>
+        <version>42.7.15</version>
       </dependency>
 
       <!-- Donations: an HTTP server with blocking handlers on virtual threads, limits, and few jars of its own. -->
@@ -340,7 +340,7 @@
       <dependency>
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
-        <version>1.5.38</version>
+        <version>1.6.8</version>
       </dependency>
       <!-- CLI: what libraries log through the JDK's System.Logger goes to SLF4J, too. -->
       <dependency>
@@ -352,13 +352,13 @@
       <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
-        <version>2.22.4</version>
+        <version>2.23.0</version>
       </dependency>
       <!-- Optional in the JSON of the command line and the console. -->
       <dependency>
         <groupId>com.fasterxml.jackson.datatype</groupId>
         <artifactId>jackson-datatype-jdk8</artifactId>
-        <version>2.22.4</version>
+        <version>2.23.0</version>
       </dependency>
 
       <!-- Bench: the peer on the JVM that Pando is measured beside. -->
@@ -432,7 +432,7 @@
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
-        <version>1.5.0</version>
+        <version>1.5.1</version>
       </dependency>
       <!-- Tests: what an API has lost since a release, as javac and the JVM see it. -->
       <dependency>
@@ -524,15 +524,15 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
@@ -569,7 +569,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.6</version>
+          <version>3.6.1</version>
           <configuration>
             <argLine>-Xmx512m -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED ${pando.test.speed} ${pando.test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -586,7 +586,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.6</version>
+          <version>3.6.1</version>
           <configuration>
             <argLine>-Xmx512m -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED ${pando.test.speed} ${pando.test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -786,7 +786,7 @@
         <plugins>
           <plugin>
             <artifactId>maven-toolchains-plugin</artifactId>
-            <version>3.2.0</version>
+            <version>3.3.0</version>
             <executions>
               <execution>
                 <id>jdk</id>

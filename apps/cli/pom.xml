@@ -224,7 +224,7 @@
             <!-- Lists the licences of the libraries. Not all jars have the text of theirs. -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>license-maven-plugin</artifactId>
-            <version>2.7.0</version>
+            <version>2.7.1</version>
             <executions>
               <execution>
                 <id>licences</id>
@@ -242,7 +242,7 @@
           </plugin>
           <plugin>
             <artifactId>maven-assembly-plugin</artifactId>
-            <version>3.7.1</version>
+            <version>3.8.0</version>
             <executions>
               <execution>
                 <id>archive</id>
