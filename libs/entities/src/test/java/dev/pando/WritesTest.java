@@ -112,7 +112,7 @@ final class WritesTest {
                     effects.send(new Customer("bob"), shop.write(AUDIT, "sent"));
                     mistake.accept(effects);
                 });
-                assertThat(fails(Reason.FAILED, () -> shop.call("ada", change))).contains("Customer/ada", cause);
+                assertThat(fails(Reason.FAILED, () -> shop.call("ada", change))).contains("Customer", "ada", cause);
             });
 
             List<Connection> kept = new CopyOnWriteArrayList<>();

@@ -85,7 +85,10 @@ public enum Feature {
     HUNG_HANDLERS,
 
     /// The node takes calls of entities through the database. Its lease says so, because they need no session.
-    DATABASE_RELAY;
+    DATABASE_RELAY,
+
+    /// The node lists the stored states of its region for the nodes of other regions.
+    ENTITY_STATES;
 
     private static final Set<Feature> ALL = Collections.unmodifiableSet(EnumSet.allOf(Feature.class));
 

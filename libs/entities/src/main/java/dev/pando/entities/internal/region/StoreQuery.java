@@ -2,6 +2,8 @@ package dev.pando.entities.internal.region;
 
 import dev.pando.DeadLetter;
 import dev.pando.core.StateStoreException;
+import dev.pando.core.wire.Feature;
+import dev.pando.core.wire.Requires;
 import dev.pando.core.wire.WireException;
 import dev.pando.core.wire.WireName;
 import dev.pando.entities.internal.base.DeadLetterNumbers;
@@ -28,6 +30,7 @@ public sealed interface StoreQuery {
     @WireName("dev.pando.entities.internal.HomeQuery$Ids")
     record Ids(String kind, Optional<String> after, int max) implements StoreQuery {}
 
+    @Requires(Feature.ENTITY_STATES)
     record States(String kind, Optional<String> after, int max) implements StoreQuery {}
 
     /// Lists dead letters. Here and below, a number is that of the store.
@@ -48,9 +51,11 @@ public sealed interface StoreQuery {
     @WireName("dev.pando.entities.internal.HomeQuery$IdPage")
     record IdPage(List<String> ids) implements Result {}
 
+    @Requires(Feature.ENTITY_STATES)
     record StatePage(List<State> states) implements Result {}
 
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+    @Requires(Feature.ENTITY_STATES)
     record State(String id, byte[] bytes) {}
 
     @WireName("dev.pando.entities.internal.HomeQuery$DeadLetterPage")
