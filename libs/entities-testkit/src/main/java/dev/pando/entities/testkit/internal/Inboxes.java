@@ -71,8 +71,13 @@ final class Inboxes {
     }
 
     void add(Key entity, Item.Type type, String name, Instant due, byte[] payload) {
+        put(newEntry(entity, type, name, due, payload));
+    }
+
+    /// Takes the next number, as an uncommitted insert does.
+    Entry newEntry(Key entity, Item.Type type, String name, Instant due, byte[] payload) {
         Item item = new Item(++lastNumber, type, name, due, payload, 0);
-        put(new Entry(entity, item, type == Item.Type.TIMER ? due : Instant.MIN, null));
+        return new Entry(entity, item, type == Item.Type.TIMER ? due : Instant.MIN, null);
     }
 
     void cancelTimers(Key entity, Predicate<String> names) {
@@ -199,7 +204,7 @@ final class Inboxes {
         return inbox == null ? List.of() : inbox.values();
     }
 
-    private void put(Entry entry) {
+    void put(Entry entry) {
         long number = entry.item().number();
         remove(number);
         byNumber.put(number, entry);

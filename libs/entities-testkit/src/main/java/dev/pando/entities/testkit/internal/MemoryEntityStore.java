@@ -15,6 +15,7 @@ import dev.pando.sql.internal.entities.Packet;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Row;
 import dev.pando.sql.internal.entities.Write;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +25,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +59,7 @@ public final class MemoryEntityStore implements EntityStore {
     private final Map<AnswerKey, Changes.Answer> answers = new HashMap<>();
     private final Map<Holder, Long> counters = new HashMap<>();
     private final List<Write> writes = new ArrayList<>();
+    private final IdentityHashMap<Connection, List<Inboxes.Entry>> uncommitted = new IdentityHashMap<>();
     private Predicate<Write> refused = _ -> false;
     private int shardCount;
     private long epoch = Checkpoint.NO_EPOCH;
@@ -273,9 +276,17 @@ public final class MemoryEntityStore implements EntityStore {
     }
 
     @Override
-    public Sender sender(Connection connection, String name) {
-        throw new IllegalArgumentException(
-                "this node of the test kit has no SQL database. Start one with Pando.start on a temporary folder");
+    public synchronized Sender sender(Connection connection, String name) {
+        List<Inboxes.Entry> inserted = uncommitted.get(connection);
+        if (inserted == null) {
+            throw new IllegalArgumentException(
+                    "this node of the test kit has no SQL database. Start one with Pando.start on a temporary folder");
+        }
+        return (receiver, payload, now) -> {
+            synchronized (this) {
+                inserted.add(inboxes.newEntry(receiver, Item.Type.MESSAGE, name, now, payload));
+            }
+        };
     }
 
     @Override
@@ -333,6 +344,24 @@ public final class MemoryEntityStore implements EntityStore {
     public void close() {}
 
     // ---- for checkers
+
+    /// Begins a transaction of the application. Its connection serves only as the argument of an outbox and of [#end].
+    public synchronized Connection begin() {
+        var connection = (Connection) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Connection.class}, (_, method, _) -> {
+                    throw new UnsupportedOperationException("a simulated connection has no " + method.getName());
+                });
+        uncommitted.put(connection, new ArrayList<>());
+        return connection;
+    }
+
+    /// Commits a transaction of [#begin], or rolls it back.
+    public synchronized void end(Connection transaction, boolean commits) {
+        List<Inboxes.Entry> inserted = Objects.requireNonNull(uncommitted.remove(transaction));
+        if (commits) {
+            inserted.forEach(inboxes::put);
+        }
+    }
 
     /// A backup of all tables.
     public synchronized MemoryEntityStore backup() {

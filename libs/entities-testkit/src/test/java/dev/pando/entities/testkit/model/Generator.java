@@ -58,6 +58,7 @@ final class Generator {
                         Fault.PARTITION,
                         Fault.LOST_PACKETS,
                         Fault.SLOW_DATABASE,
+                        Fault.LOCKED_TABLE,
                         Fault.CLOCK_AHEAD,
                         Fault.CLOCK_BEHIND,
                         Fault.RESTORE));
@@ -73,7 +74,19 @@ final class Generator {
                 oneIn(6));
     }
 
+    private Request outbox(Shape owner) {
+        List<Script.Op> sends =
+                times(random.nextInt(1, 3), () -> new Script.Send(script(oneIn(3) ? oneOf(durable) : owner, 1)));
+        return new Request(
+                oneOf(List.of(Method.OUTBOX, Method.OUTBOX_ROLLED_BACK, Method.OUTBOX_LATE)),
+                new Script(++lastId, owner, Change.KEEP, sends, Ending.RETURNS, false),
+                "");
+    }
+
     private Request request(Shape owner) {
+        if (oneIn(8)) {
+            return outbox(oneOf(durable));
+        }
         Method method = oneIn(12)
                 ? Method.DELETE
                 : oneOf(List.of(Method.CALL, Method.CALL, Method.SEND, Method.SEND, Method.CALL_ONCE));
@@ -100,7 +113,7 @@ final class Generator {
 
     private Script.Op op(Shape owner, int depth) {
         String timer = oneOf(List.of("x", "y"));
-        return switch (random.nextInt(14)) {
+        return switch (random.nextInt(19)) {
             case 0, 1, 2, 3 -> new Script.Send(script(oneOf(durable), depth));
             case 4, 5 -> new Script.SetTimer(timer, oneOf(DELAY_HOURS), script(owner, depth));
             case 6, 7, 8 -> new Script.SetStateTimeout(oneOf(DELAY_HOURS), script(owner, depth));
@@ -108,7 +121,8 @@ final class Generator {
             case 10 -> new Script.Publish(++lastId);
             case 11 -> new Script.AfterCommit(++lastId, oneIn(2));
             case 12 -> new Script.Perform(++lastId, owner, oneIn(3));
-            default -> new Script.Delete();
+            case 13 -> new Script.Delete();
+            default -> new Script.Write(++lastId, !oneIn(3), oneIn(5));
         };
     }
 

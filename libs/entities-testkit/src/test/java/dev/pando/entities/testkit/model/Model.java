@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// What the manual promises of entities. It has no nodes, batches, caches or bytes, and uses no code of the runtime.
 /// Each step changes a [#copy].
@@ -22,12 +23,14 @@ import java.util.Map;
 /// @param states of the entities that exist
 /// @param items the stored messages, timers and failed actions of each entity, in the order of their commits
 /// @param answers by entity and idempotency key
+/// @param written the ids of each entity's committed writes, in their order
 /// @param outside the ids of the actions, publications and `afterCommit` code of committed requests
 record Model(
         int hour,
         Map<Shape, Integer> states,
         Map<Shape, List<Item>> items,
         Map<String, Kept> answers,
+        Map<Shape, List<Integer>> written,
         List<Script.Op> outside) {
 
     static final String FAILED = "FAILED";
@@ -42,7 +45,7 @@ record Model(
     record Kept(Script script, String answer, int hour) {}
 
     static Model empty() {
-        return new Model(0, Map.of(), Map.of(), Map.of(), List.of()).copy(0);
+        return new Model(0, Map.of(), Map.of(), Map.of(), Map.of(), List.of()).copy(0);
     }
 
     Model copy(int hoursLater) {
@@ -51,7 +54,12 @@ record Model(
             copied.put(shape, new ArrayList<>(items.getOrDefault(shape, List.of())));
         }
         return new Model(
-                hour + hoursLater, new HashMap<>(states), copied, new HashMap<>(answers), new ArrayList<>(outside));
+                hour + hoursLater,
+                new HashMap<>(states),
+                copied,
+                new HashMap<>(answers),
+                new HashMap<>(written),
+                new ArrayList<>(outside));
     }
 
     List<Item> itemsOf(Shape entity) {
@@ -67,6 +75,13 @@ record Model(
             case CALL -> handle(script, hour);
             case SEND -> handle(script, Integer.MAX_VALUE);
             case DELETE -> String.valueOf(delete(script.owner()));
+            case OUTBOX_ROLLED_BACK -> "";
+            case OUTBOX, OUTBOX_LATE -> {
+                for (Script message : script.messages()) {
+                    itemsOf(message.owner()).add(new Item(MESSAGE, "outbox " + script.id(), hour, message, false));
+                }
+                yield "";
+            }
             case CALL_ONCE -> {
                 String key = script.owner() + request.key();
                 Kept kept = answers.get(key);
@@ -82,11 +97,11 @@ record Model(
         };
     }
 
-    /// A request is a transaction: a handler that fails in any way changes nothing.
+    /// A request is a transaction: a handler or a write that fails in any way changes nothing.
     ///
     /// @param storedBy the hour by which somebody knows that it has committed
     private String handle(Script script, int storedBy) {
-        if (script.ending().fails()) {
+        if (script.fails()) {
             return FAILED;
         }
         Shape entity = script.owner();
@@ -108,6 +123,12 @@ record Model(
                 case Script.Perform(int id, Shape _, boolean fails)
                 when fails -> itemsOf(entity).add(new Item(ACTION, String.valueOf(id), hour, script, true));
                 case Script.Perform _, Script.Publish _, Script.AfterCommit _ -> outside.add(op);
+                case Script.Write write ->
+                    written.merge(
+                            entity,
+                            List.of(write.id()),
+                            (earlier, next) -> Stream.concat(earlier.stream(), next.stream())
+                                    .toList());
                 case Script.Delete _ -> {}
             }
         }
@@ -176,7 +197,7 @@ record Model(
     /// An item is handled exactly once, or becomes a dead letter.
     void deliver(Shape entity, Item item) {
         List<Item> inbox = itemsOf(entity);
-        if (item.script().ending().fails()) {
+        if (item.script().fails()) {
             inbox.set(inbox.indexOf(item), new Item(item.type(), item.name(), item.hour(), item.script(), true));
         } else {
             inbox.remove(item);

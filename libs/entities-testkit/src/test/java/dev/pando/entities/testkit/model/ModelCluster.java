@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.DeadLetter;
 import dev.pando.EntityException;
+import dev.pando.Outbox;
 import dev.pando.Pando;
 import dev.pando.core.Node;
+import dev.pando.core.Self;
 import dev.pando.entities.internal.transition.Changeset;
 import dev.pando.entities.testkit.SimulatedEntities;
+import dev.pando.entities.testkit.SqlWrite;
 import dev.pando.entities.testkit.internal.Interceptor;
 import dev.pando.entities.testkit.internal.MemoryEntityStore;
 import dev.pando.entities.testkit.model.Phase.Request;
@@ -16,12 +19,16 @@ import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.testkit.Simulation;
+import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -37,6 +44,10 @@ final class ModelCluster implements AutoCloseable {
     private static final Duration FAULT_TIME = Duration.ofSeconds(1);
     private static final Duration FAILURE_DETECTION = Duration.ofSeconds(8);
     private static final Duration SLOW_ROUND_TRIP = Duration.ofMillis(1200);
+    private static final Duration LOCK_TIME = Duration.ofSeconds(3);
+
+    /// Longer than the poller looks back in an ordinary pass.
+    private static final Duration LATE_COMMIT_DELAY = Duration.ofSeconds(6);
 
     /// For the shards to return to a restarted node, and for late commits to arrive.
     private static final Duration RECOVERY_TIME = Duration.ofSeconds(5);
@@ -51,6 +62,7 @@ final class ModelCluster implements AutoCloseable {
     private MemoryEntityStore backup;
     private Duration databaseLatency = Duration.ZERO;
     private Duration skipped = Duration.ZERO;
+    private long lockedUntilNanos = Long.MIN_VALUE;
 
     ModelCluster(long seed, RandomGenerator random, List<Shape> shapes) {
         this.random = random;
@@ -65,7 +77,9 @@ final class ModelCluster implements AutoCloseable {
                     @Override
                     public List<Result> execute(
                             List<Operation> batch, Function<List<Operation>, List<Result>> transaction) {
-                        return transaction.apply(batch);
+                        return Operation.Writes.among(batch).isPresent() && nanos() < lockedUntilNanos
+                                ? Collections.nCopies(batch.size(), new Result.Locked())
+                                : transaction.apply(batch);
                     }
 
                     @Override
@@ -81,6 +95,11 @@ final class ModelCluster implements AutoCloseable {
                         .handlerTimeout(Puppet.SLOW.multipliedBy(2)),
                 types);
         this.backup = cluster.tables().backup();
+        cluster.refuseWrites(write -> write.parameters().contains(true));
+    }
+
+    private long nanos() {
+        return cluster.nodes().simulation().nanos();
     }
 
     /// Takes the database back to the start of the last phase.
@@ -141,7 +160,7 @@ final class ModelCluster implements AutoCloseable {
             List<String> own = new ArrayList<>();
             answers.add(own);
             var member = cluster.nodes().member(oneOf(survivors));
-            var _ = member.node().spawn(() -> requests.forEach(request -> own.add(answer(member.app(), request))));
+            var _ = member.node().spawn(() -> runClient(member.app(), requests, own));
         }
         if (random.nextBoolean()) {
             cluster.runFor(Duration.ofMillis(random.nextLong(1, random.nextBoolean() ? 40 : 1500)));
@@ -149,6 +168,7 @@ final class ModelCluster implements AutoCloseable {
         switch (phase.fault()) {
             case NONE, CLOCK_AHEAD, CLOCK_BEHIND, RESTORE -> {}
             case SLOW_DATABASE -> databaseLatency = SLOW_ROUND_TRIP;
+            case LOCKED_TABLE -> lockedUntilNanos = nanos() + LOCK_TIME.toNanos();
             case CRASH -> cluster.nodes().crash(victim);
             case GRACEFUL_RESTART -> cluster.nodes().shutDown(victim);
             case PARTITION -> disconnectAll();
@@ -160,7 +180,24 @@ final class ModelCluster implements AutoCloseable {
         return answers;
     }
 
-    private static String answer(Pando pando, Request request) {
+    private void runClient(Pando pando, List<Request> requests, List<String> answers) {
+        Queue<Connection> late = new ArrayDeque<>();
+        for (Request request : requests) {
+            if (request.method() == Phase.Method.OUTBOX_LATE) {
+                late.add(sendInTransaction(pando, request.script()));
+            }
+        }
+        requests.forEach(request -> answers.add(answer(pando, request, late)));
+    }
+
+    private Connection sendInTransaction(Pando pando, Script script) {
+        Connection transaction = cluster.tables().begin();
+        Outbox outbox = pando.outbox(transaction);
+        script.messages().forEach(message -> outbox.<Puppet<?>>send(Puppet.of(message.owner()), message));
+        return transaction;
+    }
+
+    private String answer(Pando pando, Request request, Queue<Connection> late) {
         Script script = request.script();
         Puppet<?> entity = Puppet.of(script.owner());
         try {
@@ -168,6 +205,15 @@ final class ModelCluster implements AutoCloseable {
                 case CALL -> String.valueOf(pando.<Puppet<?>, Integer>call(entity, script));
                 case CALL_ONCE -> String.valueOf(pando.<Puppet<?>, Integer>callOnce(request.key(), entity, script));
                 case DELETE -> String.valueOf(pando.delete(entity));
+                case OUTBOX, OUTBOX_ROLLED_BACK -> {
+                    cluster.tables().end(sendInTransaction(pando, script), request.method() == Phase.Method.OUTBOX);
+                    yield "";
+                }
+                case OUTBOX_LATE -> {
+                    Self.sleep(LATE_COMMIT_DELAY);
+                    cluster.tables().end(late.remove(), true);
+                    yield "";
+                }
                 case SEND -> {
                     pando.<Puppet<?>>send(entity, script);
                     yield "";
@@ -196,11 +242,9 @@ final class ModelCluster implements AutoCloseable {
     }
 
     private void awaitIdle(Node node) {
-        long deadline = cluster.nodes().simulation().nanos() + DEADLINE.toNanos();
+        long deadline = nanos() + DEADLINE.toNanos();
         while (hasDueItem(node)) {
-            assertThat(cluster.nodes().simulation().nanos())
-                    .as("all due items are handled: %s", items(node))
-                    .isLessThan(deadline);
+            assertThat(nanos()).as("all due items are handled: %s", items(node)).isLessThan(deadline);
             cluster.runFor(POLL_INTERVAL);
         }
         cluster.runFor(POLL_INTERVAL);
@@ -250,6 +294,17 @@ final class ModelCluster implements AutoCloseable {
                 .toList();
     }
 
+    private Map<Shape, List<Integer>> written() {
+        Map<Shape, List<Integer>> written = new TreeMap<>();
+        for (SqlWrite write : cluster.writes()) {
+            if (write.parameters().get(0) instanceof Shape owner
+                    && write.parameters().get(1) instanceof Integer id) {
+                written.computeIfAbsent(owner, _ -> new ArrayList<>()).add(id);
+            }
+        }
+        return written;
+    }
+
     Observation observe() {
         return cluster.callOn(oneOf(cluster.nodes().names()), pando -> {
             Map<Shape, Integer> states = new TreeMap<>();
@@ -266,6 +321,7 @@ final class ModelCluster implements AutoCloseable {
                     states,
                     listed,
                     items(pando.node()),
+                    written(),
                     new TreeSet<>(outside.performed()),
                     outside.announced().stream().sorted().toList());
         });

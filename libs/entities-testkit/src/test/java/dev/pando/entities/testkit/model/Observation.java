@@ -15,12 +15,14 @@ import java.util.TreeSet;
 /// @param listed the entities that `ids` lists
 /// @param items the waiting timers, held-back messages and dead letters, sorted. The state timeout of an in-memory
 ///     entity counts only by its effect: its row outlives a lost state, and is dropped when it is due
+/// @param written the ids of each entity's writes since the start
 /// @param performed the actions of this phase
 /// @param announced the publications and `afterCommit` code of this phase, sorted
 record Observation(
         Map<Shape, Integer> states,
         Set<Shape> listed,
         List<String> items,
+        Map<Shape, List<Integer>> written,
         Set<Integer> performed,
         List<Integer> announced) {
 
@@ -57,6 +59,7 @@ record Observation(
                 states,
                 listed,
                 items.stream().sorted().toList(),
+                new TreeMap<>(model.written()),
                 performed,
                 announced.stream().sorted().toList());
     }
@@ -66,6 +69,7 @@ record Observation(
         return states.equals(model.states)
                 && listed.equals(model.listed)
                 && items.equals(model.items)
+                && written.equals(model.written)
                 && performed.equals(model.performed)
                 && (faulty ? model.announced.containsAll(announced) : announced.equals(model.announced));
     }

@@ -20,6 +20,8 @@ record Phase(List<List<Request>> clients, Fault fault, int skippedHours, boolean
         /// As [#PARTITION], and the database loses the answers to commits, and with them packets.
         LOST_PACKETS,
         SLOW_DATABASE,
+        /// All writes meet a lock for some seconds.
+        LOCKED_TABLE,
         /// The database's clock is [#WRONG_HOURS] ahead of all nodes, which is the same as all nodes being behind.
         CLOCK_AHEAD,
         CLOCK_BEHIND,
@@ -42,7 +44,12 @@ record Phase(List<List<Request>> clients, Fault fault, int skippedHours, boolean
         CALL,
         CALL_ONCE,
         SEND,
-        DELETE
+        DELETE,
+        /// A transaction of the application sends the [Script#messages] through one outbox, and commits.
+        OUTBOX,
+        OUTBOX_ROLLED_BACK,
+        /// The transaction sends before the client's first request, and commits many seconds later.
+        OUTBOX_LATE
     }
 
     /// @param key only for [Method#CALL_ONCE]

@@ -45,7 +45,7 @@ sealed interface Puppet<S> extends Entity<Script, S> {
 
     @Override
     default Step<S> handle(Script script, S state) throws IOException {
-        script.ops().forEach(this::add);
+        script.ops().forEach(op -> add(script.owner(), op));
         if (script.slow()) {
             Self.sleep(SLOW);
         }
@@ -68,7 +68,7 @@ sealed interface Puppet<S> extends Entity<Script, S> {
         };
     }
 
-    private void add(Script.Op op) {
+    private void add(Script.Shape owner, Script.Op op) {
         switch (op) {
             case Script.Send(Script message) -> effects().<Puppet<?>>send(of(message.owner()), message);
             case Script.SetTimer(String name, int hours, Script message) ->
@@ -85,6 +85,13 @@ sealed interface Puppet<S> extends Entity<Script, S> {
                     }
                 });
             case Script.Perform action -> effects().perform(action);
+            case Script.Write(int id, boolean shared, boolean refused) ->
+                effects()
+                        .write(
+                                "insert into trail values (?, ?, ?)" + (shared ? "" : " returning id"),
+                                owner,
+                                id,
+                                refused);
             case Script.Delete _ -> effects().delete();
         }
     }

@@ -9,6 +9,7 @@ import java.util.Set;
 /// A generated request. It says what its handler does, so that a [Puppet] and the [Model] can each follow it.
 ///
 /// @param slow whether the handler takes seconds, so that other work queues up behind it
+import java.util.stream.Stream;
 
 record Script(int id, Shape owner, Change change, List<Op> ops, Ending ending, boolean slow)
         implements Ask<Puppet<?>, Integer> {
@@ -62,6 +63,11 @@ record Script(int id, Shape owner, Change change, List<Op> ops, Ending ending, b
 
     record AfterCommit(int id, boolean fails) implements Op {}
 
+    /// A statement of the application.
+    ///
+    /// @param shared whether it may share a transaction with those of other entities
+    record Write(int id, boolean shared, boolean refused) implements Op {}
+
     record Delete() implements Op {}
 
     record Perform(int id, Shape owner, boolean fails) implements Op, Action {
@@ -81,6 +87,19 @@ record Script(int id, Shape owner, Change change, List<Op> ops, Ending ending, b
 
     static Script read(Shape owner) {
         return new Script(0, owner, Change.KEEP, List.of(), Ending.RETURNS, false);
+    }
+
+    /// Whether its handler or one of its writes fails. An in-memory entity cannot write.
+    boolean fails() {
+        return ending.fails()
+                || ops.stream()
+                        .anyMatch(op -> op instanceof Write write && (write.refused() || owner == Shape.IN_MEMORY));
+    }
+
+    List<Script> messages() {
+        return ops.stream()
+                .flatMap(op -> op instanceof Send send ? Stream.of(send.message()) : Stream.empty())
+                .toList();
     }
 
     int next(int state) {
