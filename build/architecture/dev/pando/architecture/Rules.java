@@ -233,6 +233,13 @@ public final class Rules {
                 && user.matches("dev\\.pando\\.(entities\\.internal|donations)")) {
             return true;
         }
+        // The starter joins Spring's transactions to those of entities.
+        if (user.equals("dev.pando.spring.internal.transaction")
+                && internal.getName()
+                        .matches(
+                                ".*\\.(WriteContext.*|ConnectionOutbox|ImmediateTransactions|EntityRuntime|Settings)")) {
+            return true;
+        }
         String owner =
                 internal.getPackageName().equals("dev.pando.sql.internal.entities") && !user.startsWith("dev.pando.sql")
                         ? "dev.pando.entities"

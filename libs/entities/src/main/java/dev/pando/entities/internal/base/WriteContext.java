@@ -9,8 +9,21 @@ import java.util.function.Consumer;
 @FunctionalInterface
 public interface WriteContext {
 
-    /// Runs the code, and flushes its changes. Each attempt has a thread of its own.
+    enum Outcome {
+        COMMITTED,
+        ROLLED_BACK,
+        UNKNOWN
+    }
+
+    /// Runs at most once, on another thread, after the transaction of its attempt has ended.
+    @FunctionalInterface
+    interface Completion {
+        void run(Outcome outcome);
+    }
+
+    /// Runs the code, and flushes its changes. Each call has a thread of its own.
     ///
-    /// @param afterCommit takes code that runs as that of [dev.pando.Effects#afterCommit], if this attempt commits
-    void run(SqlWork code, Connection connection, Consumer<Runnable> afterCommit) throws SQLException;
+    /// @param regional whether the connection is to the database of the regional entities
+    void run(SqlWork code, Connection connection, boolean regional, Consumer<Completion> onCompletion)
+            throws SQLException;
 }

@@ -4,17 +4,26 @@ import dev.pando.core.Resources;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.StoredText;
 import dev.pando.entities.internal.base.WriteContext;
+import dev.pando.entities.internal.base.WriteContext.Completion;
+import dev.pando.entities.internal.base.WriteContext.Outcome;
 import dev.pando.sql.internal.entities.Write;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The writes of one request. Their code runs in a [UserProcess], so that it cannot keep a connection by hanging.
 /// The turn waits while the processes of the attempts use this, one after the other.
 public final class RequestWrites {
+
+    private static final Logger log = LoggerFactory.getLogger(RequestWrites.class);
 
     private static final ScopedValue<Boolean> RUNNING = ScopedValue.newInstance();
 
@@ -22,16 +31,18 @@ public final class RequestWrites {
     private static final Duration CODE_TIMEOUT = Write.TIMEOUT_MAX.plusMillis(500);
 
     private final Environment environment;
+    private final boolean regional;
     private final List<Write> sql;
 
     // Of the latest attempt, which has a connection object of its own.
     private @Nullable Connection attempt;
     private long deadlineNanos;
-    private final List<Runnable> afterCommit = new ArrayList<>();
+    private Queue<Completion> completions = new ConcurrentLinkedQueue<>();
     private @Nullable Fault thrown;
 
-    RequestWrites(Environment environment, List<Write> writes) {
+    RequestWrites(Environment environment, boolean regional, List<Write> writes) {
         this.environment = environment;
+        this.regional = regional;
         this.sql = writes.stream()
                 .map(write -> write instanceof Write.Code code ? supervised(code) : write)
                 .toList();
@@ -46,9 +57,14 @@ public final class RequestWrites {
         return sql;
     }
 
-    /// What a [WriteContext] has asked for in the attempt that has committed.
-    List<Runnable> afterCommit() {
-        return afterCommit;
+    /// Takes the code that reports the outcome of the latest attempt to the [WriteContext].
+    List<Runnable> complete(Outcome outcome) {
+        Queue<Completion> ended = completions;
+        // Code that has outlived its timeout must not add to the next attempt.
+        completions = new ConcurrentLinkedQueue<>();
+        return ended.stream()
+                .<Runnable>map(completion -> () -> completion.run(outcome))
+                .toList();
     }
 
     /// @param error see [dev.pando.entities.internal.commit.Abort.WriteRefused]
@@ -65,22 +81,30 @@ public final class RequestWrites {
             if (!connection.equals(attempt)) {
                 attempt = connection;
                 deadlineNanos = environment.nanos() + CODE_TIMEOUT.toNanos();
-                afterCommit.clear();
                 thrown = null;
+                complete(Outcome.ROLLED_BACK).forEach(this::runAfterRollback);
             }
-            switch (await(
-                    new UserProcess<>(() -> ScopedValue.where(RUNNING, true).call(() -> run(code, connection))))) {
-                case UserProcess.Returned<List<Runnable>>(List<Runnable> next) -> afterCommit.addAll(next);
-                case UserProcess.Threw<List<Runnable>>(Fault fault) -> {
-                    thrown = fault;
-                    // Not the code's own SQLException, which may be of another database.
-                    throw new IllegalStateException(fault.text());
-                }
+            Consumer<Completion> onCompletion = completions::add;
+            if (await(() -> run(code, connection, onCompletion)) instanceof UserProcess.Threw<Boolean>(Fault fault)) {
+                thrown = fault;
+                // Not the code's own SQLException, which may be of another database.
+                throw new IllegalStateException(fault.text());
             }
         };
     }
 
-    private <T> UserProcess.Ending<T> await(UserProcess<T> process) {
+    private void runAfterRollback(Runnable completion) {
+        Callable<Boolean> task = () -> {
+            completion.run();
+            return true;
+        };
+        if (await(task) instanceof UserProcess.Threw<Boolean>(Fault fault)) {
+            log.error("a listener for the rollback of a write has failed", fault.cause());
+        }
+    }
+
+    private <T> UserProcess.Ending<T> await(Callable<T> code) {
+        var process = new UserProcess<T>(() -> ScopedValue.where(RUNNING, true).call(code::call));
         try {
             return process.await(deadlineNanos - environment.nanos())
                     .orElseGet(() -> new UserProcess.Threw<>(Fault.of(process.snapshot("the write has not returned"))));
@@ -89,14 +113,13 @@ public final class RequestWrites {
         }
     }
 
-    private List<Runnable> run(Write.Code code, Connection connection) throws SQLException {
-        List<Runnable> next = new ArrayList<>();
+    private boolean run(Write.Code code, Connection connection, Consumer<Completion> onCompletion) throws SQLException {
         Resources resources = environment.node().resources();
         if (resources.has(WriteContext.class)) {
-            resources.get(WriteContext.class).run(code::run, connection, next::add);
+            resources.get(WriteContext.class).run(code::run, connection, regional, onCompletion);
         } else {
             code.run(connection);
         }
-        return next;
+        return true;
     }
 }

@@ -5,6 +5,7 @@ import dev.pando.entities.internal.base.Address;
 import dev.pando.entities.internal.base.Envelope;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.Settings;
+import dev.pando.entities.internal.base.WriteContext;
 import dev.pando.entities.internal.commit.Abort;
 import dev.pando.entities.internal.commit.Committer;
 import dev.pando.entities.internal.transition.Changeset;
@@ -136,9 +137,13 @@ final class WorkingCopy {
                     Fault.of("its " + handled.changes().items() + " effects have failed to commit several times."
                             + " Do a part of the work, and send this entity a message for the rest"));
         }
-        var writes = new RequestWrites(environment, handled.changes().writes());
+        var writes = new RequestWrites(
+                environment,
+                !context.region().equals(Address.GLOBAL),
+                handled.changes().writes());
         pending.writes = writes.sql();
-        pending.afterCommit.add(() -> writes.afterCommit().forEach(code -> runAfterCommit(code, callers)));
+        pending.afterCommit.add(
+                () -> writes.complete(WriteContext.Outcome.COMMITTED).forEach(code -> runAfterCommit(code, callers)));
         List<String> formerTimers = List.copyOf(changedTimers);
         boolean formerCancelledAll = cancelledAllTimers;
         success.record(handled, apply(handled, callers));
@@ -147,6 +152,9 @@ final class WorkingCopy {
             commit();
             return Optional.empty();
         } catch (FencedTurn.Aborted e) {
+            var outcome =
+                    e.abort instanceof Abort.InDoubt ? WriteContext.Outcome.UNKNOWN : WriteContext.Outcome.ROLLED_BACK;
+            writes.complete(outcome).forEach(code -> runAfterCommit(code, callers));
             Fault fault = switch (e.abort) {
                 case Abort.Refused(String cause) -> Fault.of(cause);
                 case Abort.WriteRefused(String error) -> writes.fault(error);

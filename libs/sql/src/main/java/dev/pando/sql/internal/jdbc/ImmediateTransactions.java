@@ -34,9 +34,12 @@ public final class ImmediateTransactions {
         this.proxy = Proxies.of(Connection.class, connection, this::onConnection);
     }
 
-    /// A view of a data source whose connections are [wrapped][#wrap(Connection)].
+    /// A view of a data source whose connections are [wrapped][#wrap(Connection)]. It unwraps to that source.
     public static DataSource wrap(DataSource source) {
         return Proxies.of(DataSource.class, source, call -> {
+            if (call.name().equals("unwrap") && DataSource.class.equals(call.firstArgument())) {
+                return source;
+            }
             Object result = call.proceed();
             return result instanceof Connection connection ? wrap(connection) : result;
         });
