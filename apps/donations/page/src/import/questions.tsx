@@ -15,7 +15,7 @@ const HEADINGS: Record<string, string> = {
     currency: "Which currency are the amounts in?",
     region: "Which region are these donations from?",
     where: "Which rows are donations?",
-    overlap: "Are these the same donations?",
+    overlap: "What should happen to these rows?",
     "time-column": "Which column has the date?",
     id: "Does each donation have a number of its own?",
     charset: "Which spelling of the names is right?",

@@ -1,8 +1,7 @@
 package dev.pando.donations;
 
+import dev.pando.donations.internal.Digests;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -79,12 +78,8 @@ public record ClientKey(Optional<String> client, String key) {
     }
 
     private static String id(String text) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return "api-" + HexFormat.of().formatHex(hash, 0, ID_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        byte[] hash = Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8));
+        return "api-" + HexFormat.of().formatHex(hash, 0, ID_BYTES);
     }
 
     /// Leaves out the key, which may be personal.

@@ -2,7 +2,7 @@ package dev.pando.donations;
 
 import dev.pando.donations.ImportRecord.State;
 import dev.pando.donations.files.Accounts.Tally;
-import dev.pando.donations.internal.imports.Counter;
+import dev.pando.donations.internal.Counter;
 import dev.pando.donations.internal.imports.ImportFile;
 import dev.pando.donations.internal.imports.ImportFiles;
 import dev.pando.donations.internal.imports.LedgerView.EarlierImport;
@@ -162,7 +162,7 @@ record ImportLog(Handle handle) {
     }
 
     private static Tally tally(Map<String, Counter> sums, Figure figure, long number) {
-        return sums.getOrDefault(figure.name() + number, new Counter()).tally();
+        return sums.getOrDefault(figure.name() + number, new Counter()).as(Tally::new);
     }
 
     /// The imports that are not undone, the oldest first.

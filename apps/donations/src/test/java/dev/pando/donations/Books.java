@@ -9,7 +9,7 @@ import dev.pando.donations.files.Accounts;
 import dev.pando.donations.files.Accounts.Tally;
 import dev.pando.donations.files.ReadOptions;
 import dev.pando.donations.files.Reading;
-import dev.pando.donations.internal.imports.Counter;
+import dev.pando.donations.internal.Counter;
 import dev.pando.tools.Jdbc;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -120,8 +120,7 @@ final class Books implements AutoCloseable {
         for (Tally tally : tallies) {
             tally.sums().values().forEach(sum -> all.add(0, sum));
         }
-        return new Tally(
-                Stream.of(tallies).mapToLong(Tally::count).sum(), all.tally().sums());
+        return new Tally(Stream.of(tallies).mapToLong(Tally::count).sum(), all.sums());
     }
 
     ImportRecord undo(long number) throws InterruptedException {

@@ -203,7 +203,7 @@ class ImportRunTest {
         String file = HEADER + "Ada,-20.00,2025-03-01\nAda,50.00,2025-01-01\nAda,20.00,2025-04-01\n"
                 + "Ada,20.00,2025-02-01\nRent,-900.00,2025-02-02\n";
 
-        ImportResult result = books.importing(DATED, file);
+        ImportResult result = books.importing(DATED + " overlap=SAME", file);
 
         assertThat(books.refunds())
                 .map(refund -> refund.entry().donation().time() + " " + refund.time())
@@ -283,14 +283,54 @@ class ImportRunTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"2025-01-20", "2025-01-22"})
-    void anIdThatAnOverlappingDownloadHasReplacedIsAQuestion(String booked) throws Exception {
+    @CsvSource({"2025-01-20, false", "2025-01-22, false", "2025-01-20, true", "2025-01-22, true"})
+    void anIdThatAnOverlappingDownloadHasReplacedIsAQuestion(String booked, boolean isNewestFirst) throws Exception {
+        String options = DATED + " id=no";
         String start = "no," + HEADER + "T1,Ada,10.00,2025-01-15\n";
-        books.importing(DATED + " id=no", start + "P2,Ben,25.00,2025-01-20\n");
+        var downloads =
+                List.of(start + "P2,Ben,25.00,2025-01-20\n", start + "T2,Ben,25.00," + booked + "\nT3," + MARCH);
+        String[] files = (isNewestFirst ? downloads.reversed() : downloads).toArray(String[]::new);
 
-        choosing(Overlap.SAME, DATED + " id=no", start + "T2,Ben,25.00," + booked + "\nT3," + MARCH);
+        for (String overlap : List.of("", " overlap=SAME")) {
+            Question together =
+                    books.importing(options + overlap, files).question().orElseThrow();
+            assertThat(together.suggested()).isEmpty();
+            assertThat(together.text()).contains("2.csv:3", "one at a time");
+        }
+        books.importing(options, files[0]);
+        choosing(Overlap.SAME, options, files[1]);
 
         assertThat(books.totals()).isEqualTo("3: EUR 45.00");
+    }
+
+    @Test
+    void dailyGiftsInOverlappingDownloadsRaiseNoQuestion() throws Exception {
+        String shared = "no," + HEADER + "T2,Ada,1.00,2025-01-15\n";
+
+        books.importing(DATED + " id=no", shared + "T1,Ada,1.00,2025-01-14", shared + "T3,Ada,1.00,2025-01-16");
+
+        assertThat(books.totals()).isEqualTo("3: EUR 3.00");
+    }
+
+    @Test
+    void filesWithTheSameIdsAndOtherContentAreNoCopies() throws Exception {
+        ImportResult result = books.importing(UNDATED + " id=no", IDS_2024, IDS_2024.replace("20.00", "70.00"));
+
+        assertThat(result.question().orElseThrow().text()).contains("an id that a different donation has", "2.csv:3");
+        assertThat(result.question().orElseThrow().suggested()).isEmpty();
+    }
+
+    @Test
+    void aRefundThatIsImportedBeforeItsGiftIsAQuestion() throws Exception {
+        String later = HEADER + FEBRUARY + "Ben,-25.00,2025-02-18\n";
+
+        assertThat(choosing(Overlap.SAME, DATED, later).text()).contains("fit no donation", "1.csv:4");
+        assertThat(books.importing(DATED, later).question()).isEmpty();
+        assertThat(books.totals()).isEqualTo("2: EUR 50.00");
+
+        books.importing(DATED, HEADER + JANUARY);
+        answering(DATED, later, later + MARCH);
+        assertThat(books.totals()).isEqualTo("5: EUR 95.00 - 25.00");
     }
 
     @Test

@@ -46,7 +46,10 @@ class BooksCommandsTest {
         Path refunds = Files.writeString(
                 folder.resolve("refunds.csv"), header + "Ada,-20.00,EUR,x,2025-03-01\nRent,-9.00,EUR,x,2025-03-01\n");
         assertThat(run(to, "import", gifts, "--time-column", "time").out()).contains("This is import 1");
-        Outcome refunded = run(to, "import", refunds, "--time-column", "time");
+        assertThat(run(to, "import", refunds, "--time-column", "time").err())
+                .contains("fit no donation", refunds + ":3", "--overlap same  (no file has")
+                .doesNotContain("right, run:");
+        Outcome refunded = run(to, "import", refunds, "--time-column", "time", "--overlap", "same");
         assertThat(refunded.out())
                 .contains("1 refund new in the ledger", "1 refund not recorded (no donation fits): EUR 9.00");
         assertThat(refunded.err()).contains(refunds + ":3: a refund of EUR 9.00 is not recorded");

@@ -4,8 +4,8 @@ import dev.pando.donations.files.FileItem.Donated;
 import dev.pando.donations.files.FileItem.LeftOut;
 import dev.pando.donations.files.FileItem.Refunded;
 import dev.pando.donations.files.FileItem.Rejected;
+import dev.pando.donations.internal.Counter;
 import java.util.Collections;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.joda.money.Money;
@@ -32,29 +32,6 @@ public final class Accounts {
         }
     }
 
-    static final class Counter {
-        long count;
-        final SortedMap<String, Money> sums = new TreeMap<>();
-
-        void add(Optional<Money> amount) {
-            count++;
-            amount.ifPresent(this::addToSum);
-        }
-
-        void addAll(Counter other) {
-            count += other.count;
-            other.sums.values().forEach(this::addToSum);
-        }
-
-        private void addToSum(Money amount) {
-            sums.merge(amount.getCurrencyUnit().getCode(), amount, Money::plus);
-        }
-
-        Tally tally() {
-            return new Tally(count, sums);
-        }
-    }
-
     private final Counter donations = new Counter();
     private final Counter refunds = new Counter();
     private final Counter rejected = new Counter();
@@ -73,8 +50,8 @@ public final class Accounts {
         }
         last = item.row();
         switch (item) {
-            case Donated donated -> donations.add(Optional.of(donated.gift().amount()));
-            case Refunded refund -> refunds.add(Optional.of(refund.amount()));
+            case Donated donated -> donations.add(donated.gift().amount());
+            case Refunded refund -> refunds.add(refund.amount());
             case LeftOut out -> counter(out.reason()).add(out.amount());
             case Rejected bad -> rejected.add(bad.amount());
         }
@@ -84,10 +61,10 @@ public final class Accounts {
     public void add(Accounts other) {
         rows += other.rows;
         extraItems += other.extraItems;
-        donations.addAll(other.donations);
-        refunds.addAll(other.refunds);
-        rejected.addAll(other.rejected);
-        other.leftOut.forEach((reason, counter) -> counter(reason).addAll(counter));
+        donations.add(other.donations);
+        refunds.add(other.refunds);
+        rejected.add(other.rejected);
+        other.leftOut.forEach((reason, counter) -> counter(reason).add(counter));
     }
 
     private Counter counter(String reason) {
@@ -106,22 +83,22 @@ public final class Accounts {
     }
 
     public Tally donations() {
-        return donations.tally();
+        return donations.as(Tally::new);
     }
 
     /// The sums are more than zero.
     public Tally refunds() {
-        return refunds.tally();
+        return refunds.as(Tally::new);
     }
 
     /// By reason.
     public SortedMap<String, Tally> leftOut() {
         SortedMap<String, Tally> tallies = new TreeMap<>();
-        leftOut.forEach((reason, counter) -> tallies.put(reason, counter.tally()));
+        leftOut.forEach((reason, counter) -> tallies.put(reason, counter.as(Tally::new)));
         return Collections.unmodifiableSortedMap(tallies);
     }
 
     public Tally rejected() {
-        return rejected.tally();
+        return rejected.as(Tally::new);
     }
 }

@@ -65,9 +65,7 @@ record Columns(Map<String, List<Integer>> places, Set<Integer> used, List<Missin
     }
 
     Optional<Integer> one(String option) {
-        return all(option).isEmpty()
-                ? Optional.empty()
-                : Optional.of(all(option).getFirst());
+        return Optional.ofNullable(places.get(option)).map(List::getFirst);
     }
 
     /// The cell in the column that an option names; empty if there is none.

@@ -2,7 +2,6 @@ package dev.pando.donations.files;
 
 import dev.pando.donations.files.Question.Answer;
 import java.util.List;
-import java.util.Optional;
 
 /// Something in a file that has two meanings. The message names both, and the command-line option that decides.
 final class Doubt extends IllegalArgumentException {
@@ -22,10 +21,6 @@ final class Doubt extends IllegalArgumentException {
     /// Doubts with the same key have the same answer.
     String key() {
         return question.option().equals("accept") ? question.text() : question.option();
-    }
-
-    Optional<ReadOptions> suggested() {
-        return question.suggested().map(Answer::options);
     }
 
     /// Each row of a large file may raise one, and it never leaves the package as a failure.

@@ -5,24 +5,23 @@ import dev.pando.donations.files.TableRow.Nothing;
 import dev.pando.donations.files.TableRow.Refund;
 import dev.pando.donations.files.TableRow.Rejected;
 import dev.pando.donations.files.TableRow.Total;
-import java.util.Collections;
-import java.util.Optional;
+import dev.pando.donations.internal.Counter;
 import java.util.SortedMap;
 import org.joda.money.Money;
 
 /// Counts what is in files, row by row. Not thread-safe.
 public final class FileSummary {
 
-    private final Accounts.Counter gifts = new Accounts.Counter();
-    private final Accounts.Counter refunds = new Accounts.Counter();
+    private final Counter gifts = new Counter();
+    private final Counter refunds = new Counter();
     private long totalRows;
     private long zeroRows;
     private long rejected;
 
     public void add(TableRow row) {
         switch (row) {
-            case Gift gift -> gifts.add(Optional.of(gift.amount()));
-            case Refund(FileRow _, Money amount) -> refunds.add(Optional.of(amount));
+            case Gift gift -> gifts.add(gift.amount());
+            case Refund(FileRow _, Money amount) -> refunds.add(amount);
             case Total _ -> totalRows++;
             case Nothing _ -> zeroRows++;
             case Rejected _ -> rejected++;
@@ -31,8 +30,8 @@ public final class FileSummary {
 
     /// Adds what is in other files.
     public void add(FileSummary other) {
-        gifts.addAll(other.gifts);
-        refunds.addAll(other.refunds);
+        gifts.add(other.gifts);
+        refunds.add(other.refunds);
         totalRows += other.totalRows;
         zeroRows += other.zeroRows;
         rejected += other.rejected;
@@ -40,21 +39,21 @@ public final class FileSummary {
 
     /// How many donations there are.
     public long gifts() {
-        return gifts.count;
+        return gifts.count();
     }
 
     /// Their sums by currency.
     public SortedMap<String, Money> totals() {
-        return Collections.unmodifiableSortedMap(gifts.sums);
+        return gifts.sums();
     }
 
     public long refunds() {
-        return refunds.count;
+        return refunds.count();
     }
 
     /// The sums of the refunds by currency, which [#totals] do not take into account.
     public SortedMap<String, Money> refunded() {
-        return Collections.unmodifiableSortedMap(refunds.sums);
+        return refunds.sums();
     }
 
     /// How many rows add up others.

@@ -44,7 +44,8 @@ final class Findings {
         if (doubts.size() < DOUBTS_MAX || doubts.containsKey(doubt.key())) {
             Raised raised = doubts.computeIfAbsent(doubt.key(), _ -> new Raised(doubt, new Lines()));
             raised.lines().add(row);
-            if (!doubt.suggested().equals(raised.first().suggested())) {
+            var first = raised.first().question.suggested().map(Question.Answer::options);
+            if (!doubt.question.suggested().map(Question.Answer::options).equals(first)) {
                 disputed.add(doubt.key());
             }
         }

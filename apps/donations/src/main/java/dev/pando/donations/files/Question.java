@@ -36,8 +36,4 @@ public record Question(String file, String option, String text, List<Answer> cho
         return new Question(
                 file, option, text, choices, choices.stream().findFirst().filter(_ -> isEvident));
     }
-
-    Question withText(String other) {
-        return new Question(file, option, other, choices, suggested);
-    }
 }

@@ -28,7 +28,7 @@ final class Round {
             } else {
                 var choice = new SheetChoice(source, options);
                 choice.question().ifPresent(questions::add);
-                choice.chosen().forEach(sheet -> read(choice.text(sheet), choice.notes(sheet)));
+                choice.chosen.forEach(sheet -> read(choice.text(sheet), choice.notes(sheet)));
             }
         }
     }
@@ -60,7 +60,8 @@ final class Round {
                 ? "; the file has no header, so columns are given by number"
                 : "; it has: " + plan.header().shown();
         String delimiter = plan.shape().width() == 1 ? " (if there are more, set the option delimiter)" : "";
-        missing.set(0, first.withText(first.text() + has + delimiter));
+        String text = first.text() + has + delimiter;
+        missing.set(0, new Question(first.file(), first.option(), text, first.choices(), first.suggested()));
         questions.addAll(missing);
     }
 

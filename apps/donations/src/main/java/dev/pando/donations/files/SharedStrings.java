@@ -28,7 +28,6 @@ final class SharedStrings implements AutoCloseable {
     /// @param part closed by the caller
     SharedStrings(Optional<XmlPart> part, Path textFile, Path offsetFile, Allowance allowance)
             throws IOException, XMLStreamException {
-
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(textFile));
                 var index = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(offsetFile)))) {
             long offset = 0;

@@ -19,7 +19,8 @@ final class SheetChoice {
     private final Source book;
     private final ReadOptions options;
     private final List<Sheet> tables;
-    private final List<Sheet> chosen;
+    /// None if there is a question.
+    final List<Sheet> chosen;
 
     SheetChoice(Source book, ReadOptions options) {
         this.book = book;
@@ -44,11 +45,6 @@ final class SheetChoice {
                     .limit(ROWS_MAX)
                     .anyMatch(row -> row.cells().stream().anyMatch(AmountColumn::isAmount));
         }
-    }
-
-    /// None if there is a question.
-    List<Sheet> chosen() {
-        return chosen;
     }
 
     TextFile text(Sheet sheet) {

@@ -1,4 +1,4 @@
-/// Classes that are public only because a library creates them. They are no API.
+/// Classes that are public only because other packages or a library need them. They are no API.
 @NullMarked
 package dev.pando.donations.internal;
 

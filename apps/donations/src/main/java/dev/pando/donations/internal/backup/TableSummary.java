@@ -1,11 +1,11 @@
 package dev.pando.donations.internal.backup;
 
+import dev.pando.donations.internal.Digests;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,7 +23,7 @@ public record TableSummary(long rows, SortedMap<String, String> sums, String che
 
         private static final BigInteger MODULUS = BigInteger.ONE.shiftLeft(256);
 
-        private final MessageDigest digest = sha256();
+        private final MessageDigest digest = Digests.sha256();
         private final SortedMap<String, BigDecimal> sums = new TreeMap<>();
         private final int currency;
         private final int amount;
@@ -59,14 +59,6 @@ public record TableSummary(long rows, SortedMap<String, String> sums, String che
             SortedMap<String, String> texts = new TreeMap<>();
             sums.forEach((code, sum) -> texts.put(code, sum.stripTrailingZeros().toPlainString()));
             return new TableSummary(rows, texts, checksum.mod(MODULUS).toString(16));
-        }
-
-        private static MessageDigest sha256() {
-            try {
-                return MessageDigest.getInstance("SHA-256");
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("every JDK has SHA-256", e);
-            }
         }
     }
 }

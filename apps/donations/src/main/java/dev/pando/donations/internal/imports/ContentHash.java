@@ -1,9 +1,9 @@
 package dev.pando.donations.internal.imports;
 
+import dev.pando.donations.internal.Digests;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -18,12 +18,7 @@ record ContentHash(long high, long low) {
     }
 
     static ContentHash of(List<String> texts) {
-        MessageDigest sha256;
-        try {
-            sha256 = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        MessageDigest sha256 = Digests.sha256();
         for (String text : texts) {
             byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
             // Without the lengths, ("ab", "c") and ("a", "bc") would be equal.

@@ -88,7 +88,7 @@ public final class ContentMatcher {
             if (!isOwn && id.number() > 0) {
                 files.days.shared(entry, id.hash());
             } else if (!isOwn && entry.worker().startsWith(ImportFile.WORKER)) {
-                lookAlikes.overlapping.add(entry.worker());
+                lookAlikes.addSharedId(entry);
             }
             if (id.number() > 1) {
                 highest.raise(id.hash(), id.number());

@@ -20,6 +20,13 @@ import java.util.Set;
 final class Doubts {
 
     private static final int PLACES_SHOWN = 3;
+    private static final Answer UNKNOWN =
+            new Answer(Overlap.ASK, "the files do not show which: compare the rows first");
+    private static final Answer SAME =
+            new Answer(Overlap.SAME, "they are the same: keep the recorded ones, record the others");
+    private static final Answer OTHER =
+            new Answer(Overlap.OTHER, "they only look the same, as in another month: record all");
+    private static final Answer REST = new Answer(Overlap.SAME, "no file has their donations: record the other rows");
 
     private final ImportFiles files;
     private final History history;
@@ -65,22 +72,34 @@ final class Doubts {
     }
 
     /// To be called once, after all rows.
-    Optional<Question> question(RefundPlan refunds) {
+    Optional<Question> question(RefundPlan refunds, boolean hasLedger) {
         Places payments = files.payees.paymentsToDonors(files.files());
         ask(payments, "payments have gone to donors, and may be refunds or expenses");
         if (!sentences.isEmpty()) {
-            return Optional.of(question("", List.of()));
+            return question("", List.of());
+        }
+        boolean hasNew = rows(Verdict.NEW).count() + rows(Verdict.NEW_ID).count() > 0;
+        if (hasNew && files.overlap() != Overlap.OTHER) {
+            ask(files.changedBetweenFiles(), "donations seem to be in an earlier file with another id, date or region");
+            if (!sentences.isEmpty()) {
+                return question(" If they are the same, import the files one at a time.", List.of(UNKNOWN, OTHER));
+            }
         }
         if (files.overlap() != Overlap.SAME) {
             ask(rows(Verdict.DIFFERENT), ofAll() + " have an id that a different donation has");
         }
         if (files.overlap() == Overlap.ASK) {
-            askAboutOverlap(refunds);
+            askAboutOverlap(refunds, hasNew);
+            if (hasLedger && !history.isRepeat && refunds.orphans.count() > 0) {
+                var answers = sentences.isEmpty() ? List.of(UNKNOWN, REST) : List.of(UNKNOWN, SAME, OTHER);
+                ask(refunds.orphans, "refunds or expenses fit no donation");
+                return question(" If a file has their donations, import it first: an answer leaves them out.", answers);
+            }
         }
-        return sentences.isEmpty() ? Optional.empty() : Optional.of(question(advice(), answers()));
+        return sentences.isEmpty() ? Optional.empty() : question(advice(), answers());
     }
 
-    private void askAboutOverlap(RefundPlan refunds) {
+    private void askAboutOverlap(RefundPlan refunds, boolean hasNew) {
         ask(
                 rows(Verdict.ALIKE),
                 ofAll() + " seem to be in the ledger already, with another time, region or other option");
@@ -88,7 +107,6 @@ final class Doubts {
         if (rows(Verdict.NEW_ID).count() > 0) {
             ask(rows(Verdict.OTHER_SOURCE), ofAll() + " are in the ledger already under another source");
         }
-        boolean hasNew = rows(Verdict.NEW).count() + rows(Verdict.NEW_ID).count() > 0;
         boolean isRepeat = !hasNew && (history.isRepeat || content.hasFormer);
         Places equal = rows(Verdict.EQUAL);
         boolean overlaps = equal.count() > 0 && files.days.overlap() && !content.hasFormer;
@@ -126,13 +144,11 @@ final class Doubts {
     }
 
     private List<Answer> answers() {
-        var same = new Answer(Overlap.SAME, "they are the same: keep the recorded ones, record the others");
-        var other = new Answer(Overlap.OTHER, "they only look the same, as in another month: record all");
         List<Answer> answers =
-                new ArrayList<>(meanings.equals(Set.of(Overlap.OTHER)) ? List.of(other, same) : List.of(same, other));
+                new ArrayList<>(meanings.equals(Set.of(Overlap.OTHER)) ? List.of(OTHER, SAME) : List.of(SAME, OTHER));
         answers.removeIf(answer -> answer.overlap() == files.overlap());
         if (!meanings.equals(Set.of(answers.getFirst().overlap()))) {
-            answers.addFirst(new Answer(Overlap.ASK, "the files do not show which: compare the rows first"));
+            answers.addFirst(UNKNOWN);
         }
         return answers;
     }
@@ -157,7 +173,8 @@ final class Doubts {
                 Locale.ROOT, "of %,d donations", files.accounts().donations().count());
     }
 
-    private Question question(String advice, List<Answer> answers) {
-        return new Question(String.join("", sentences) + "Nothing was recorded." + advice, places, answers);
+    private Optional<Question> question(String advice, List<Answer> answers) {
+        return Optional.of(
+                new Question(String.join("", sentences) + "Nothing was recorded." + advice, places, answers));
     }
 }

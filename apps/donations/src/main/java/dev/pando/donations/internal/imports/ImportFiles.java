@@ -19,13 +19,18 @@ import dev.pando.donations.files.FileRow;
 import dev.pando.donations.files.FileSummary;
 import dev.pando.donations.files.TableRow.Gift;
 import dev.pando.donations.internal.imports.LedgerView.EarlierImport;
+import dev.pando.donations.internal.imports.Match.Verdict;
 import dev.pando.donations.internal.imports.Numbering.Position;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -58,6 +63,12 @@ public final class ImportFiles {
     private final Numbering unread = new Numbering(false);
     /// Whether a file shares rows with an earlier one that may be further donations.
     boolean sharesInDoubt;
+    /// By the hash of a dated row: the last file that has it, from 1.
+    private final HashCounts lastFiles = new HashCounts();
+    /// The indexes of each two files that share such a row.
+    private final Set<List<Integer>> overlapping = new LinkedHashSet<>();
+    /// The name of the first file with some donations.
+    private final Map<ContentHash, String> originals = new HashMap<>();
 
     private Identity identity;
     /// As release 0.3 computes it, which cannot tell some files apart.
@@ -76,7 +87,7 @@ public final class ImportFiles {
         this.counts = numbering();
         this.identity = new Identity();
         this.former = new Identity();
-        given.forEach(file -> new Pass(file).run(listener));
+        given.forEach(file -> new Pass(file, given.size() > 1).run(listener));
     }
 
     /// How a ledger recognizes these files and their import.
@@ -84,16 +95,12 @@ public final class ImportFiles {
         final List<ImportFile> files = new ArrayList<>();
         ContentHash content = ContentHash.of(source);
 
-        /// @return an earlier file with the same donations
-        Optional<ImportFile> add(Pass pass, ContentHash hash) {
+        void add(Pass pass, ContentHash hash) {
             String worker = ImportFile.WORKER + hash;
-            Optional<ImportFile> copy = files.stream()
-                    .filter(other -> pass.rows.gifts() > 0 && other.worker().equals(worker))
-                    .findFirst();
-            String suffix = copy.isPresent() && overlap == Overlap.OTHER ? " " + files.size() : "";
+            boolean isTaken = files.stream().map(ImportFile::worker).anyMatch(worker::equals);
+            String suffix = isTaken && pass.rows.gifts() > 0 && overlap == Overlap.OTHER ? " " + files.size() : "";
             files.add(new ImportFile(files.size(), pass.file, worker + suffix, pass.cells.toString()));
             content = content.plus(hash).plus(pass.refundHashes);
-            return copy;
         }
     }
 
@@ -111,6 +118,7 @@ public final class ImportFiles {
     /// The first pass over one file.
     private final class Pass {
         private final DonationFile file;
+        private final boolean isOneOfSeveral;
         private final int index = files().size();
         private final List<Integer> dateColumns;
         private final LongSummaryStatistics dated = new LongSummaryStatistics();
@@ -122,11 +130,13 @@ public final class ImportFiles {
         private ContentHash unreadDates = ContentHash.ZERO;
         private ContentHash donations = ContentHash.ZERO;
         private ContentHash cells = ContentHash.ZERO;
+        private ContentHash contentOfIds = ContentHash.ZERO;
         private long line;
         private long lastHash;
 
-        Pass(DonationFile file) {
+        Pass(DonationFile file, boolean isOneOfSeveral) {
             this.file = file;
+            this.isOneOfSeveral = isOneOfSeveral;
             this.dateColumns = file.unreadTimeColumns();
         }
 
@@ -139,19 +149,20 @@ public final class ImportFiles {
             }
             // Corrected rejects may equal all that was recorded of their file, and are still not that file.
             ContentHash hash = file.isRejects() ? cells : donations;
-            var _ = former.add(this, hash);
+            former.add(this, hash);
             // So may another month whose dates are not read, and another download of the same day.
-            Optional<ImportFile> copy =
-                    identity.add(this, hash.plus(dated.getMin() == dated.getMax() ? cells : unreadDates));
+            hash = hash.plus(dated.getMin() == dated.getMax() ? cells : unreadDates);
+            identity.add(this, hash);
+            hash = contentOfIds.equals(ContentHash.ZERO) ? hash : hash.plus(contentOfIds.plus(refundHashes));
+            String original = rows.gifts() > 0 ? originals.putIfAbsent(hash, file.name()) : null;
             sharesInDoubt |= sharedDays.getMin() == sharedDays.getMax();
             sharesInDoubt |= sharedDays.getCount() > 0
                     && !lacking.subMap(dated.getMin(), dated.getMax()).isEmpty();
-            if (copy.isPresent() && overlap == Overlap.ASK) {
-                throw new IllegalArgumentException(file.name() + ": has the same donations as "
-                        + copy.get().file().name()
+            if (original != null && overlap == Overlap.ASK) {
+                throw new IllegalArgumentException(file.name() + ": has the same donations as " + original
                         + ". Pass --overlap same if it is a copy, or --overlap other if these are further donations");
             }
-            if (copy.isEmpty() || overlap == Overlap.OTHER) {
+            if (original == null || overlap == Overlap.OTHER) {
                 summary.add(rows);
             }
         }
@@ -179,6 +190,9 @@ public final class ImportFiles {
             ContentHash hash = hash(gift);
             lastHash = hash.high();
             donations = donations.plus(hash);
+            if (isOneOfSeveral && gift.id().isPresent()) {
+                contentOfIds = contentOfIds.plus(ContentHash.of(hash + " " + ids.hash(gift)));
+            }
             filter.add(gift);
             var _ = count(hash, gift.row(), gift.time(), gift.id().isEmpty());
         }
@@ -208,7 +222,11 @@ public final class ImportFiles {
                             ? source
                             : ExportCells.text(file, row, "source").orElse(source),
                     reason(file, row),
-                    position.isRepeated()));
+                    // A question follows, and must not claim that the second refund lacks a donation.
+                    position.isRepeated()
+                            || (overlap == Overlap.ASK
+                                    && position.isShared()
+                                    && refund.time().isPresent())));
         }
 
         /// Equal rows without a date in two files are the monthly gifts of one donor. With a date, they are suspect.
@@ -216,6 +234,12 @@ public final class ImportFiles {
         /// @param isByContent whether only its content identifies the row
         private Position count(ContentHash hash, FileRow row, Optional<Instant> time, boolean isByContent) {
             Position position = counts.next(index, hash.high());
+            if (isOneOfSeveral && time.isPresent()) {
+                int last = lastFiles.count(hash.high());
+                if (lastFiles.raise(hash.high(), index + 1) > last && last > 0) {
+                    overlapping.add(List.of(last - 1, index));
+                }
+            }
             if (isByContent && time.isPresent()) {
                 days.add(hash.high(), time.get());
                 dated.accept(Days.of(time.get()));
@@ -241,6 +265,23 @@ public final class ImportFiles {
             }
             return position;
         }
+    }
+
+    /// The donations that an overlapping file has with another id, date or region. Each such file stands in for the
+    /// ledger, so that one import has the doubts that two would have.
+    Places changedBetweenFiles() {
+        var places = new Places();
+        for (List<Integer> pair : overlapping) {
+            ContentMatcher later = alone(pair.getLast());
+            later.read(alone(pair.getFirst()).matches().flatMap(match -> match.entry().stream()), Optional.empty());
+            later.matches().filter(row -> row.verdict() == Verdict.ALIKE).forEach(row -> places.add(row.place()));
+        }
+        return places;
+    }
+
+    private ContentMatcher alone(int index) {
+        List<DonationFile> file = List.of(files().get(index).file());
+        return new ContentMatcher(new ImportFiles(file, source, Overlap.ASK, (_, _) -> {}));
     }
 
     private static String reason(DonationFile file, FileRow row) {

@@ -5,7 +5,9 @@ import dev.pando.donations.Entry;
 import dev.pando.donations.FileImport.Overlap;
 import dev.pando.donations.ImportResult;
 import dev.pando.donations.ImportResult.Question;
+import dev.pando.donations.files.Accounts.Tally;
 import dev.pando.donations.files.FileItem.Donated;
+import dev.pando.donations.internal.Counter;
 import dev.pando.donations.internal.imports.Match.Verdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +55,8 @@ public final class ImportPlan {
         }
         var matcher = new RefundMatcher(files, ledger, history);
         if (areAllNew()) {
-            expected.recorded.add(files.accounts().donations());
+            Tally all = files.accounts().donations();
+            expected.recorded.add(all.count(), all.sums());
         }
         try (Stream<Match> matches = areAllNew() ? Stream.empty() : matches()) {
             matches.forEach(match -> {
@@ -64,7 +67,7 @@ public final class ImportPlan {
             });
         }
         this.refunds = matcher.plan(content, new IdMatcher(files, history.keyed), this::refundable);
-        this.question = doubts.question(refunds);
+        this.question = doubts.question(refunds, !ledger.equals(LedgerView.EMPTY));
     }
 
     /// Whether no row needs a verdict of its own, which spares a pass over the files.
@@ -142,17 +145,16 @@ public final class ImportPlan {
     public ImportResult result(OptionalLong number, Outcome donations) {
         var recorded = new Counter();
         refunds.missing.forEach(refund -> recorded.add(refund.adjustment().amount()));
-
         List<String> notes = new ArrayList<>(doubts.notes());
         notes.addAll(refunds.notes.first);
         return new ImportResult(
                 number,
-                donations.recorded.tally(),
-                donations.known.tally(),
-                donations.different.tally(),
-                recorded.tally(),
-                refunds.known.tally(),
-                refunds.unmatched.tally(),
+                donations.recorded.as(Tally::new),
+                donations.known.as(Tally::new),
+                donations.different.as(Tally::new),
+                recorded.as(Tally::new),
+                refunds.known.as(Tally::new),
+                refunds.unmatched.as(Tally::new),
                 question.isPresent() ? List.of() : notes,
                 question);
     }

@@ -8,11 +8,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.BitSet;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiPredicate;
 import org.joda.money.Money;
 
@@ -26,6 +26,7 @@ final class LookAlikes {
 
     private static final Duration MAX_ZONE_OFFSET = Duration.ofHours(14);
     static final List<Integer> DAY_SHIFTS = List.of(0, -1, 1, -2, 2, -3, 3);
+    private static final int SHIFT_MAX_DAYS = DAY_SHIFTS.getLast();
 
     private enum Kind {
         NO_DAY,
@@ -56,8 +57,8 @@ final class LookAlikes {
     private final Filter filter;
     private final HashCounts recorded = new HashCounts();
     private final HashCounts excluded = new HashCounts();
-    /// The workers of the earlier files that share an id with these.
-    final Set<String> overlapping = new HashSet<>();
+    /// By the worker of an earlier file: the days of the ids that it shares with these files.
+    private final Map<String, LongSummaryStatistics> overlapping = new HashMap<>();
     /// No donation without a time can have been given later, since it was recorded by then.
     private Instant undatedUntil = Instant.MIN;
 
@@ -75,7 +76,8 @@ final class LookAlikes {
         long gift = hash(donation.donor().name(), donation.amount());
         Instant time = donation.time();
         if (hasOtherId) {
-            if (filter.days.getMin() < Days.of(time) && Days.of(time) < filter.days.getMax()) {
+            if (filter.days.getMin() <= Days.of(time) + SHIFT_MAX_DAYS
+                    && Days.of(time) - SHIFT_MAX_DAYS <= filter.days.getMax()) {
                 recorded.add(key(gift ^ entry.worker().hashCode(), Kind.DAY, Days.of(time)));
             }
         } else if (time.equals(Donation.TIME_UNKNOWN)) {
@@ -90,6 +92,13 @@ final class LookAlikes {
             }
             midnight(time).ifPresent(kind -> recorded.add(key(gift, kind, Days.of(time))));
         }
+    }
+
+    void addSharedId(Entry entry) {
+        long day = Days.of(entry.donation().time());
+        overlapping
+                .computeIfAbsent(entry.worker(), _ -> new LongSummaryStatistics())
+                .accept(day);
     }
 
     /// Removes the look-alike of a row that has turned out to be that row exactly.
@@ -118,8 +127,10 @@ final class LookAlikes {
         }
         Instant time = row.time().get();
         long day = Days.of(time);
-        for (String file : overlapping) {
-            if (DAY_SHIFTS.stream().anyMatch(by -> take(key(gift ^ file.hashCode(), Kind.DAY, day + by), taken))) {
+        for (var file : overlapping.entrySet()) {
+            if (DAY_SHIFTS.stream()
+                    .filter(by -> isDropped(file.getValue(), day, day + by))
+                    .anyMatch(by -> take(key(gift ^ file.getKey().hashCode(), Kind.DAY, day + by), taken))) {
                 return true;
             }
         }
@@ -131,6 +142,13 @@ final class LookAlikes {
                         .isPresent()
                 || DAY_SHIFTS.stream().skip(1).anyMatch(shift -> takes.test(Kind.COVERED_DAY, day + shift));
         return (hasDay && takes.test(Kind.ANY_DAY, 0L)) || (time.isBefore(undatedUntil) && takes.test(Kind.NO_DAY, 0L));
+    }
+
+    /// Whether one of two overlapping downloads would have both donations if they were different ones.
+    private boolean isDropped(LongSummaryStatistics shared, long day, long recordedDay) {
+        return shared.getMin() < Math.min(day, recordedDay)
+                || Math.max(day, recordedDay) < shared.getMax()
+                || (filter.days.getMin() < recordedDay && recordedDay < filter.days.getMax());
     }
 
     private boolean take(long key, HashCounts taken) {

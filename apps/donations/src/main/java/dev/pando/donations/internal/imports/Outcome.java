@@ -1,6 +1,7 @@
 package dev.pando.donations.internal.imports;
 
 import dev.pando.donations.ImportRun.Counts;
+import dev.pando.donations.internal.Counter;
 import dev.pando.donations.internal.imports.Match.Verdict;
 import org.joda.money.Money;
 

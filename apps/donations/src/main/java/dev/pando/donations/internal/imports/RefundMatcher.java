@@ -328,6 +328,7 @@ final class RefundMatcher {
         if (!known(refund, recorded.pair(refund.amount(), erased))) {
             String advice = ". If another file has the donation, import that file and then this one again";
             unmatched(refund, "no earlier donation of this donor and source has that much left" + advice);
+            plan.orphans.add(placeOf(refund));
         }
     }
 

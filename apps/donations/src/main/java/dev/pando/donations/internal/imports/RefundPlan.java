@@ -1,6 +1,7 @@
 package dev.pando.donations.internal.imports;
 
 import dev.pando.donations.Adjustment;
+import dev.pando.donations.internal.Counter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,8 @@ public final class RefundPlan {
     boolean isEqualAtEdge;
     /// Refunds that are paired with recorded ones of another day or of no day.
     final Places alike = new Places();
+    /// Refunds whose donations a later import may bring.
+    final Places orphans = new Places();
 
     /// In the order in which they must be recorded.
     public List<NewRefund> missing() {

@@ -231,26 +231,26 @@ i.kind==="refund"?mt(i.amount):i.amount,i.currency)})}];return o(w,{children:e.m
 o("h3",{children:["The first rows of ",o("bdi",{children:i}),t&&", with the suggested answers"]}),s&&o("p",{class:"quiet",children:["Recognised layout: ",s]}),u.
 map(c=>o("p",{class:"notice info",children:R(c)})),a.length>0?o(E,{label:`First rows of ${i}`,columns:r,rows:a}):o("p",{children:"No row is a donation or a refu\
 nd."}),l.length>0&&o("p",{class:"quiet",children:["Columns that are not imported:"," ",l.map((c,d)=>o(w,{children:[d>0&&", ",o("bdi",{children:c})]}))]})]}))})}var ft="other",$n={donor:"Which column names the donor?",amount:"Which column has the amount?",currency:"Which currency are the amounts in?",region:"Which regio\
-n are these donations from?",where:"Which rows are donations?",overlap:"Are these the same donations?","time-column":"Which column has the date?",id:"Does each \
-donation have a number of its own?",charset:"Which spelling of the names is right?",dates:"Which date is meant?",decimal:"Which amount is meant?",negative:"Is t\
-he money paid out an expense or a refund?","refund-where":"Are these rows refunds to donors?",totals:"Is this row a total or a donation?"},$o={donor:e=>`donors \
-from “${e}”`,amount:e=>`amounts from “${e}”`,currency:e=>`in ${e}`,"currency-column":e=>`currencies from “${e}”`,region:e=>e==="unknown"?"no region":
-`region ${e}`,"time-column":(e,{options:t})=>`dates from “${e}”${t.zone?` in ${t.zone}`:""}`,id:e=>`ids from “${e}”`,charset:(e,{label:t})=>t.replace("i\
-t reads","names such as"),dates:e=>`dates ${e.replace("-"," ")}`,negative:e=>`money paid out as ${e==="refund"?"refunds":"expenses"}`,"refund-where":e=>`refunds\
- where ${e}`,ignore:e=>`“${e}” ignored`};function Mn({settled:e,onChange:t}){let n=e.map(({option:r,suggested:i})=>{let[s,a]=Object.entries(i.options)[0];return r!==
-"where"&&$o[s]?.(a.join(" and "),i)||i.label});return o("div",{class:"summary",children:[o("p",{children:["Read with ",o("bdi",{children:[...new Set(n)].join(" \
-· ")})]}),o("button",{type:"button",onClick:t,children:"Change"})]})}function _t({questions:e,answers:t,onAnswer:n}){let r=[...new Map(e.map(l=>[`${l.option} ${l.
-text}`,l])).values()],i=new Set(e.map(l=>l.file)),s=de("import-options").value?.options;return o("form",{class:"questions",onSubmit:l=>{l.preventDefault();let u=new FormData(
-l.currentTarget),c=r.map((d,_)=>{let p=u.get(`${_}-text`)?.trim(),m=Un(d);return{...d,suggested:p?{label:p,options:{[d.option]:[p]}}:m[Number(u.get(String(_)))]}});
-n(c.reduce(ce,t))},children:[r.map((l,u)=>o(Mo,{question:l,name:String(u),known:s?.find(({name:c})=>c===l.option),showsFile:i.size>1})),o("div",{class:"buttons",
-children:o("button",{type:"submit",class:"primary",children:"Continue to the preview"})})]})}function Un({choices:e,suggested:t}){return t?[t,...e.filter(n=>n.label!==
-t.label)]:e}function Mo({question:e,name:t,known:n,showsFile:r}){let{text:i,file:s,places:a=[],suggested:l}=e,u=Un(e),[c,d]=b(u.length===0?ft:l?"0":void 0),_=p=>o(
-"input",{type:"radio",name:t,value:p,required:!0,checked:c===p,onChange:()=>d(p)});return o("fieldset",{children:[o("legend",{children:$n[e.option]??R(i)}),e.option in
-$n&&!ot(e)&&e.option!=="charset"&&o("p",{class:"quiet",children:R(i)}),r&&s&&o(k,{children:`In ${s}`}),a.some(p=>!i.includes(p))&&o(k,{children:`For example: ${a.
-join(", ")}`}),u.map((p,m)=>o("label",{class:"choice",children:[_(String(m)),o("span",{children:[o("bdi",{children:p.label})," ",p===l&&o("span",{class:"quiet",
-children:"(suggested)"})]})]})),u.length>0&&n?.choices.length===0&&o("label",{class:"choice",children:[_(ft),"Something else…"]}),c===ft&&o("label",{class:"ot\
-her",children:[o("span",{class:"quiet",children:n?.description??e.option}),o("input",{name:`${t}-text`,required:!0,pattern:".*\\S.*",dir:"auto",autocomplete:"of\
-f"})]})]})}var Uo=[{title:"Result",cell:e=>o("span",{class:e.needsAttention?"warn":void 0,children:e.title})},{title:"Rows",kind:"number",cell:e=>e.tally.rows.toLocaleString()},
+n are these donations from?",where:"Which rows are donations?",overlap:"What should happen to these rows?","time-column":"Which column has the date?",id:"Does e\
+ach donation have a number of its own?",charset:"Which spelling of the names is right?",dates:"Which date is meant?",decimal:"Which amount is meant?",negative:"\
+Is the money paid out an expense or a refund?","refund-where":"Are these rows refunds to donors?",totals:"Is this row a total or a donation?"},$o={donor:e=>`don\
+ors from “${e}”`,amount:e=>`amounts from “${e}”`,currency:e=>`in ${e}`,"currency-column":e=>`currencies from “${e}”`,region:e=>e==="unknown"?"no reg\
+ion":`region ${e}`,"time-column":(e,{options:t})=>`dates from “${e}”${t.zone?` in ${t.zone}`:""}`,id:e=>`ids from “${e}”`,charset:(e,{label:t})=>t.replace(
+"it reads","names such as"),dates:e=>`dates ${e.replace("-"," ")}`,negative:e=>`money paid out as ${e==="refund"?"refunds":"expenses"}`,"refund-where":e=>`refun\
+ds where ${e}`,ignore:e=>`“${e}” ignored`};function Mn({settled:e,onChange:t}){let n=e.map(({option:r,suggested:i})=>{let[s,a]=Object.entries(i.options)[0];
+return r!=="where"&&$o[s]?.(a.join(" and "),i)||i.label});return o("div",{class:"summary",children:[o("p",{children:["Read with ",o("bdi",{children:[...new Set(
+n)].join(" · ")})]}),o("button",{type:"button",onClick:t,children:"Change"})]})}function _t({questions:e,answers:t,onAnswer:n}){let r=[...new Map(e.map(l=>[`${l.
+option} ${l.text}`,l])).values()],i=new Set(e.map(l=>l.file)),s=de("import-options").value?.options;return o("form",{class:"questions",onSubmit:l=>{l.preventDefault();
+let u=new FormData(l.currentTarget),c=r.map((d,_)=>{let p=u.get(`${_}-text`)?.trim(),m=Un(d);return{...d,suggested:p?{label:p,options:{[d.option]:[p]}}:m[Number(
+u.get(String(_)))]}});n(c.reduce(ce,t))},children:[r.map((l,u)=>o(Mo,{question:l,name:String(u),known:s?.find(({name:c})=>c===l.option),showsFile:i.size>1})),o(
+"div",{class:"buttons",children:o("button",{type:"submit",class:"primary",children:"Continue to the preview"})})]})}function Un({choices:e,suggested:t}){return t?
+[t,...e.filter(n=>n.label!==t.label)]:e}function Mo({question:e,name:t,known:n,showsFile:r}){let{text:i,file:s,places:a=[],suggested:l}=e,u=Un(e),[c,d]=b(u.length===
+0?ft:l?"0":void 0),_=p=>o("input",{type:"radio",name:t,value:p,required:!0,checked:c===p,onChange:()=>d(p)});return o("fieldset",{children:[o("legend",{children:$n[e.
+option]??R(i)}),e.option in $n&&!ot(e)&&e.option!=="charset"&&o("p",{class:"quiet",children:R(i)}),r&&s&&o(k,{children:`In ${s}`}),a.some(p=>!i.includes(p))&&o(
+k,{children:`For example: ${a.join(", ")}`}),u.map((p,m)=>o("label",{class:"choice",children:[_(String(m)),o("span",{children:[o("bdi",{children:p.label})," ",p===
+l&&o("span",{class:"quiet",children:"(suggested)"})]})]})),u.length>0&&n?.choices.length===0&&o("label",{class:"choice",children:[_(ft),"Something else…"]}),c===
+ft&&o("label",{class:"other",children:[o("span",{class:"quiet",children:n?.description??e.option}),o("input",{name:`${t}-text`,required:!0,pattern:".*\\S.*",dir:"\
+auto",autocomplete:"off"})]})]})}var Uo=[{title:"Result",cell:e=>o("span",{class:e.needsAttention?"warn":void 0,children:e.title})},{title:"Rows",kind:"number",cell:e=>e.tally.rows.toLocaleString()},
 {title:"Amount",kind:"number",cell:e=>Object.keys(e.tally.sums).length>0&&o(Ue,{of:e.tally})}];function Fn({status:e,dryRun:t}){let{accounts:n,ledger:r,rejects:i,
 rejected:s,notes:a=[]}=e;if(!n||!r)return o("p",{children:A(e.recorded,"new donation")});let l=[{title:t?"New donations":"Donations recorded",tally:r.recorded},
 {title:t?"New refunds":"Refunds recorded",tally:r.refundsRecorded},{title:"Donations that were already there",tally:r.known},{title:"Refunds that were already t\
