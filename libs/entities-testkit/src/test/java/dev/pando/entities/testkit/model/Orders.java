@@ -84,7 +84,8 @@ final class Orders {
         }
     }
 
-    /// A request follows its client's earlier calls, and its earlier one-way requests to the same entity.
+    /// A request follows its client's earlier calls, and its earlier one-way requests to the same entity. An outbox
+    /// may overtake those.
     private void visitRequest(Position at, int index) {
         Answered own = requests.get(index);
         for (int i = 0; i < index; i++) {
@@ -92,8 +93,9 @@ final class Orders {
             if (requests.get(i).client() == own.client()
                     && (at.done() & 1 << i) == 0
                     && (earlier.method() != Method.SEND
-                            || earlier.script().owner()
-                                    == own.request().script().owner())) {
+                            || (!own.request().method().isOutbox()
+                                    && earlier.script().owner()
+                                            == own.request().script().owner()))) {
                 return;
             }
         }

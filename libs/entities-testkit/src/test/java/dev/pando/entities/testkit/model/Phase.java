@@ -49,7 +49,11 @@ record Phase(List<List<Request>> clients, Fault fault, int skippedHours, boolean
         OUTBOX,
         OUTBOX_ROLLED_BACK,
         /// The transaction sends before the client's first request, and commits many seconds later.
-        OUTBOX_LATE
+        OUTBOX_LATE;
+
+        boolean isOutbox() {
+            return this == OUTBOX || this == OUTBOX_ROLLED_BACK || this == OUTBOX_LATE;
+        }
     }
 
     /// @param key only for [Method#CALL_ONCE]
