@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -71,6 +72,32 @@ final class BlockedWritesTest {
                     .isEqualTo(BLOCKED);
             assertThat(shop.audit()).hasSize(2 * rounds);
             assertThat(problems(shop)).isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void hundredsOfWritesThatMeetALockAtOnceFailNoOtherCall() throws Exception {
+        try (var shop = new Shop(Product.POSTGRES, folder);
+                Connection locker = lock(shop)) {
+            int blocked = 500;
+            var handled = new AtomicInteger();
+            Customer.Change change = shop.change(effects -> {
+                effects.write(COUNT_UP);
+                handled.incrementAndGet();
+            });
+            for (int i = 0; i < blocked; i++) {
+                shop.pando.send(new Customer("blocked" + i), change);
+            }
+            Poll.until("all wait for their commits", () -> handled.get() >= blocked);
+
+            callOthers(shop);
+
+            locker.rollback();
+            Poll.untilEqual(
+                    "the writes",
+                    (long) blocked,
+                    () -> Jdbc.number(shop::connect, "select length(email) from customers"));
         }
     }
 

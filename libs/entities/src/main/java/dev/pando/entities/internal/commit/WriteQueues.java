@@ -40,6 +40,9 @@ final class WriteQueues {
     /// The blocked commits share this lock timeout, so that each is retried soon however many there are.
     private static final Duration BLOCKED_ROUND = Duration.ofMillis(500);
 
+    /// Quarters find one bad commit in as many transactions as halves, and many bad ones in a third fewer.
+    private static final int PARTS = 4;
+
     enum Stage {
         SHARED,
         ALONE,
@@ -50,22 +53,28 @@ final class WriteQueues {
     private static final List<Stage> LANES =
             List.of(Stage.SHARED, Stage.ALONE, Stage.ALONE, Stage.ALONE, Stage.BLOCKED);
 
+    /// The queues of a stage take turns. Each kind has one, because a locked table stops all its entities. So has
+    /// each shared transaction that was split, or new commits would wait for all its parts.
+    ///
+    /// @param split the number of that transaction, or 0
+    record QueueId(String kind, long split) {}
+
     /// One transaction.
-    record Batch(int lane, List<Writer.Submit> commits, Operation.Writes writes) {
+    record Batch(int lane, QueueId source, List<Writer.Submit> commits, Operation.Writes writes) {
 
         Stage stage() {
             return LANES.get(lane - 1);
         }
     }
 
-    /// The groups of commits that wait for each stage. The kinds take turns, because a locked table stops all
-    /// entities of one.
-    private final Map<Stage, SequencedMap<String, Deque<List<Writer.Submit>>>> waiting = new EnumMap<>(Stage.class);
+    /// The groups of commits that wait for each stage.
+    private final Map<Stage, SequencedMap<QueueId, Deque<List<Writer.Submit>>>> waiting = new EnumMap<>(Stage.class);
 
     /// The last group of each kind in the shared stage, while further commits may join it.
     private final Map<String, Group> open = new TreeMap<>();
 
     private final Set<Integer> busyLanes = new HashSet<>();
+    private long splits;
 
     private static final class Group {
         final List<Writer.Submit> commits = new ArrayList<>();
@@ -95,12 +104,16 @@ final class WriteQueues {
         return group.tryAdd(commit) && queue(Stage.SHARED, commit).add(group.commits);
     }
 
-    private SequencedMap<String, Deque<List<Writer.Submit>>> kinds(Stage stage) {
+    private SequencedMap<QueueId, Deque<List<Writer.Submit>>> queues(Stage stage) {
         return waiting.computeIfAbsent(stage, _ -> new LinkedHashMap<>());
     }
 
     private Deque<List<Writer.Submit>> queue(Stage stage, Writer.Submit commit) {
-        return kinds(stage).computeIfAbsent(commit.key().kind(), _ -> new ArrayDeque<>());
+        return queue(stage, new QueueId(commit.key().kind(), 0));
+    }
+
+    private Deque<List<Writer.Submit>> queue(Stage stage, QueueId id) {
+        return queues(stage).computeIfAbsent(id, _ -> new ArrayDeque<>());
     }
 
     /// Returns the transactions for the free lanes, which are then busy until [#ended].
@@ -108,38 +121,41 @@ final class WriteQueues {
         List<Batch> started = new ArrayList<>();
         for (int lane = 1; lane <= LANES.size(); lane++) {
             Stage stage = LANES.get(lane - 1);
-            if (!kinds(stage).isEmpty() && busyLanes.add(lane)) {
-                List<Writer.Submit> commits = take(stage);
-                started.add(new Batch(lane, commits, writes(stage, commits)));
+            if (!queues(stage).isEmpty() && busyLanes.add(lane)) {
+                started.add(take(lane, stage));
             }
         }
         return started;
     }
 
-    private List<Writer.Submit> take(Stage stage) {
-        var next = kinds(stage).pollFirstEntry();
+    private Batch take(int lane, Stage stage) {
+        var next = queues(stage).pollFirstEntry();
         List<Writer.Submit> commits = next.getValue().remove();
         if (!next.getValue().isEmpty()) {
-            kinds(stage).putLast(next.getKey(), next.getValue());
-        } else if (stage == Stage.SHARED) {
-            open.remove(next.getKey());
+            queues(stage).putLast(next.getKey(), next.getValue());
+        } else if (stage == Stage.SHARED && next.getKey().split() == 0) {
+            open.remove(next.getKey().kind());
         }
-        return commits;
+        return new Batch(lane, next.getKey(), commits, writes(stage, commits));
     }
 
     private Operation.Writes writes(Stage stage, List<Writer.Submit> commits) {
         List<Write> sql =
                 commits.stream().flatMap(commit -> commit.sql().stream()).toList();
         return switch (stage) {
-            case SHARED -> new Operation.Writes(sql, SHARED_LOCK_TIMEOUT, SHARED_STATEMENT_TIMEOUT, SHARED_TIMEOUT);
-            case ALONE -> new Operation.Writes(sql, ALONE_LOCK_TIMEOUT, Write.TIMEOUT_MAX, Write.TIMEOUT_MAX);
-            case BLOCKED -> {
-                long blocked = 1
-                        + kinds(stage).values().stream().mapToLong(Deque::size).sum();
-                Duration share = Duration.ofMillis(Math.ceilDiv(BLOCKED_ROUND.toMillis(), blocked));
-                yield new Operation.Writes(sql, share, Write.TIMEOUT_MAX, Write.TIMEOUT_MAX);
-            }
+            case SHARED ->
+                new Operation.Writes(sql, lockTimeout(SHARED_LOCK_TIMEOUT), SHARED_STATEMENT_TIMEOUT, SHARED_TIMEOUT);
+            case ALONE ->
+                new Operation.Writes(sql, lockTimeout(ALONE_LOCK_TIMEOUT), Write.TIMEOUT_MAX, Write.TIMEOUT_MAX);
+            case BLOCKED -> new Operation.Writes(sql, lockTimeout(BLOCKED_ROUND), Write.TIMEOUT_MAX, Write.TIMEOUT_MAX);
         };
+    }
+
+    /// The earlier stages also wait less while many commits are blocked, because hundreds more may be on their way.
+    private Duration lockTimeout(Duration max) {
+        long blocked = 1
+                + queues(Stage.BLOCKED).values().stream().mapToLong(Deque::size).sum();
+        return Duration.ofMillis(Math.min(max.toMillis(), Math.ceilDiv(BLOCKED_ROUND.toMillis(), blocked)));
     }
 
     /// Frees the lane of a transaction.
@@ -154,16 +170,19 @@ final class WriteQueues {
         boolean slow = failedAs(WriteFailed.Reason.TIMED_OUT, result);
         boolean refused = result instanceof Result.Fenced || failedAs(WriteFailed.Reason.REFUSED, result);
         if (commits.size() > 1 && (locked || slow || refused)) {
-            // Halving would wait for a slow statement again at each step.
-            int size = slow ? 1 : Math.ceilDiv(commits.size(), 2);
+            // Larger parts would wait for a slow statement again at each step.
+            int size = slow ? 1 : Math.ceilDiv(commits.size(), PARTS);
+            QueueId parts =
+                    batch.source().split() == 0 ? new QueueId(batch.source().kind(), ++splits) : batch.source();
             commits.stream()
                     .gather(Gatherers.windowFixed(size))
                     .toList()
                     .reversed()
-                    .forEach(queue(Stage.SHARED, commits.getFirst())::addFirst);
+                    .forEach(queue(Stage.SHARED, parts)::addFirst);
             return true;
         }
-        if (batch.stage() == Stage.SHARED && (locked || slow)) {
+        boolean waitsLongerAlone = lockTimeout(ALONE_LOCK_TIMEOUT).compareTo(SHARED_LOCK_TIMEOUT) > 0;
+        if (batch.stage() == Stage.SHARED && (slow || (locked && waitsLongerAlone))) {
             return queue(Stage.ALONE, commits.getFirst()).add(commits);
         }
         return locked && queue(Stage.BLOCKED, commits.getFirst()).add(commits);
