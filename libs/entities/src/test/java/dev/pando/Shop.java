@@ -57,6 +57,10 @@ final class Shop implements AutoCloseable {
     private final List<Consumer<Effects<Customer.Request>>> scripts = new CopyOnWriteArrayList<>();
 
     Shop(Product product, Path folder) throws SQLException {
+        this(product, folder, _ -> {});
+    }
+
+    Shop(Product product, Path folder, Consumer<HikariDataSource> poolSettings) throws SQLException {
         Tools.need(product != Product.POSTGRES || PostgresServer.programs().isPresent(), PostgresServer.MISSING);
         pool.setJdbcUrl(
                 switch (product) {
@@ -67,6 +71,7 @@ final class Shop implements AutoCloseable {
         execute(
                 "create table customers (id varchar primary key, email varchar unique)",
                 "create table audit (entry varchar)");
+        poolSettings.accept(pool);
         pando = node().start(pool);
     }
 

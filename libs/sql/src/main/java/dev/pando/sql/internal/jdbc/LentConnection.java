@@ -109,6 +109,11 @@ final class LentConnection {
         if (sql.controlsTransaction()) {
             throw refuse("SQL that begins or ends a transaction");
         }
+        if (sql.changesSession()) {
+            throw new SQLNonTransientException(
+                    "this setting would outlast the write, on a connection that others use too."
+                            + " Use 'set local', and leave the transaction's mode as it is");
+        }
         // PostgreSQL would report a protocol violation, which looks like a lost connection.
         if (sql.hasNumberedParameters()) {
             throw new SQLNonTransientException("JDBC has no numbered parameters. Write ? in place of $1", "42P02");

@@ -18,6 +18,10 @@ public record SqlText(String code) {
     private static final Pattern TRANSACTION_CONTROL = Pattern.compile(
             "(?i)(^|;)\\s*+(begin|start|commit|end|abort|prepare\\s+transaction|rollback(?![^;]*\\bto\\b))\\b");
 
+    private static final Pattern SESSION_SETTING = Pattern.compile(
+            "(?i)(^|;)\\s*+set\\s++(?!(local|constraints)\\b)|\\bset_config\\s*\\([^()]*,\\s*false\\s*\\)");
+    private static final Pattern SUBQUERY_IN_VALUES = Pattern.compile("(?is)\\bvalues\\b.*\\bselect\\b");
+    private static final Pattern UPSERT = Pattern.compile("(?i)\\bdo\\s+update\\b");
     private static final Pattern ROW_CHANGE = Pattern.compile("(?i)\\s*+(insert|update|delete|merge|replace)\\b");
     private static final Pattern RESULT_OR_SETTING = Pattern.compile("(?i)\\b(returning|set_config)\\b");
     private static final Pattern SECOND_STATEMENT = Pattern.compile(";\\s*+[^;]");
@@ -31,6 +35,19 @@ public record SqlText(String code) {
     /// Whether it begins or ends a transaction. Savepoints do not count.
     boolean controlsTransaction() {
         return TRANSACTION_CONTROL.matcher(code).find();
+    }
+
+    /// Whether it changes a setting of the session, or the mode of the transaction.
+    boolean changesSession() {
+        return SESSION_SETTING.matcher(code).find();
+    }
+
+    public boolean hasSubqueryInValues() {
+        return SUBQUERY_IN_VALUES.matcher(code).find();
+    }
+
+    public boolean isUpsert() {
+        return UPSERT.matcher(code).find();
     }
 
     boolean hasNumberedParameters() {

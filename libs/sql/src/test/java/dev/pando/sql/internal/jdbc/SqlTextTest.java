@@ -52,6 +52,21 @@ final class SqlTextTest {
         assertThat(SqlText.of(sql).controlsTransaction()).isEqualTo(controls);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "select 1; SET role a | true",
+                "select set_config(?, ?, false) | true",
+                "select set_config(?, ?, true), coalesce(a, false) | false",
+                "set  local role a | false",
+                "set constraints all deferred | false",
+                "update t set a = 1 | false"
+            })
+    void localSettingsAndUpdatesDoNotChangeTheSession(String sql, boolean changes) {
+        assertThat(SqlText.of(sql).changesSession()).isEqualTo(changes);
+    }
+
     @Test
     void aLongLiteralNeedsNoDeepStack() {
         assertThat(SqlText.of("select E'" + "a\\n".repeat(100_000) + "'").code())

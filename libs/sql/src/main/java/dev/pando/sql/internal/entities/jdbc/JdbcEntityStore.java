@@ -95,7 +95,8 @@ public final class JdbcEntityStore implements EntityStore {
         }
         Optional<Operation.Writes> writes = Operation.Writes.among(operations);
         if (writes.isPresent()) {
-            return executeAfter(new WriteStatements(writes.get(), product), holder, Columns.micros(now), operations);
+            return executeAfter(
+                    new WriteStatements(writes.get(), operations, product), holder, Columns.micros(now), operations);
         }
         if (product == Product.POSTGRES) {
             var batch = new PostgresBatch(cluster, holder, Columns.micros(now), operations);

@@ -6,6 +6,7 @@ import dev.pando.sql.internal.entities.Result.WriteFailed;
 import dev.pando.sql.internal.entities.Write;
 import dev.pando.sql.internal.jdbc.ApplicationSql;
 import dev.pando.sql.internal.jdbc.Product;
+import dev.pando.sql.internal.jdbc.SqlText;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -24,11 +25,15 @@ final class WriteStatements implements ApplicationSql.Body {
 
     private final Operation.Writes writes;
     private final Product product;
+    private final boolean isShared;
     private @Nullable String running;
 
-    WriteStatements(Operation.Writes writes, Product product) {
+    /// @param operations all of the transaction
+    WriteStatements(Operation.Writes writes, List<Operation> operations, Product product) {
         this.writes = writes;
         this.product = product;
+        this.isShared =
+                operations.stream().filter(Operation.Commit.class::isInstance).count() > 1;
     }
 
     ApplicationSql asSql() {
@@ -77,9 +82,11 @@ final class WriteStatements implements ApplicationSql.Body {
     private void execute(Connection connection, List<Write.Statement> alike) throws SQLException {
         try (PreparedStatement statement =
                 connection.prepareStatement(alike.getFirst().sql())) {
-            if (alike.size() == 1) {
-                bind(statement, alike.getFirst().parameters());
-                statement.execute();
+            if (alike.size() == 1 || !isBatchable(SqlText.of(alike.getFirst().sql()))) {
+                for (Write.Statement each : alike) {
+                    bind(statement, each.parameters());
+                    statement.execute();
+                }
                 return;
             }
             for (Write.Statement each : alike) {
@@ -90,6 +97,12 @@ final class WriteStatements implements ApplicationSql.Body {
         } catch (RuntimeException e) {
             throw new SQLNonTransientException("the driver has thrown " + e);
         }
+    }
+
+    /// With `reWriteBatchedInserts`, PostgreSQL's driver turns a batch into one insert. Its subqueries miss the earlier
+    /// rows, and it is refused if it upserts a row twice. A shared transaction is split after a refusal, so it may try.
+    private boolean isBatchable(SqlText text) {
+        return !text.hasSubqueryInValues() && (isShared || !text.isUpsert());
     }
 
     private void bind(PreparedStatement statement, List<@Nullable Object> parameters) throws SQLException {
