@@ -8,11 +8,13 @@ import static org.assertj.core.api.Assertions.within;
 import dev.pando.core.TimerStore.Position;
 import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Checkpoint;
+import dev.pando.sql.internal.entities.ClaimedJob;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.EntityStore.DuePage;
 import dev.pando.sql.internal.entities.EntityStore.Holder;
 import dev.pando.sql.internal.entities.EntityStore.Leased;
 import dev.pando.sql.internal.entities.Item;
+import dev.pando.sql.internal.entities.JobSurvey;
 import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Member;
 import dev.pando.sql.internal.entities.Operation;
@@ -27,8 +29,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,12 +55,14 @@ public abstract class EntityStoreContract {
 
     private static final Result REWOUND = new Result.Rewound();
     private static final Duration HOUR = Duration.ofHours(1);
+    private static final String QUEUE = "Order$Pay";
     private static final Duration DAY = Duration.ofDays(1);
 
     @SuppressWarnings("NullAway.Init") // set before each test
     protected EntityStore store;
 
     private final long[] tokens = new long[SHARDS];
+    private final AtomicInteger claims = new AtomicInteger();
 
     /// Opens a store. Within one test, all are on one database, in which they begin empty.
     protected abstract EntityStore open(String clusterName) throws Exception;
@@ -91,8 +97,9 @@ public abstract class EntityStoreContract {
 
     @Test
     void aProfileLastsAsLongAsItsLease() throws Exception {
-        var profile = new Member.Profile("10.0.0.1:7800", new TreeSet<>(List.of("Account", "Kont\u00f6")));
-        var none = new Member.Profile("", new TreeSet<>());
+        var profile = new Member.Profile(
+                "10.0.0.1:7800", new TreeSet<>(List.of("Account", "Kont\u00f6")), new TreeSet<>(List.of("Order$Pay")));
+        var none = new Member.Profile("", new TreeSet<>(), new TreeSet<>());
         store.announce(BOB, none);
         var _ = store.renew(BOB, HOUR);
         store.announce(ANN, profile);
@@ -382,12 +389,84 @@ public abstract class EntityStoreContract {
                 .containsExactly(DONE, new Result.Acquired(1, 1, false));
     }
 
+    // ---- jobs
+
+    @Test
+    void aClaimTakesTheJobsOfItsOwnTransactionInOrderAndWithinTheLimitOfAllHolders() {
+        Operation commit = change(A).job("1").job("2").job("3").job("4").operation();
+        var first = (Result.Claimed)
+                store.execute(ANN, NOW, List.of(commit, claimOf(2, 3))).getLast();
+
+        assertThat(first.jobs())
+                .extracting(ClaimedJob::entity, job -> job.item().name())
+                .containsExactlyInAnyOrder(tuple(A, "1"), tuple(A, "2"));
+        assertThat(claim(BOB, 9, 3)).hasSize(1);
+        assertThat(claim(BOB, 9, 3)).isEmpty();
+        assertThat(store.jobs(NOW, 9).queues())
+                .containsExactly(new JobSurvey.Queue(QUEUE, "Account", true, Optional.of(NOW), 1));
+        assertThat(store.jobs(NOW, 0).claims())
+                .extracting(JobSurvey.Claim::holder, JobSurvey.Claim::expired)
+                .containsExactlyInAnyOrder(tuple(ANN.id(), false), tuple(ANN.id(), false), tuple(BOB.id(), true));
+    }
+
+    @Test
+    void theFirstOutcomeWinsAndAStaleFailureChangesNoNewerClaim() {
+        change(A).job("1").commit();
+        ClaimedJob stale = claim(ANN, 9, 9).getFirst();
+        long number = stale.item().number();
+        run(BOB, fail(stale, failed(number, 1, NOW)));
+        ClaimedJob current = claim(BOB, 9, 9).getFirst();
+        assertThat(current)
+                .extracting(ClaimedJob::error, job -> job.item().attempts())
+                .containsExactly("broken", 1);
+
+        run(ANN, fail(stale, dead(number)));
+        assertThat(store.jobs(NOW, 0).claims())
+                .extracting(JobSurvey.Claim::token)
+                .containsExactly(current.claim());
+
+        store.execute(ANN, NOW, List.of(finish(stale, "first"), finish(stale, "again")));
+        run(BOB, finish(current, "second"));
+        assertThat(payloads(A, NOW)).containsExactly("first");
+        assertThat(store.jobs(NOW, 9)).isEqualTo(new JobSurvey(List.of(), List.of()));
+    }
+
+    @Test
+    void aFailedJobWaitsForItsRetryAndADeadOneForTheOperator() {
+        change(A).job("1").job("2").commit();
+        List<ClaimedJob> jobs = claim(ANN, 9, 2);
+        run(ANN, fail(jobs.getFirst(), failed(jobs.getFirst().item().number(), 1, NOW.plusSeconds(5))));
+        run(ANN, fail(jobs.getLast(), dead(jobs.getLast().item().number())));
+
+        assertThat(claim(ANN, 9, 2)).isEmpty();
+        assertThat(store.jobs(NOW, 0).queues().getFirst().availableSince()).isEmpty();
+        assertThat(store.jobs(NOW.plus(HOUR), 0).queues().getFirst().availableSince())
+                .contains(NOW.plusSeconds(5));
+        assertThat(store.deadLetters(0, 9)).extracting(EntityStore.Dead::queue).containsExactly(QUEUE);
+        assertThat(store.retryDeadLetter(jobs.getLast().item().number())).isTrue();
+        assertThat(claim(ANN, 9, 2)).hasSize(1);
+    }
+
+    @Test
+    void aPeekFindsAMessageOnlyIfNothingMayComeBeforeIt() {
+        change(B).job("1").timer("t", NOW.plusSeconds(1), "t").commit();
+        assertThat(peeked(change(A).send(B, "alone"))).contains("alone");
+        long first = inbox(B).getFirst().number();
+        assertThat(peeked(change(A).send(B, "second"))).isEmpty();
+        assertThat(peeked(change(A).settle(dead(first))))
+                .as("behind a dead letter")
+                .isEmpty();
+        assertThat(peeked(change(A).settle(new Settlement.Done(first)))).contains("second");
+        change(B).timer("t", NOW, "t").commit();
+        assertThat(peeked(change(A))).as("beside a due timer").isEmpty();
+    }
+
     // ---- rows and answers
 
     @Test
     void aLoadReadsOnlyWhatItAsksFor() {
         assertThat(((Result.Loaded) run(ANN, load(A))).row()).isEmpty();
-        change(A).state("1").action("id", "x").commit();
+        change(A).state("1").send(A, "x").commit();
         var nothing = (Result.Loaded) run(ANN, new Operation.Load(A, tokens[0], false, false, List.of()));
         assertThat(nothing.row()).isEmpty();
         assertThat(nothing.inbox()).isEmpty();
@@ -396,7 +475,7 @@ public abstract class EntityStoreContract {
     @Test
     void resultsComeInTheOrderOfTheOperations() {
         change(A).state("a").commit();
-        change(C).state("c").action("id", "x").commit();
+        change(C).state("c").send(C, "x").commit();
         Key missing = new Key(0, "Account", "missing");
         List<Result> results = store.execute(
                 ANN, NOW, List.of(load(C), change(B).state("b").operation(), load(missing), check(0), load(A)));
@@ -519,16 +598,16 @@ public abstract class EntityStoreContract {
     // ---- items
 
     @Test
-    void anInboxHasTimersByDueTimeThenMessagesThenActions() {
+    void anInboxHasTimersByDueTimeThenMessagesAndNoActions() {
         change(A).action("mail", "action").send(A, "m1").send(A, "m2").commit();
         change(A)
                 .timer("late", NOW, "t2")
                 .timer("early", NOW.minusSeconds(5), "t1")
                 .commit();
         List<Item> inbox = inbox(A);
-        assertThat(payloads(A, NOW)).containsExactly("t1", "t2", "m1", "m2", "action");
-        assertThat(inbox).extracting(Item::name).containsExactly("early", "late", "Account/a", "Account/a", "mail");
-        assertThat(inbox).extracting(Item::due).containsExactly(NOW.minusSeconds(5), NOW, NOW, NOW, NOW);
+        assertThat(payloads(A, NOW)).containsExactly("t1", "t2", "m1", "m2");
+        assertThat(inbox).extracting(Item::name).containsExactly("early", "late", "Account/a", "Account/a");
+        assertThat(inbox).extracting(Item::due).containsExactly(NOW.minusSeconds(5), NOW, NOW, NOW);
         assertThat(inbox).extracting(Item::attempts).containsOnly(0);
     }
 
@@ -539,16 +618,16 @@ public abstract class EntityStoreContract {
             many.send(A, "m" + i).timer("t" + i, NOW.minusSeconds(i), "t" + i).action("a" + i, "a" + i);
         }
         many.commit();
-        assertThat(payloads(A, NOW)).hasSize(300).doesNotContain("m100", "t0").startsWith("t100");
-        assertThat(((Result.Loaded) run(ANN, load(A))).truncated()).containsExactly(Item.Type.values());
+        assertThat(payloads(A, NOW)).hasSize(200).doesNotContain("m100", "t0").startsWith("t100");
+        assertThat(((Result.Loaded) run(ANN, load(A))).truncated()).containsExactly(Item.Type.MESSAGE, Item.Type.TIMER);
     }
 
     @Test
     void messagesAndActionsNeverWaitForAClockThatIsBehind() {
         change(A).send(B, "m").action("id", "a").commitAt(NOW.plusSeconds(3600));
         assertThat(payloads(B, NOW)).containsExactly("m");
-        assertThat(payloads(A, NOW)).containsExactly("a");
-        assertThat(due(ANN, NOW)).containsExactlyInAnyOrder(A, B);
+        assertThat(due(ANN, NOW)).containsExactly(B);
+        assertThat(claim(ANN, 9, 9)).hasSize(1);
     }
 
     @Test
@@ -604,7 +683,8 @@ public abstract class EntityStoreContract {
                 .containsExactly("y");
         change(A).cancelAll().timer("new", NOW, "new").commit();
         assertThat(store.deadLetters(0, 9)).isEmpty();
-        assertThat(payloads(A, NOW)).containsExactly("new", "action");
+        assertThat(payloads(A, NOW)).containsExactly("new");
+        assertThat(claim(ANN, 9, 9)).hasSize(1);
         assertThat(payloads(B, NOW)).containsExactly("other");
     }
 
@@ -623,19 +703,8 @@ public abstract class EntityStoreContract {
     }
 
     @Test
-    void anActionIsSettledWithoutAToken() {
-        change(A).action("id", "a").commit();
-        assertThat(run(
-                        BOB,
-                        new Operation.Settle(
-                                new Settlement.Done(inbox(A).getFirst().number()))))
-                .isEqualTo(DONE);
-        assertThat(inbox(A)).isEmpty();
-    }
-
-    @Test
     void settlingAnItemThatIsGoneChangesNothing() {
-        change(A).action("id", "a").commit();
+        change(A).send(A, "m").commit();
         long number = inbox(A).getFirst().number();
         settle(new Settlement.Done(number));
         settle(dead(number));
@@ -647,7 +716,7 @@ public abstract class EntityStoreContract {
 
     @Test
     void aPostponementAppliesOnlyToTheAttemptThatItNames() {
-        change(A).action("id", "a").commit();
+        change(A).send(A, "m").commit();
         long number = inbox(A).getFirst().number();
         settle(new Settlement.Postponed(number, 0, NOW.plusSeconds(5)));
         assertThat(inbox(A)).isEmpty();
@@ -703,11 +772,11 @@ public abstract class EntityStoreContract {
 
     @Test
     void deadLettersAreListedInPagesWithTheirLastFailure() {
-        change(A).action("x", "x").action("y", "y").commit();
-        List<Item> actions = inbox(A);
+        change(A).timer("x", NOW, "x").timer("y", NOW, "y").commit();
+        List<Item> timers = inbox(A);
         change(A)
-                .settle(dead(actions.get(1).number()))
-                .settle(dead(actions.get(0).number()))
+                .settle(dead(timers.get(1).number()))
+                .settle(dead(timers.get(0).number()))
                 .commitAt(NOW.plusSeconds(7));
         assertThat(store.deadLetters(0, 1)).singleElement().satisfies(dead -> {
             assertThat(dead.entity()).isEqualTo(A);
@@ -716,7 +785,7 @@ public abstract class EntityStoreContract {
             assertThat(dead.item().attempts()).isEqualTo(3);
             assertThat(dead.item().payload()).isEqualTo(bytes("x"));
         });
-        assertThat(store.deadLetters(actions.get(0).number(), 9))
+        assertThat(store.deadLetters(timers.get(0).number(), 9))
                 .extracting(dead -> dead.item().name())
                 .containsExactly("y");
         assertThat(due(ANN, Instant.MAX)).isEmpty();
@@ -759,7 +828,7 @@ public abstract class EntityStoreContract {
 
     @Test
     void theBacklogHasTheOldestDueItemsAndCountsDeadLettersAndShards() throws Exception {
-        change(A).action("id", "a").timer("future", NOW.plusSeconds(99), "t").commitAt(NOW.minusSeconds(9));
+        change(A).send(A, "a").timer("future", NOW.plusSeconds(99), "t").commitAt(NOW.minusSeconds(9));
         settle(dead(inbox(A).getFirst().number()));
         change(A).send(C, "m").commitAt(NOW.minusSeconds(5));
         change(A).send(B, "m").commit();
@@ -785,11 +854,11 @@ public abstract class EntityStoreContract {
         change(A)
                 .state("1")
                 .send(A, "m")
-                .action("id", "a")
+                .send(A, "a")
                 .answer("key", "x", NOW.plusSeconds(9))
                 .commit();
-        long action = inbox(A).getLast().number();
-        settle(dead(action));
+        long letter = inbox(A).getLast().number();
+        settle(dead(letter));
         keepLeases();
         try (EntityStore other = open("two")) {
             assertThat(other.shards(2)).isEqualTo(2);
@@ -801,8 +870,8 @@ public abstract class EntityStoreContract {
             assertThat(other.due(BOB, NOW, Optional.empty(), 9).entities()).isEmpty();
             assertThat(other.kinds()).isEmpty();
             assertThat(other.deadLetters(0, 9)).isEmpty();
-            assertThat(other.retryDeadLetter(action)).isFalse();
-            assertThat(other.discardDeadLetter(action)).isFalse();
+            assertThat(other.retryDeadLetter(letter)).isFalse();
+            assertThat(other.discardDeadLetter(letter)).isFalse();
             assertThat(other.purge(Instant.MAX, Instant.MAX)).isFalse();
         }
         assertThat(answers(A, NOW, "key")).containsExactly("x");
@@ -868,7 +937,32 @@ public abstract class EntityStoreContract {
     }
 
     protected final void settle(Settlement settlement) {
-        assertThat(run(ANN, new Operation.Settle(settlement))).isEqualTo(DONE);
+        change(A).settle(settlement).commit();
+    }
+
+    protected final List<ClaimedJob> claim(Holder holder, int places, int concurrency) {
+        return ((Result.Claimed) run(holder, claimOf(places, concurrency))).jobs();
+    }
+
+    private Operation claimOf(int places, int concurrency) {
+        var demand = new Operation.Claim.Demand(QUEUE, places, OptionalInt.of(concurrency), NOW.plus(HOUR));
+        return new Operation.Claim(claims.incrementAndGet(), List.of(demand));
+    }
+
+    private static Operation finish(ClaimedJob job, String outcome) {
+        return new Operation.Finish(job, Optional.of(bytes(outcome)), List.of());
+    }
+
+    private static Operation fail(ClaimedJob job, Settlement failure) {
+        return new Operation.Fail(job.claim(), (Settlement.Failed) failure, false);
+    }
+
+    /// The payload that a commit's peek at [#B] finds.
+    private Optional<String> peeked(Change change) {
+        Result result = run(ANN, new Operation.Commit(A, tokens[0], change.changes(), List.of(B)));
+        return result instanceof Result.Peeked peeked
+                ? Optional.ofNullable(peeked.messages().get(B)).map(item -> text(item.payload()))
+                : Optional.empty();
     }
 
     protected final Operation check(int shard) {
@@ -984,7 +1078,12 @@ public abstract class EntityStoreContract {
         }
 
         public Change action(String id, String payload) {
-            actions.add(new Changes.Action(id, bytes(payload)));
+            actions.add(new Changes.Action(id, QUEUE, false, bytes(payload)));
+            return this;
+        }
+
+        public Change job(String id) {
+            actions.add(new Changes.Action(id, QUEUE, true, bytes(id)));
             return this;
         }
 

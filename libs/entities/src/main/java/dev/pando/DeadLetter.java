@@ -17,6 +17,7 @@ public record DeadLetter(
         /// It holds back the later messages from the same sender to the same receiver.
         MESSAGE,
         TIMER,
+        /// Also a [Job] that has no outcome, because it cannot be read or its `failed` throws.
         ACTION
     }
 }

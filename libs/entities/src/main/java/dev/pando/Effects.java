@@ -102,6 +102,11 @@ public final class Effects<M> {
         scope.add(new Effect.Perform(requireNonNull(action, "action")));
     }
 
+    /// Runs a job after the commit. This entity goes on meanwhile, and later handles exactly one outcome of it.
+    public void start(Job<? extends M> job) {
+        scope.add(new Effect.Start(requireNonNull(job, "job")));
+    }
+
     /// Runs a statement on the application's tables, in the transaction that stores the state. If the database refuses
     /// it, the request fails with the database's message and SQLState, and nothing has changed.
     ///
@@ -131,7 +136,7 @@ public final class Effects<M> {
     }
 
     /// Deletes this entity's state and timers, whatever state the handler returns and whatever timers it sets. Its
-    /// messages and actions are still carried out. The next request begins with [Entity#init].
+    /// messages, actions and jobs are still carried out. The next request begins with [Entity#init].
     public void delete() {
         scope.add(new Effect.Delete());
     }

@@ -54,7 +54,7 @@ public interface Entity<M, S> {
     }
 
     /// Converts the messages, timers and actions that earlier builds stored as another type, or with renamed or
-    /// retyped fields. Each migration returns a request of this entity, or an [Action].
+    /// retyped fields. Each migration returns a request of this entity, an [Action] or a [Job].
     ///
     /// ```java
     /// record Payout(String id) implements Entity<Payout.Due, Long> {

@@ -19,18 +19,22 @@ import dev.pando.core.wire.ValueCodec;
 import dev.pando.entities.internal.EntityRuntime;
 import dev.pando.entities.internal.Launcher;
 import dev.pando.entities.internal.Lifecycle;
+import dev.pando.entities.internal.base.JobClasses;
 import dev.pando.entities.internal.base.Settings;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -66,7 +70,7 @@ public final class Pando implements AutoCloseable {
     /// Starts a node on a SQLite database in a folder, which is created if needed. JVMs of one machine that use the
     /// same folder form a cluster.
     ///
-    /// @param types the entities. Also list the [Action]s that are not declared inside an entity
+    /// @param types the entities. Also list the [Action]s and [Job]s that are not declared inside an entity
     public static Pando start(Path folder, Class<?>... types) {
         return builder(types).start(folder);
     }
@@ -74,7 +78,7 @@ public final class Pando implements AutoCloseable {
     /// Starts a node on PostgreSQL, and creates its tables if needed. The nodes find each other through the
     /// database, and use mutual TLS. Close the data source after the node.
     ///
-    /// @param types the entities. Also list the [Action]s that are not declared inside an entity
+    /// @param types the entities. Also list the [Action]s and [Job]s that are not declared inside an entity
     public static Pando start(DataSource database, Class<?>... types) {
         return builder(types).start(database);
     }
@@ -136,11 +140,33 @@ public final class Pando implements AutoCloseable {
         return runtime.client().callAsync(entity, request, runtime.settings().callTimeout());
     }
 
+    /// Repeats a read until its answer meets a condition, and returns that answer. It is empty after the timeout.
+    ///
+    /// The read is repeated when the state changes, and otherwise every 5 seconds. It may miss a state that
+    /// lasts only briefly. The entity is not blocked, nothing is stored, and the wait outlasts a failover.
+    ///
+    /// @throws EntityException `REJECTED` if the request has no answer, changes the state or has effects;
+    ///     `FAILED` if the handler throws; `UNAVAILABLE` if no read at all has succeeded, this thread is
+    ///     interrupted, or the node closes
+    public <E extends Entity<?, ?>, R> Optional<R> await(
+            E entity, Ask<E, R> read, Predicate<? super R> condition, Duration timeout) {
+        return runtime.client().await(entity, read, condition, timeout);
+    }
+
+    /// As [#await], without blocking. Cancelling the future ends the reads.
+    ///
+    /// @return completes on a virtual thread, which also tests the condition. Every [EntityException] arrives
+    ///     through it
+    public <E extends Entity<?, ?>, R> CompletableFuture<Optional<R>> awaitAsync(
+            E entity, Ask<E, R> read, Predicate<? super R> condition, Duration timeout) {
+        return runtime.client().awaitAsync(entity, read, condition, timeout);
+    }
+
     /// Sends a request one way, and retries until the entity has handled it once. Such requests from this node to
     /// one entity arrive in order, and before its later calls. If the handler fails, its node logs an error.
     ///
     /// The request waits in memory, so a crash of this node loses it; [#close] waits for it. Inside a handler this
-    /// is [Effects#send], which loses nothing.
+    /// is [Effects#send], which loses nothing. An action or a job is done only once its requests are handled.
     ///
     /// @throws EntityException if the request is not serializable, or if the node's queue of 100,000 requests
     ///     or 64 MB stays full for the call timeout. Entities with few waiting requests have a reserve beyond that
@@ -317,6 +343,8 @@ public final class Pando implements AutoCloseable {
         private long cacheBytes = Runtime.getRuntime().maxMemory() / 4;
         private Duration idempotencyRetention = Duration.ofHours(24);
         private int attempts = 15;
+        private final Map<Class<?>, Function<JobOptions, JobOptions>> jobs = new LinkedHashMap<>();
+        private Duration jobShutdownTimeout = Duration.ofSeconds(10);
         private boolean shutdownHook = true;
         private Consumer<ExitReason> onFailure = _ -> {};
 
@@ -469,6 +497,32 @@ public final class Pando implements AutoCloseable {
             return this;
         }
 
+        /// Changes how the jobs or actions of one class run. Give all nodes the same options.
+        ///
+        /// ```java
+        /// record Mail(String address) implements Action { public void run(String id) {} }
+        ///
+        /// Pando.builder(Order.class).job(Mail.class, options -> options.attempts(5).concurrency(20));
+        /// ```
+        ///
+        /// @param type a [Job] or an [Action]. It need not be listed among the types
+        public Builder job(Class<?> type, UnaryOperator<JobOptions> change) {
+            if (!JobClasses.isJobOrAction(requireNonNull(type, "type")) || type.isInterface()) {
+                throw new IllegalArgumentException(
+                        type.getName() + " has no options: give a record that implements Job or Action");
+            }
+            requireNonNull(change.apply(new JobOptions(attempts)), "the options");
+            jobs.merge(type, change, Function::andThen);
+            return this;
+        }
+
+        /// How long a graceful shutdown lets running jobs and actions finish, 10 seconds by default. It then
+        /// interrupts them, and another node tries them again at once.
+        public Builder jobShutdownTimeout(Duration timeout) {
+            jobShutdownTimeout = Settings.positive("jobShutdownTimeout", timeout);
+            return this;
+        }
+
         /// Makes a value class that is no record serializable, such as one for money from another library.
         public Builder valueCodec(ValueCodec<?> codec) {
             valueCodecs.add(requireNonNull(codec, "codec"));
@@ -550,8 +604,11 @@ public final class Pando implements AutoCloseable {
         }
 
         private Settings settings() {
+            var defaults = new JobOptions(attempts);
+            Map<String, JobOptions> byQueue = new TreeMap<>();
+            jobs.forEach((type, change) -> byQueue.put(JobClasses.queueOf(type), change.apply(defaults)));
             return new Settings(
-                    types,
+                    Stream.concat(types.stream(), jobs.keySet().stream()).toList(),
                     name,
                     nodeName,
                     entitiesDeferred,
@@ -566,6 +623,7 @@ public final class Pando implements AutoCloseable {
                     cacheBytes,
                     idempotencyRetention,
                     attempts,
+                    new Settings.Jobs(defaults, byQueue, jobShutdownTimeout),
                     List.copyOf(valueCodecs),
                     List.copyOf(resources),
                     List.copyOf(children),

@@ -225,8 +225,7 @@ final class PostgresEntityFaultsTest {
         EntityStore store = open();
         long token = acquire(store, ANN);
         assertThat(execute(store, effects(KEY, token, 1, 1))).isEqualTo(new Result.Done());
-        long number = inbox(store, token).getFirst().number();
-        var _ = execute(store, new Operation.Settle(new Settlement.Failed(number, 1, Optional.empty(), "5 €")));
+        var _ = execute(store, dead(token, inbox(store, token).getFirst()));
         assertThat(store.deadLetters(0, 9)).extracting(EntityStore.Dead::error).containsExactly("5 €");
         assertThat(due(store)).isEmpty();
     }
@@ -281,7 +280,7 @@ final class PostgresEntityFaultsTest {
                         .mapToObj(i -> write(new Key(0, "Account", "k" + i), token))
                         .toList());
         var _ = execute(store, effects(new Key(0, "Account", "blocked"), token, many, 0));
-        var _ = execute(store, dead(inbox(store, token).getFirst()));
+        var _ = execute(store, dead(token, inbox(store, token).getFirst()));
         var _ = execute(store, effects(KEY, token, 0, many));
         run("update pando_entity_item set status = 3, wake_at = null, dead_since = 0, error = ''"
                 + " where type = 1 and nr % 2 = 0");
@@ -308,7 +307,7 @@ final class PostgresEntityFaultsTest {
         var _ = execute(store, write(KEY, token));
         List<Item> inbox = inbox(store, token);
         assertThat(inbox).hasSize(2);
-        var _ = execute(store, dead(inbox.getFirst()));
+        var _ = execute(store, dead(token, inbox.getFirst()));
         assertThat(due(store)).isEmpty();
         assertThat(store.discardDeadLetter(inbox.getFirst().number())).isTrue();
         assertThat(due(store)).containsExactly(KEY);
@@ -382,8 +381,12 @@ final class PostgresEntityFaultsTest {
         return entities;
     }
 
-    private static Operation dead(Item item) {
-        return new Operation.Settle(new Settlement.Failed(item.number(), 1, Optional.empty(), "broken"));
+    private static Operation dead(long token, Item item) {
+        List<Settlement> failed = List.of(new Settlement.Failed(item.number(), 1, Optional.empty(), "5 €"));
+        return new Operation.Commit(
+                KEY,
+                token,
+                new Changes(Optional.empty(), failed, false, List.of(), List.of(), List.of(), List.of(), List.of()));
     }
 
     private static Operation write(Key key, long token) {

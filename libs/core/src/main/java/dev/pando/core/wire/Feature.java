@@ -88,7 +88,10 @@ public enum Feature {
     DATABASE_RELAY,
 
     /// The node lists the stored states of its region for the nodes of other regions.
-    ENTITY_STATES;
+    ENTITY_STATES,
+
+    /// The node holds the read of an entity until the state changes.
+    AWAITED_READS;
 
     private static final Set<Feature> ALL = Collections.unmodifiableSet(EnumSet.allOf(Feature.class));
 

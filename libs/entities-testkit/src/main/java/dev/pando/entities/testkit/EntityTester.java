@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.pando.Action;
 import dev.pando.Ask;
 import dev.pando.Entity;
+import dev.pando.Job;
 import dev.pando.Pando;
 import dev.pando.core.wire.ValueCodec;
 import dev.pando.entities.internal.transition.Changeset;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// As in production, requests, answers, states and effects must be serializable, and a handler that throws changes
 /// nothing. Its exception reaches the test unwrapped, unless it is a checked one. Timers fire in [#advance], and
-/// `afterCommit` code runs at once. Messages, publications, actions and writes are only recorded.
+/// `afterCommit` code runs at once. Messages, publications, actions, jobs and writes are only recorded.
 ///
 /// There is no node, so use [SimulatedEntities] or [InMemoryPando] for a handler that needs `Pando.current()` or
 /// `Self.resource`. Not thread-safe.
@@ -57,6 +58,7 @@ public final class EntityTester<E extends Entity<M, S>, M, S> {
     private final List<Message> messages = new ArrayList<>();
     private final List<Publication> publications = new ArrayList<>();
     private final List<Action> actions = new ArrayList<>();
+    private final List<Job<?>> jobs = new ArrayList<>();
     private final List<SqlWrite> writes = new ArrayList<>();
     private final Map<String, Timer> timers = new LinkedHashMap<>();
     private Instant now = START;
@@ -88,6 +90,22 @@ public final class EntityTester<E extends Entity<M, S>, M, S> {
     /// Handles a request as the message of a timer or of another entity, and ignores its answer.
     public void send(M message) {
         var _ = handle(message, false, null);
+    }
+
+    /// Ends one of the [#jobs] without running it, and handles its outcome.
+    ///
+    /// @throws IllegalArgumentException if no equal job is open
+    public <R extends M> void complete(Job<R> job, R outcome) {
+        if (!jobs.contains(job)) {
+            throw new IllegalArgumentException(job + " is not among the open jobs " + jobs);
+        }
+        send(outcome);
+        jobs.remove(job);
+    }
+
+    /// As [#complete], with the outcome of a job whose attempts have all failed.
+    public <R extends M> void fail(Job<R> job, String error) {
+        complete(job, job.failed(error));
     }
 
     /// Sets the clock forward, and fires each timer at its due time, including those that other timers set.
@@ -123,7 +141,13 @@ public final class EntityTester<E extends Entity<M, S>, M, S> {
             timer.ifPresent(set -> timers.put(name, new Timer(set.due(), set.message())));
         });
         changes.messages().forEach(sent -> messages.add(new Message(sent.receiver(), sent.message())));
-        changes.actions().forEach(performed -> actions.add(performed.action()));
+        for (Changeset.Performed performed : changes.actions()) {
+            if (performed.work() instanceof Job<?> job) {
+                jobs.add(job);
+            } else {
+                actions.add((Action) performed.work());
+            }
+        }
         changes.writes().forEach(write -> writes.add(SqlWrite.from(write)));
         for (Changeset.AfterCommit next : changes.afterCommit()) {
             switch (next) {
@@ -159,6 +183,11 @@ public final class EntityTester<E extends Entity<M, S>, M, S> {
     /// All actions that the entity has asked for, in their order.
     public List<Action> actions() {
         return List.copyOf(actions);
+    }
+
+    /// The jobs that the entity has started and that have no outcome yet, in their order.
+    public List<Job<?>> jobs() {
+        return List.copyOf(jobs);
     }
 
     /// All that the entity has written to the application's tables, in its order.

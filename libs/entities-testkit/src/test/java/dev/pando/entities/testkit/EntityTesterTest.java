@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pando.Ask;
 import dev.pando.Entity;
+import dev.pando.Job;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
 import dev.pando.core.wire.WireException;
@@ -109,5 +110,48 @@ final class EntityTesterTest {
                 .isInstanceOf(WireException.class);
         assertThatThrownBy(() -> faulty.call(new Faulty.Do("lambda as action"))).isInstanceOf(WireException.class);
         assertThatThrownBy(() -> faulty.call(new Faulty.Do("nothing"))).hasMessageContaining("not answered");
+    }
+
+    record Invoice(int id) implements Entity<Invoice.SetStatus, String> {
+        record SetStatus(String status) {}
+
+        record Charge(long cents) implements Job<SetStatus> {
+            @Override
+            public SetStatus run(String id) {
+                throw new AssertionError("a unit test runs no job");
+            }
+
+            @Override
+            public SetStatus failed(String error) {
+                return new SetStatus(error);
+            }
+        }
+
+        @Override
+        public String init() {
+            return "";
+        }
+
+        @Override
+        public Step<String> handle(SetStatus change, String status) {
+            if (change.status().equals("due")) {
+                effects().start(new Charge(5));
+            }
+            return Step.noReply(change.status());
+        }
+    }
+
+    @Test
+    void aTestSeesEachJobAndGivesItOneOutcome() {
+        var invoice = EntityTester.of(new Invoice(1));
+        var charge = new Invoice.Charge(5);
+        invoice.send(new Invoice.SetStatus("due"));
+        invoice.complete(charge, new Invoice.SetStatus("due"));
+        assertThat(invoice.jobs()).containsExactly(charge);
+
+        invoice.fail(charge, "timeout");
+
+        assertThat(invoice.state()).isEqualTo("timeout");
+        assertThatThrownBy(() -> invoice.fail(charge, "again")).hasMessageContaining("not among the open jobs");
     }
 }

@@ -188,6 +188,11 @@ public final class EntityRuntime {
         return environment;
     }
 
+    /// Starts the time that a shutdown gives the running jobs, in all groups at once.
+    void stopClaimingJobs() {
+        groups.all().forEach(group -> group.jobs().stopClaiming());
+    }
+
     void closeStores() {
         groups.all().forEach(group -> group.database().store().close());
     }

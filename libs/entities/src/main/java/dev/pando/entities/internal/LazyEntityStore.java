@@ -3,6 +3,7 @@ package dev.pando.entities.internal;
 import dev.pando.core.TimerStore.Position;
 import dev.pando.sql.internal.entities.Checkpoint;
 import dev.pando.sql.internal.entities.EntityStore;
+import dev.pando.sql.internal.entities.JobSurvey;
 import dev.pando.sql.internal.entities.Member;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Packet;
@@ -42,6 +43,11 @@ record LazyEntityStore(Lazy<EntityStore> store) implements EntityStore {
     @Override
     public DuePage due(Holder holder, Instant now, Optional<Position> after, int max) {
         return store.get().due(holder, now, after, max);
+    }
+
+    @Override
+    public JobSurvey jobs(Instant now, int sizeMax) {
+        return store.get().jobs(now, sizeMax);
     }
 
     @Override

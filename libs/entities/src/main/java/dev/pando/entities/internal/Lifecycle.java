@@ -30,8 +30,8 @@ public final class Lifecycle {
     /// For calls and one-way requests that make no progress.
     private static final Duration CALLS_TIMEOUT = Duration.ofSeconds(5);
 
-    /// With [#CALLS_TIMEOUT], a little less than the default grace period of Kubernetes.
-    private static final Duration TREE_TIMEOUT = Duration.ofSeconds(20);
+    /// With [#CALLS_TIMEOUT] and the default time for jobs, no more than the default grace period of Kubernetes.
+    private static final Duration TREE_TIMEOUT = Duration.ofSeconds(15);
 
     private static final Duration CLOSED_POLL_INTERVAL = Duration.ofMillis(10);
 
@@ -149,9 +149,11 @@ public final class Lifecycle {
         try (var _ = node) {
             Pid tree = root;
             boolean isRunning = tree != null && node.isAlive(tree);
+            runtime.stopClaimingJobs();
             runtime.client().close(isRunning ? CALLS_TIMEOUT : Duration.ZERO);
             if (tree != null && isRunning) {
-                var _ = node.stop(tree, TREE_TIMEOUT);
+                var _ = node.stop(
+                        tree, TREE_TIMEOUT.plus(runtime.settings().jobs().shutdownTimeout()));
             }
         } finally {
             runtime.closeStores();

@@ -6,6 +6,7 @@
 /// | `region` | reaches the shard groups of other regions |
 /// | `shard` | places entities on nodes, and schedules their turns |
 /// | `peers` | follows the other nodes in the database, and calls those that are out of reach |
+/// | `job` | claims and runs jobs and actions |
 /// | `turn` | loads one entity, supervises its handlers, and commits |
 /// | `commit` | shares transactions among turns, and keeps the node's lease |
 /// | `transition` | gives steps and effects their meaning, as a pure function |

@@ -39,6 +39,14 @@ final class EntityChecks {
                         () -> inspector
                                 .kindProblem()
                                 .or(() -> inspector.survey().flatMap(EntityChecks::unknownKinds)))
+                .check(
+                        "entities.jobs",
+                        Severity.WARNING,
+                        () -> describe(
+                                inspector.unknownJobClasses().stream()
+                                        .map(type -> "jobs of the class " + type + " wait, and no node knows it")
+                                        .toList(),
+                                "Deploy the class again, or give a renamed class its former name with @WireName"))
                 .check("entities.commits", Severity.WARNING, inspector::commitProblem)
                 .check("entities.network", Severity.WARNING, inspector::networkProblem)
                 .check("entities.dead-letters", Severity.WARNING, surveyed(inspector, EntityChecks::deadLetters))

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,7 @@ final class EntityMeters implements MeterBinder {
         bindCluster(registry);
         bindStore(registry);
         bindCalls(registry);
+        inspector.jobClasses().forEach(jobClass -> bindJobs(registry, jobClass));
     }
 
     private void bindNode(MeterRegistry registry) {
@@ -95,6 +97,37 @@ final class EntityMeters implements MeterBinder {
         Gauge.builder("pando.entities.dead.letters", () -> surveyed(Survey::deadLetters))
                 .description("dead letters of the cluster")
                 .tags(tags)
+                .register(registry);
+    }
+
+    private void bindJobs(MeterRegistry registry, String jobClass) {
+        Tags ofClass = tags.and("class", jobClass);
+        Counters.Jobs counters = runtime.counters().jobs(jobClass);
+        Gauge.builder("pando.jobs.running", counters.running()::sum)
+                .description("jobs or actions that run on this node")
+                .tags(ofClass)
+                .register(registry);
+        FunctionTimer.builder(
+                        "pando.jobs.attempts",
+                        counters,
+                        source -> source.succeeded().sum() + source.failed().sum(),
+                        source -> source.nanos().doubleValue(),
+                        TimeUnit.NANOSECONDS)
+                .description("attempts that have ended")
+                .tags(ofClass)
+                .register(registry);
+        FunctionCounter.builder("pando.jobs.failures", counters.failed(), LongAdder::doubleValue)
+                .description("attempts that have thrown or timed out")
+                .tags(ofClass)
+                .register(registry);
+        FunctionCounter.builder("pando.jobs.exhausted", counters.exhausted(), LongAdder::doubleValue)
+                .description("jobs or actions whose attempts have all failed")
+                .tags(ofClass)
+                .register(registry);
+        Gauge.builder("pando.jobs.lateness", () -> seconds(inspector.jobLateness(jobClass)))
+                .description("how long the cluster's next one has waited for a place")
+                .baseUnit("seconds")
+                .tags(ofClass)
                 .register(registry);
     }
 

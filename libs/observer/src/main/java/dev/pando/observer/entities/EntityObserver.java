@@ -106,6 +106,7 @@ public final class EntityObserver implements Function<Pando, Supervisable> {
     /// | `entities.placement` | critical | the entities do not run, or all nodes are drained |
     /// | `entities.drained` | info | this node is drained |
     /// | `entities.kinds` | warning | a kind is stored or in use, and a node with shards does not know it |
+    /// | `entities.jobs` | warning | jobs wait, and no node knows their class |
     /// | `entities.commits` | warning | the database renews this node's lease, but its commits keep failing |
     /// | `entities.network` | warning | a running node is not connected, so calls go through the database |
     /// | `entities.dead-letters` | warning | there are dead letters |
@@ -133,6 +134,9 @@ public final class EntityObserver implements Function<Pando, Supervisable> {
     /// | `pando.entities.failures` | `type` | failed attempts to handle a message, timer or action |
     /// | `pando.entities.lateness` | `type` | seconds for which the cluster's oldest one has been due |
     /// | `pando.entities.dead.letters` | | dead letters of the cluster |
+    /// | `pando.jobs.running`, `pando.jobs.attempts` | `class` | jobs or actions that run; their ended attempts |
+    /// | `pando.jobs.failures`, `pando.jobs.exhausted` | `class` | failed attempts; jobs that have none left |
+    /// | `pando.jobs.lateness` | `class` | seconds for which the cluster's next one has waited for a place |
     /// | `pando.calls` | `server`, `outcome` | calls, by the class of the entity, as in [CallMeters] |
     /// | `pando.store.*` | `store` | transactions and outages, as in `SqlMeters` |
     ///

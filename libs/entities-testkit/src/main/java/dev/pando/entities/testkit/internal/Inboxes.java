@@ -8,6 +8,7 @@ import dev.pando.sql.internal.entities.EntityStore.DuePage;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Operation;
+import dev.pando.sql.internal.entities.Peek;
 import dev.pando.sql.internal.entities.Settlement;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ final class Inboxes {
     private final NavigableMap<Long, Entry> byNumber = new TreeMap<>();
     private final Map<Key, NavigableMap<Long, Entry>> byEntity = new HashMap<>();
 
-    // Without the dead letters.
+    // Without the actions and the dead letters.
     private final NavigableMap<Position, Entry> ready = new TreeMap<>(BY_TIME);
     private final NavigableMap<Position, Entry> waiting = new TreeMap<>(BY_TIME);
 
@@ -103,7 +104,7 @@ final class Inboxes {
             }
             case Settlement.Failed failed -> {
                 Item item = withAttempts(entry.item(), failed.attempts());
-                Dead dead = failed.retryAt().isEmpty() ? new Dead(entry.entity(), item, now, failed.error()) : null;
+                Dead dead = failed.retryAt().isEmpty() ? new Dead(entry.entity(), item, now, failed.error(), "") : null;
                 put(new Entry(entry.entity(), item, failed.retryAt().orElse(now), dead));
             }
         }
@@ -114,10 +115,29 @@ final class Inboxes {
         List<Item> available = available(entity, now);
         return Stream.of(
                         ofType(available, Item.Type.TIMER).sorted(comparing(Item::due)),
-                        ofType(available, Item.Type.MESSAGE),
-                        ofType(available, Item.Type.ACTION))
+                        ofType(available, Item.Type.MESSAGE))
                 .flatMap(items -> items.limit(Operation.Load.ITEMS_MAX))
                 .toList();
+    }
+
+    Peek peek(Key entity, Instant now) {
+        var peek = new Peek();
+        inbox(entity).stream().limit(Peek.ITEMS_MAX).forEach(entry -> {
+            Item item = entry.item();
+            if (item.type() == Item.Type.MESSAGE && entry.isReady() && item.payload().length <= Peek.BYTES_MAX) {
+                peek.addMessage(item);
+            } else if (item.type() == Item.Type.ACTION
+                    || (item.type() == Item.Type.TIMER && entry.notBefore().isAfter(now))) {
+                peek.addUnrelated();
+            } else {
+                peek.addObstacle();
+            }
+        });
+        return peek;
+    }
+
+    Optional<Entry> find(long number) {
+        return Optional.ofNullable(byNumber.get(number));
     }
 
     private static Stream<Item> ofType(List<Item> items, Item.Type type) {
@@ -134,7 +154,9 @@ final class Inboxes {
             if (isMessage && entry.waits(now)) {
                 blockedSenders.add(item.name());
             }
-            if (isMessage ? !blockedSenders.contains(item.name()) : !entry.waits(now)) {
+            if (isMessage
+                    ? !blockedSenders.contains(item.name())
+                    : item.type() == Item.Type.TIMER && !entry.waits(now)) {
                 available.add(item);
             }
         }
@@ -209,7 +231,7 @@ final class Inboxes {
         remove(number);
         byNumber.put(number, entry);
         byEntity.computeIfAbsent(entry.entity(), _ -> new TreeMap<>()).put(number, entry);
-        if (entry.dead() == null) {
+        if (entry.dead() == null && entry.item().type() != Item.Type.ACTION) {
             (entry.isReady() ? ready : waiting).put(entry.position(), entry);
         }
     }

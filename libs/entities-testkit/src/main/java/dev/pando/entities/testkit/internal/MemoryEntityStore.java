@@ -8,10 +8,12 @@ import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Checkpoint;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Item;
+import dev.pando.sql.internal.entities.JobSurvey;
 import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Member;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Packet;
+import dev.pando.sql.internal.entities.Peek;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Row;
 import dev.pando.sql.internal.entities.Write;
@@ -55,6 +57,7 @@ public final class MemoryEntityStore implements EntityStore {
     private ShardTable shards;
     private PacketTable packets;
     private Inboxes inboxes = new Inboxes();
+    private JobTable jobs = new JobTable(inboxes);
     private final Map<Key, Written> rows = new LinkedHashMap<>();
     private final Map<AnswerKey, Changes.Answer> answers = new HashMap<>();
     private final Map<Holder, Long> counters = new HashMap<>();
@@ -119,8 +122,13 @@ public final class MemoryEntityStore implements EntityStore {
         for (boolean ownership : List.of(false, true)) {
             for (int i = 0; i < results.length; i++) {
                 Operation operation = operations.get(i);
-                if (ownership == (operation instanceof Operation.Acquire || operation instanceof Operation.Release)) {
+                if (ownership
+                        == (operation instanceof Operation.Claim
+                                || operation instanceof Operation.Acquire
+                                || operation instanceof Operation.Release)) {
                     results[i] = apply(holder, now, operation);
+                } else if (results[i] instanceof Result.Done) {
+                    results[i] = Peek.resultOf(operation, receiver -> inboxes.peek(receiver, now));
                 }
             }
         }
@@ -159,8 +167,13 @@ public final class MemoryEntityStore implements EntityStore {
                 commit(commit.key(), commit.changes(), now);
                 yield DONE;
             }
-            case Operation.Settle(var settlement) -> {
-                inboxes.settle(settlement, now);
+            case Operation.Claim claim -> new Result.Claimed(jobs.claim(holder, claim, now));
+            case Operation.Finish finish -> {
+                jobs.finish(finish, now);
+                yield DONE;
+            }
+            case Operation.Fail fail -> {
+                jobs.fail(fail, now);
                 yield DONE;
             }
         };
@@ -196,7 +209,7 @@ public final class MemoryEntityStore implements EntityStore {
             inboxes.add(message.receiver(), Item.Type.MESSAGE, sender, now, message.payload());
         }
         for (Changes.Action action : changes.actions()) {
-            inboxes.add(key, Item.Type.ACTION, action.id(), now, action.payload());
+            jobs.add(key, action, now);
         }
         for (Changes.Answer answer : changes.answers()) {
             Instant expires = Collections.min(List.of(answer.expires(), Instant.MAX.minus(nodeBehind)))
@@ -248,6 +261,11 @@ public final class MemoryEntityStore implements EntityStore {
     public synchronized DuePage due(Holder holder, Instant now, Optional<Position> after, int max) {
         return inboxes.due(
                 shard -> shards.leaseholder(shard).map(holder::equals).orElse(true), now, after, max);
+    }
+
+    @Override
+    public synchronized JobSurvey jobs(Instant now, int sizeMax) {
+        return jobs.survey(now, sizeMax, holder -> !shards.isLeased(holder, Operation.Claim.GRACE));
     }
 
     @Override
@@ -304,7 +322,7 @@ public final class MemoryEntityStore implements EntityStore {
 
     @Override
     public synchronized List<Dead> deadLetters(long after, int max) {
-        return inboxes.deadLetters(after).limit(max).toList();
+        return inboxes.deadLetters(after).limit(max).map(jobs::withQueue).toList();
     }
 
     @Override
@@ -375,6 +393,7 @@ public final class MemoryEntityStore implements EntityStore {
         shards = backup.shards.copy();
         packets = backup.packets.copy();
         inboxes = backup.inboxes.copy();
+        jobs = backup.jobs.copy(inboxes);
         rows.clear();
         rows.putAll(backup.rows);
         answers.clear();

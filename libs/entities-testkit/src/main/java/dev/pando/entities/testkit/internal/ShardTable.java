@@ -120,10 +120,14 @@ final class ShardTable {
     }
 
     private boolean isLeased(Holder holder) {
+        return isLeased(holder, Duration.ZERO);
+    }
+
+    boolean isLeased(Holder holder, Duration grace) {
         Lease lease = leases.get(holder);
         Instant now = clock.instant();
         return lease != null
-                && now.isBefore(lease.end())
+                && now.isBefore(lease.end().plus(grace))
                 && !now.plus(lease.duration()).plusSeconds(1).isBefore(lease.end());
     }
 

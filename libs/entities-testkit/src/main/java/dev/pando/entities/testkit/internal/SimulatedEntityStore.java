@@ -5,6 +5,7 @@ import dev.pando.core.StateStoreException;
 import dev.pando.core.TimerStore.Position;
 import dev.pando.sql.internal.entities.Checkpoint;
 import dev.pando.sql.internal.entities.EntityStore;
+import dev.pando.sql.internal.entities.JobSurvey;
 import dev.pando.sql.internal.entities.Member;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Packet;
@@ -91,6 +92,11 @@ public record SimulatedEntityStore(
     @Override
     public DuePage due(Holder holder, Instant now, Optional<Position> after, int max) {
         return read(() -> tables.due(holder, now, after, max));
+    }
+
+    @Override
+    public JobSurvey jobs(Instant now, int sizeMax) {
+        return read(() -> tables.jobs(now, sizeMax));
     }
 
     @Override

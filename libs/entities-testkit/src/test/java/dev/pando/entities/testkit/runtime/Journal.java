@@ -3,6 +3,7 @@ package dev.pando.entities.testkit.runtime;
 import dev.pando.Action;
 import dev.pando.Ask;
 import dev.pando.Entity;
+import dev.pando.Job;
 import dev.pando.Pando;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Step;
@@ -56,6 +57,24 @@ record Journal(String id) implements Entity<Journal.Request, List<String>> {
         }
     }
 
+    /// Its outcome names the run that has returned it.
+    record Charge(String text) implements Extra, Job<Append> {
+        @Override
+        public Append run(String id) {
+            World world = World.here();
+            world.mails.add(new World.Mail(id, text));
+            int run = world.runs(text) + 1;
+            world.run(text);
+            return append(text + " by run " + run);
+        }
+
+        @Override
+        public Append failed(String error) {
+            World.here().run("failed");
+            return append(text + " in doubt: " + error);
+        }
+    }
+
     static Append append(String text, Extra... extras) {
         return new Append(text, List.of(extras));
     }
@@ -94,6 +113,7 @@ record Journal(String id) implements Entity<Journal.Request, List<String>> {
                     world.published.add(text);
                 });
             case Delete _ -> effects().delete();
+            case Charge charge -> effects().start(charge);
             case Mail mail -> effects().perform(mail);
         }
     }

@@ -73,7 +73,7 @@ final class PoisonTest extends RuntimeFixture {
 
         assertThat(deadLetters()).singleElement().satisfies(dead -> {
             assertThat(dead.type()).isEqualTo(type);
-            assertThat(dead.error()).contains("the JVM has ended");
+            assertThat(dead.error()).containsAnyOf("the JVM has ended", "its node was lost");
         });
         assertThat(journals(3)).allSatisfy(journal -> assertThat(read(journal)).containsExactly("innocent"));
         assertThat(crashes).isEqualTo(1 + Math.max(attempts, 2));

@@ -202,6 +202,27 @@ public final class Inspector {
                 .findFirst();
     }
 
+    /// The classes of jobs and actions that this node knows.
+    public SortedSet<String> jobClasses() {
+        return environment.kinds().jobs().queues();
+    }
+
+    /// The classes whose jobs wait because no node knows them.
+    public List<String> unknownJobClasses() {
+        return router.groups().all().stream()
+                .flatMap(group -> group.jobs().unknownClasses().stream())
+                .distinct()
+                .toList();
+    }
+
+    /// For how long a job or an action of a class has been waiting for a place.
+    public Duration jobLateness(String jobClass) {
+        return router.groups().all().stream()
+                .map(group -> group.jobs().lateness(jobClass))
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+    }
+
     /// Names the kinds that are in use, and that a node with shards does not know.
     public Optional<String> kindProblem() {
         return router.groups().all().stream()

@@ -7,6 +7,7 @@ import dev.pando.EntityException;
 import dev.pando.core.Node;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
@@ -21,11 +22,19 @@ public final class Counters {
         void ended(Class<?> entity, long nanos, EntityException.@Nullable Reason failure);
     }
 
+    /// The attempts of one class of jobs or actions.
+    ///
+    /// @param exhausted those that have used up their attempts
+    /// @param nanos of all attempts that have ended
+    public record Jobs(
+            LongAdder running, LongAdder succeeded, LongAdder failed, LongAdder exhausted, LongAdder nanos) {}
+
     private final Node node;
     private final LongAdder transactions = new LongAdder();
     private final LongAdder transactionNanos = new LongAdder();
     private final Map<DeadLetter.Type, LongAdder> failures = new EnumMap<>(DeadLetter.Type.class);
     private final AtomicLong cachedBytes = new AtomicLong();
+    private final Map<String, Jobs> jobs = new ConcurrentHashMap<>();
     private volatile int queued;
     private volatile @Nullable CallListener listener;
 
@@ -62,6 +71,12 @@ public final class Counters {
     /// The failed attempts to handle a message, a timer or an action.
     public long failures(DeadLetter.Type type) {
         return failuresOf(type).sum();
+    }
+
+    public Jobs jobs(String queue) {
+        return jobs.computeIfAbsent(
+                queue,
+                _ -> new Jobs(new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder()));
     }
 
     public <R> R call(Object entity, Supplier<R> call) {

@@ -1,6 +1,5 @@
 package dev.pando.entities.internal.base;
 
-import dev.pando.Action;
 import dev.pando.Ask;
 import dev.pando.Entity;
 import dev.pando.InMemoryEntity;
@@ -70,7 +69,7 @@ public final class Kind {
         return StoredText.bounded("the name of " + type.getName(), StoredText.escape(name.substring(start)));
     }
 
-    /// The types that must be serializable: the requests, the state, and the actions declared in the entity.
+    /// The types that must be serializable: the requests, the state, and the jobs and actions declared in the entity.
     List<Class<?>> protocols() {
         List<Class<?>> types = new ArrayList<>();
         if (requests.isRecord() || requests.isEnum() || requests.isSealed()) {
@@ -89,7 +88,7 @@ public final class Kind {
         for (Class<?> nested : members) {
             boolean isRequest = Ask.class.isAssignableFrom(nested)
                     || (requests != Object.class && requests.isAssignableFrom(nested));
-            if (nested.isRecord() && (isRequest || Action.class.isAssignableFrom(nested))) {
+            if (nested.isRecord() && (isRequest || JobClasses.isJobOrAction(nested))) {
                 types.add(nested);
             }
             addNested(nested, types);

@@ -38,6 +38,7 @@ public final class Kinds {
     private final List<Class<?>> protocols = new ArrayList<>();
     private final List<ValueCodec<?>> valueCodecs;
     private final Map<String, Kind> internal = new LinkedHashMap<>();
+    private final JobClasses jobs = new JobClasses();
     private final int shards;
     private final Set<String> requested = ConcurrentHashMap.newKeySet();
 
@@ -65,6 +66,7 @@ public final class Kinds {
                 protocols.add(type);
             }
         }
+        protocols.forEach(jobs::add);
     }
 
     private void add(Kind kind) {
@@ -93,6 +95,10 @@ public final class Kinds {
 
     public Protocols protocols() {
         return new Protocols(protocols, valueCodecs);
+    }
+
+    public JobClasses jobs() {
+        return jobs;
     }
 
     public Collection<Kind> all() {

@@ -2,6 +2,7 @@ package dev.pando.entities.internal.base;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.pando.JobOptions;
 import dev.pando.Pando;
 import dev.pando.cluster.ClusterConfig;
 import dev.pando.core.ChildSpec;
@@ -14,6 +15,7 @@ import dev.pando.sql.SqliteDatabase;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
@@ -40,6 +42,7 @@ public record Settings(
         long cacheBytes,
         Duration idempotencyRetention,
         int attempts,
+        Jobs jobs,
         List<ValueCodec<?>> valueCodecs,
         List<Resources> resources,
         List<Function<Pando, Supervisable>> children,
@@ -51,6 +54,12 @@ public record Settings(
 
     private static final String DATABASE_FILE = "pando.db";
     private static final int REGION_CHARS_MAX = 63;
+
+    public record Jobs(JobOptions defaults, Map<String, JobOptions> byQueue, Duration shutdownTimeout) {
+        public JobOptions of(String queue) {
+            return byQueue.getOrDefault(queue, defaults);
+        }
+    }
 
     public static DataSource databaseIn(Path folder) {
         return SqliteDatabase.at(folder.resolve(DATABASE_FILE));

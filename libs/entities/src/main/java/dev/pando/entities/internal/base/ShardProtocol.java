@@ -20,6 +20,9 @@ public sealed interface ShardProtocol {
     /// @param requests one for a call, any number if they are one-way, and an empty one for a deletion
     /// @param callers the entities whose handlers wait for this call, as [Key#toString]
     /// @param timeoutNanos after which the caller has gone
+    /// @param holdNanos above 0 for the read of an `await`, which release 0.3 takes for a plain call. The
+    ///     shard holds it for up to this long while the state has `seenVersion`
+    /// @param seenVersion that of the last [Versioned] answer; 0 if there is none
     @WireName("dev.pando.entities.internal.ShardProtocol$Invoke")
     record Invoke(
             Key key,
@@ -28,11 +31,18 @@ public sealed interface ShardProtocol {
             RequestId id,
             Optional<String> idempotencyKey,
             List<String> callers,
-            long timeoutNanos)
+            long timeoutNanos,
+            long holdNanos,
+            long seenVersion)
             implements ShardProtocol, Call<Answer> {
 
+        public boolean isAwaited() {
+            return holdNanos > 0;
+        }
+
         public Invoke with(Key otherKey, long otherTimeoutNanos) {
-            return new Invoke(otherKey, mode, requests, id, idempotencyKey, callers, otherTimeoutNanos);
+            return new Invoke(
+                    otherKey, mode, requests, id, idempotencyKey, callers, otherTimeoutNanos, holdNanos, seenVersion);
         }
     }
 
@@ -97,6 +107,10 @@ public sealed interface ShardProtocol {
             stackTrace = new String(stackTrace.getBytes(UTF_8), UTF_8);
         }
     }
+
+    /// The answer to the read of an `await`, with the version of the state that it has seen.
+    @Requires(Feature.AWAITED_READS)
+    record Versioned(Value answer, long version) implements Answer {}
 
     /// The caller should try again.
     ///

@@ -28,8 +28,11 @@ import dev.pando.sql.internal.entities.Key;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -90,12 +93,12 @@ public final class Client {
     public <R> R call(Entity<?, ?> entity, Ask<?, R> ask, Optional<String> idempotencyKey, Duration timeout) {
         Request request = prepare(entity, Mode.CALL, requireNonNull(ask, "request"), idempotencyKey);
         Duration positive = Settings.positive("timeout", timeout);
-        return environment.counters().call(entity, () -> answer(request, await(request, positive)));
+        return environment.counters().call(entity, () -> answer(request, invoke(request, positive)));
     }
 
     public boolean delete(Entity<?, ?> entity, Duration timeout) {
         Request request = prepare(entity, Mode.DELETE, null, Optional.empty());
-        return this.<Boolean>answer(request, await(request, timeout));
+        return this.<Boolean>answer(request, invoke(request, timeout));
     }
 
     public <R> CompletableFuture<R> callAsync(Entity<?, ?> entity, Ask<?, R> ask, Duration timeout) {
@@ -106,11 +109,10 @@ public final class Client {
         } catch (EntityException e) {
             return CompletableFuture.failedFuture(e);
         }
-        CompletableFuture<R> answer = new CompletableFuture<>();
         try {
             // The handler may wait for the future, so this counts as its call.
             List<String> callers = CallChain.waitingFor(request.address().region());
-            Pid caller = node.spawn(() -> complete(answer, () -> {
+            return inProcess(request, Reason.UNKNOWN_OUTCOME, _ -> {
                 try {
                     return environment
                             .counters()
@@ -118,27 +120,80 @@ public final class Client {
                 } finally {
                     outsideCalls.decrementAndGet();
                 }
-            }));
-            // A process that is killed early never runs its body.
-            Runnable ended = () -> {
-                if (!answer.isDone()) {
-                    answer.completeExceptionally(Route.closed(node, request, Reason.UNKNOWN_OUTCOME));
-                }
-            };
-            if (!node.grant(caller, answer, node.nextToken(), ended)) {
-                ended.run();
-            }
+            });
         } catch (RuntimeException e) {
             outsideCalls.decrementAndGet();
             throw e;
         }
-        return answer;
+    }
+
+    public <R> Optional<R> await(
+            Entity<?, ?> entity, Ask<?, R> read, Predicate<? super R> condition, Duration timeout) {
+        Await<R> await = prepareAwait(entity, read, condition);
+        requireUnlocked(await.request());
+        return await.run(Settings.positive("timeout", timeout), () -> requireOpen(await.request()));
+    }
+
+    public <R> CompletableFuture<Optional<R>> awaitAsync(
+            Entity<?, ?> entity, Ask<?, R> read, Predicate<? super R> condition, Duration timeout) {
+        Duration positive = Settings.positive("timeout", timeout);
+        try {
+            Await<R> await = prepareAwait(entity, read, condition);
+            requireOpen(await.request());
+            return inProcess(
+                    await.request(),
+                    Reason.UNAVAILABLE,
+                    future -> await.run(positive, () -> {
+                        if (future.isDone()) {
+                            throw new CancellationException();
+                        }
+                    }));
+        } catch (EntityException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private <R> Await<R> prepareAwait(Entity<?, ?> entity, Ask<?, R> read, Predicate<? super R> condition) {
+        Request request = prepare(entity, Mode.CALL, requireNonNull(read, "read"), Optional.empty());
+        if (!Payloads.hasAnswer(read)) {
+            throw new EntityException(
+                    Reason.REJECTED,
+                    entity + " cannot be awaited with " + read.getClass().getSimpleName()
+                            + ", which has no answer. Use a request that reads the state",
+                    null);
+        }
+        List<String> callers = CallChain.waitingFor(request.address().region());
+        requireNoDeadlock(request, callers);
+        return new Await<>(
+                environment,
+                routeOf(request),
+                request,
+                callers,
+                value -> answer(request, value),
+                requireNonNull(condition, "condition"));
+    }
+
+    /// @param ifClosed the reason of the failure if the node closes first
+    private <R> CompletableFuture<R> inProcess(
+            Request request, Reason ifClosed, Function<CompletableFuture<R>, R> code) {
+        CompletableFuture<R> future = new CompletableFuture<>();
+        Pid caller = node.spawn(() -> complete(future, () -> code.apply(future)));
+        // A process that is killed early never runs its body.
+        Runnable ended = () -> {
+            if (!future.isDone()) {
+                future.completeExceptionally(Route.closed(node, request, ifClosed));
+            }
+        };
+        if (!node.grant(caller, future, node.nextToken(), ended)) {
+            ended.run();
+        }
+        return future;
     }
 
     private static <R> void complete(CompletableFuture<R> future, Supplier<R> value) {
         try {
             future.complete(value.get());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | AssertionError e) {
             future.completeExceptionally(e);
         }
     }
@@ -212,7 +267,12 @@ public final class Client {
         }
     }
 
-    private byte[] await(Request request, Duration timeout) {
+    private void requireOpen(Request request) {
+        enter(request);
+        outsideCalls.decrementAndGet();
+    }
+
+    private void requireUnlocked(Request request) {
         if (groups.of(request.address().region())
                 .filter(group -> group.database().store().isLockedByCurrentThread())
                 .isPresent()) {
@@ -223,6 +283,10 @@ public final class Client {
                             + " that lock too. Send the request through an outbox, or call after the commit",
                     null);
         }
+    }
+
+    private byte[] invoke(Request request, Duration timeout) {
+        requireUnlocked(request);
         if (Self.inProcess()) {
             return afterSends(request, CallChain.waitingFor(request.address().region()), timeout);
         }
@@ -235,6 +299,13 @@ public final class Client {
     }
 
     private byte[] afterSends(Request request, List<String> callers, Duration timeout) {
+        requireNoDeadlock(request, callers);
+        return callers.isEmpty()
+                ? routeOf(request).invokeAfterSends(request, timeout)
+                : routeOf(request).invoke(request, callers, timeout);
+    }
+
+    private static void requireNoDeadlock(Request request, List<String> callers) {
         if (!callers.isEmpty()) {
             String callee = request.key().toString();
             if (callers.contains(callee) || callers.contains(Address.pseudonym(callee))) {
@@ -244,9 +315,7 @@ public final class Client {
                                 + String.join(" -> ", callers) + " -> " + request.key() + ". Use effects().send",
                         null);
             }
-            return routeOf(request).invoke(request, callers, timeout);
         }
-        return routeOf(request).invokeAfterSends(request, timeout);
     }
 
     @SuppressWarnings({"unchecked", "NullAway", "TypeParameterUnusedInFormals"

@@ -7,6 +7,7 @@ import dev.pando.core.Node;
 import dev.pando.core.internal.LogLimiter;
 import dev.pando.core.internal.Pause;
 import dev.pando.entities.internal.base.Environment;
+import dev.pando.entities.internal.base.SendTracker;
 import dev.pando.entities.internal.base.ShardProtocol.Answer;
 import dev.pando.entities.internal.base.ShardProtocol.Failure;
 import dev.pando.entities.internal.base.ShardProtocol.Forgotten;
@@ -15,12 +16,14 @@ import dev.pando.entities.internal.base.ShardProtocol.Mode;
 import dev.pando.entities.internal.base.ShardProtocol.RequestId;
 import dev.pando.entities.internal.base.ShardProtocol.Unavailable;
 import dev.pando.entities.internal.base.ShardProtocol.Value;
+import dev.pando.entities.internal.base.ShardProtocol.Versioned;
 import dev.pando.entities.internal.client.Client.Request;
 import dev.pando.entities.internal.region.Router;
 import dev.pando.sql.internal.entities.Key;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -65,6 +68,7 @@ final class Route {
         if (!sends.add(request, environment.settings().callTimeout())) {
             throw unavailable(request, "too many one-way requests to it wait on this node", false);
         }
+        SendTracker.sent(request.address(), () -> sends.earlier(request.key()));
     }
 
     int waitingSends() {
@@ -107,8 +111,8 @@ final class Route {
             warnings.postpone(environment.nanos());
             while (true) {
                 long left = Math.max(deadline - environment.nanos(), 1);
-                var invoke =
-                        new Invoke(key, mode.get(), request.payloads(), id, request.idempotencyKey(), callers, left);
+                var invoke = new Invoke(
+                        key, mode.get(), request.payloads(), id, request.idempotencyKey(), callers, left, 0, 0);
                 Answer answer = router.attempt(request.address().region(), invoke, key.shard() + attempts++);
                 if (!(answer instanceof Unavailable)) {
                     throttle.answered(key.shard());
@@ -117,6 +121,7 @@ final class Route {
                     case Value(byte[] value) -> {
                         return value;
                     }
+                    case Versioned _ -> throw new IllegalStateException("a call was answered as the read of an await");
                     case Failure failure -> throw failed(failure);
                     case Forgotten(long lowestAccepted) -> {
                         if (id.inDoubt()) {
@@ -141,6 +146,46 @@ final class Route {
             }
         } finally {
             numbers.close(key, id);
+        }
+    }
+
+    /// Sends the read of an `await`, and retries until it is answered. Version 0 comes from release 0.3.
+    Versioned read(Request request, List<String> callers, long seenVersion, Duration hold, Duration timeout) {
+        Key key = request.key();
+        long deadline = environment.nanos() + timeout.toNanos();
+        if (seenVersion == 0 && callers.isEmpty() && !sends.await(sends.earlier(key), timeout)) {
+            throw unavailable(request, "earlier one-way requests to it still wait", false);
+        }
+        for (int attempts = 0; ; attempts++) {
+            // An open number would make the entity keep the answers of all later calls.
+            RequestId id = numbers.open(key, 1);
+            numbers.close(key, id);
+            long left = Math.max(deadline - environment.nanos(), 1);
+            var invoke = new Invoke(
+                    key,
+                    Mode.CALL,
+                    request.payloads(),
+                    id,
+                    Optional.empty(),
+                    callers,
+                    left,
+                    hold.toNanos(),
+                    attempts == 0 ? seenVersion : 0);
+            Answer answer = router.attempt(request.address().region(), invoke, key.shard() + attempts);
+            if (!(answer instanceof Unavailable)) {
+                throttle.answered(key.shard());
+            }
+            switch (answer) {
+                case Versioned versioned -> {
+                    return versioned;
+                }
+                case Value value -> {
+                    return new Versioned(value, 0);
+                }
+                case Failure failure -> throw failed(failure);
+                case Forgotten(long lowestAccepted) -> numbers.skipTo(lowestAccepted);
+                case Unavailable unavailable -> backOff(request, unavailable.cause(), false, attempts, deadline);
+            }
         }
     }
 

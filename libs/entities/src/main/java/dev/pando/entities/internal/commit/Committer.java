@@ -36,7 +36,8 @@ import org.slf4j.LoggerFactory;
 /// An operation that meets a locked row leaves its transaction, and is retried alone while the others go on.
 ///
 /// It also releases each shard whose process has ended on this node.
-public record Committer(GroupDatabase database) implements GenServer<Committer.Message, Committer.State> {
+public record Committer(GroupDatabase database, Claimant claimant)
+        implements GenServer<Committer.Message, Committer.State> {
 
     private static final Logger log = LoggerFactory.getLogger(Committer.class);
 
@@ -50,19 +51,18 @@ public record Committer(GroupDatabase database) implements GenServer<Committer.M
 
     public sealed interface Message extends Cast {}
 
-    /// @param token under which the operation's input was read
-    record Submit(Operation operation, long token, @Nullable Pid replyTo, boolean alone) implements Message {
+    /// Lets a node claim jobs in the transaction that stores them, which saves each job a round trip.
+    @FunctionalInterface
+    public interface Claimant {
+        /// The claim to add to a transaction, with the process that gets its [Outcome].
+        Optional<Map.Entry<Operation.Claim, Pid>> claimWith(List<Operation> transaction);
+    }
 
-        Submit(Operation operation, @Nullable Pid replyTo, boolean alone) {
-            this(
-                    operation,
-                    operation instanceof Operation.Guarded guarded ? guarded.token() : Long.MAX_VALUE,
-                    replyTo,
-                    alone);
-        }
-
+    record Submit(Operation operation, @Nullable Pid replyTo, boolean alone) implements Message {
         boolean changesRows() {
-            return operation instanceof Operation.Commit || operation instanceof Operation.Settle;
+            return operation instanceof Operation.Commit
+                    || operation instanceof Operation.Finish
+                    || operation instanceof Operation.Fail;
         }
     }
 
@@ -89,7 +89,7 @@ public record Committer(GroupDatabase database) implements GenServer<Committer.M
     public State init() {
         // A shutdown then waits for the running transaction. An interrupt would break its connection.
         Self.trapExits(true);
-        return new State(database);
+        return new State(database, claimant);
     }
 
     @Override
@@ -116,6 +116,7 @@ public record Committer(GroupDatabase database) implements GenServer<Committer.M
     public static final class State {
 
         private final GroupDatabase database;
+        private final Claimant claimant;
         private final ArrayDeque<Submit> queue = new ArrayDeque<>();
         private final ArrayDeque<Submit> loads = new ArrayDeque<>();
         private final ArrayDeque<Submit> locked = new ArrayDeque<>();
@@ -128,8 +129,9 @@ public record Committer(GroupDatabase database) implements GenServer<Committer.M
         /// Twice the loads that fitted last time, because the database also works for a load that it defers.
         private int loadsMax = BATCH_OPERATIONS_MAX;
 
-        private State(GroupDatabase database) {
+        private State(GroupDatabase database, Claimant claimant) {
             this.database = database;
+            this.claimant = claimant;
         }
 
         private void add(Submit submit) {
@@ -225,10 +227,10 @@ public record Committer(GroupDatabase database) implements GenServer<Committer.M
                     && batch.size() < BATCH_OPERATIONS_MAX
                     && bytes < BATCH_BYTES_MAX) {
                 batch.add(queue.remove());
-                bytes += batch.getLast().operation() instanceof Operation.Commit commit
-                        ? commit.changes().bytes()
-                        : 0;
+                bytes += batch.getLast().operation().bytes();
             }
+            claimant.claimWith(batch.stream().map(Submit::operation).toList())
+                    .ifPresent(claim -> batch.add(new Submit(claim.getKey(), claim.getValue(), false)));
             int loading = Math.min(loads.size(), loadsMax);
             for (int i = 0; i < loading; i++) {
                 batch.add(loads.remove());
@@ -262,7 +264,9 @@ public record Committer(GroupDatabase database) implements GenServer<Committer.M
                     runHalves(batch, deferred);
                 } else {
                     Operation operation = batch.getFirst().operation();
-                    Object subject = operation instanceof Operation.Commit commit ? commit.key() : operation;
+                    Object subject = operation instanceof Operation.Commit commit
+                            ? commit.key()
+                            : operation.getClass().getSimpleName();
                     log.error("the database refuses an operation of {}: {}", subject, e.getMessage());
                     answer(
                             batch.getFirst(),
@@ -315,7 +319,8 @@ public record Committer(GroupDatabase database) implements GenServer<Committer.M
         private List<Submit> fenceStale(List<Submit> batch) {
             List<Submit> current = new ArrayList<>(batch.size());
             for (Submit submit : batch) {
-                if (database.timeline().isStale(submit.token())) {
+                if (submit.operation() instanceof Operation.Guarded guarded
+                        && database.timeline().isStale(guarded.token())) {
                     answer(submit, new Failed(new Abort.Fenced()));
                 } else {
                     current.add(submit);

@@ -6,7 +6,6 @@ import dev.pando.core.Self;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Operation;
-import dev.pando.sql.internal.entities.Settlement;
 import dev.pando.sql.internal.entities.Write;
 import java.time.Instant;
 import java.util.List;
@@ -58,13 +57,9 @@ public record GroupDatabase(
         return Self.receive(Committer.Outcome.class);
     }
 
-    /// As [#execute], for the outcome of an action. It is fenced only if the database has gone back in time, after
-    /// which the action's number may belong to another item.
-    ///
-    /// @param token under which the action was loaded
-    public Committer.Outcome settle(Settlement settlement, long token) {
-        Self.cast(committer, new Committer.Submit(new Operation.Settle(settlement), token, Self.pid(), false));
-        return Self.receive(Committer.Outcome.class);
+    /// Queues an operation whose outcome nobody needs.
+    public void submitAndForget(Operation operation) {
+        Self.cast(committer, new Committer.Submit(operation, null, false));
     }
 
     /// As [#execute], in a transaction of its own, so that a failure affects no other entity.

@@ -32,6 +32,7 @@ public final class Lease {
     private int nextLatency;
     private volatile Duration duration = DURATION_MIN;
     private volatile Renewed renewed;
+    private volatile @Nullable Long earliestEndNanos;
     private volatile long unsteadyNanos;
     private volatile Optional<String> outage = Optional.empty();
     private volatile @Nullable Long wentBackNanos;
@@ -69,6 +70,12 @@ public final class Lease {
         return nowNanos - renewed.nanos() < duration.toNanos();
     }
 
+    /// Whether the lease, as the database has it, may have been over for this long, or has not begun.
+    public boolean mayHaveEnded(Duration ago, long nowNanos) {
+        Long end = earliestEndNanos;
+        return end == null || nowNanos - end >= ago.toNanos();
+    }
+
     /// For how long, up to the last renewal, none has failed or taken longer than the shortest lease.
     public Duration steadyFor() {
         return Duration.ofNanos(renewed.nanos() - unsteadyNanos);
@@ -86,6 +93,7 @@ public final class Lease {
     }
 
     void renewed(long startNanos, long nowNanos, Instant databaseTime) {
+        earliestEndNanos = startNanos + duration.toNanos();
         latencyNanos[nextLatency] = nowNanos - startNanos;
         nextLatency = (nextLatency + 1) % RECENT_RENEWALS;
         long secondSlowest = Arrays.stream(latencyNanos).sorted().toArray()[RECENT_RENEWALS - 2];

@@ -11,6 +11,7 @@ import dev.pando.sql.internal.entities.Member;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeSet;
 
 /// Gives the processes of this package their shard group. Thread-safe.
 ///
@@ -46,7 +47,13 @@ public record PeerContext(
         String address = cluster.address()
                 .map(listening -> new Endpoint(listening.getAddress().getHostAddress(), listening.getPort()).toString())
                 .orElse("");
-        return new Member.Profile(address, ownKinds());
+        // A node without entities runs no jobs.
+        return new Member.Profile(
+                address,
+                ownKinds(),
+                ownKinds().isEmpty()
+                        ? new TreeSet<>()
+                        : environment().kinds().jobs().queues());
     }
 
     boolean isConnected(String node) {

@@ -32,6 +32,13 @@ public final class Peers {
         return !unreachable.isEmpty();
     }
 
+    /// Whether another node runs a class of jobs or actions.
+    public boolean knowsQueue(String queue) {
+        return leased.stream()
+                .flatMap(member -> member.profile().stream())
+                .anyMatch(profile -> profile.queues().contains(queue));
+    }
+
     public KindCoverage coverage() {
         return coverage;
     }

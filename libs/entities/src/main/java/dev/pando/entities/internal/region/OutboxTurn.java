@@ -97,7 +97,9 @@ final class OutboxTurn extends FencedTurn {
                 new RequestId(0, batch.sequence(), 0, false),
                 Optional.empty(),
                 List.of(),
-                ATTEMPT_TIMEOUT.toNanos());
+                ATTEMPT_TIMEOUT.toNanos(),
+                0,
+                0);
         return router.attempt(region, invoke, environment.random().nextInt());
     }
 }

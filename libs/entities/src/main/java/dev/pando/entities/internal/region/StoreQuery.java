@@ -148,7 +148,7 @@ public sealed interface StoreQuery {
                     .getClass()
                     .getName();
         } catch (WireException e) {
-            content = "unknown to this build";
+            content = (dead.queue().isEmpty() ? "" : dead.queue() + ", ") + "unknown to this build";
         }
         return new DeadLetter(
                 DeadLetterNumbers.base(group.region()) + item.number(),

@@ -12,6 +12,7 @@ import dev.pando.entities.internal.base.ShardProtocol;
 import dev.pando.entities.internal.base.ShardProtocol.Invoke;
 import dev.pando.entities.internal.base.ShardProtocol.Wake;
 import dev.pando.entities.internal.commit.Committer;
+import dev.pando.entities.internal.turn.CarriedMessage;
 
 /// The process of one shard: a child of the distributed supervisor. It never blocks, and hands over no state.
 ///
@@ -35,7 +36,7 @@ record Shard(String region, int number) implements GenServer<ShardProtocol, Shar
     public Step<ShardState> handle(ShardProtocol message, ShardState shard) {
         switch (message) {
             case Invoke invoke -> shard.invoke(invoke, Self.from(invoke));
-            case Wake wake -> shard.wake(wake.key());
+            case Wake wake -> shard.wake(wake.key(), null);
         }
         return Step.noReply(shard);
     }
@@ -46,6 +47,8 @@ record Shard(String region, int number) implements GenServer<ShardProtocol, Shar
             case Exit exit -> shard.turnEnded(exit);
             case Committer.Outcome outcome -> shard.acquisitionEnded(outcome);
             case Committer.ShardLost _ -> shard.lost();
+            case CarriedMessage carried -> shard.wake(carried.receiver(), carried);
+            case HeldReads.Timeout timeout -> shard.release(timeout);
             case Expiry _ -> shard.expire();
             case Sweep _ -> shard.sweep();
             default -> {}

@@ -17,12 +17,12 @@ import dev.pando.entities.internal.commit.GroupDatabase;
 import dev.pando.entities.internal.commit.Lease;
 import dev.pando.entities.internal.commit.LeaseKeeper;
 import dev.pando.entities.internal.commit.Timeline;
+import dev.pando.entities.internal.job.Jobs;
 import dev.pando.entities.internal.peers.Admission;
 import dev.pando.entities.internal.peers.PeerContext;
 import dev.pando.entities.internal.peers.PeerWatch;
 import dev.pando.entities.internal.peers.Peers;
 import dev.pando.entities.internal.peers.Relay;
-import dev.pando.entities.internal.turn.ActionRunner;
 import dev.pando.entities.internal.turn.Activation;
 import dev.pando.entities.internal.turn.Attempts;
 import dev.pando.entities.internal.turn.FencedTurn;
@@ -32,6 +32,7 @@ import dev.pando.entities.internal.turn.StoredMessages;
 import dev.pando.entities.internal.turn.Turn;
 import dev.pando.entities.internal.turn.TurnContext;
 import dev.pando.sql.internal.entities.EntityStore;
+import dev.pando.sql.internal.entities.Item;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,6 +73,7 @@ public final class ShardGroup {
     private final PeerContext peerContext;
     private final Admission admission;
     private final Relay relay;
+    private final Jobs jobs;
 
     /// @param essential whether the node is of no use without this group. A region with a database of its own
     ///     needs no other
@@ -101,7 +103,7 @@ public final class ShardGroup {
                 database,
                 shared.topics(),
                 shards,
-                name("actions"),
+                name("jobs"),
                 new Attempts(environment, region, shared.quarantine()),
                 new StoredMessages(environment.node()),
                 new AtomicInteger());
@@ -109,6 +111,7 @@ public final class ShardGroup {
                 new PeerContext(cluster, shared.topics(), shared.census(), database, isRegional(), new Peers());
         this.admission = new Admission(peerContext);
         this.relay = new Relay(peerContext, name("relay"), shards::findHere);
+        this.jobs = new Jobs(context, peerContext.peers()::knowsQueue);
     }
 
     /// The processes of the group. Each needs those before it.
@@ -117,7 +120,7 @@ public final class ShardGroup {
         List<Supervisable> children = new ArrayList<>(List.of(
                 // The start of a node does not wait for a database that it can do without.
                 ChildSpec.of(id + "admission", new StartGate(() -> essential && admission.admit())),
-                ChildSpec.of(id + "committer", new Committer(database()))
+                ChildSpec.of(id + "committer", new Committer(database(), jobs))
                         .name(database().committer())
                         .shutdown(POLLER_SHUTDOWN),
                 ChildSpec.of(id + "peer-watch", new PeerWatch(peerContext))
@@ -131,9 +134,10 @@ public final class ShardGroup {
                     database().writerSpec(id + "writer"),
                     shards.supervisor(),
                     ChildSpec.of(id + "members", new StartGate(() -> shards.awaitMembers(this::peers))),
-                    ChildSpec.of(id + "actions", new ActionRunner(context)).name(context.actionRunner()),
                     ChildSpec.of(id + "inboxes", new InboxPoller(context)).shutdown(POLLER_SHUTDOWN),
-                    ChildSpec.of(id + "maintenance", new Maintenance(this)).name(maintenance())));
+                    ChildSpec.of(id + "maintenance", new Maintenance(this)).name(maintenance()),
+                    // It stops first, so that the entities work while its jobs finish.
+                    jobs.childSpec(id + "jobs")));
         }
         return children;
     }
@@ -153,6 +157,10 @@ public final class ShardGroup {
     /// The other nodes as the database knows them, connected or not.
     public Peers leaseholders() {
         return peerContext.peers();
+    }
+
+    public Jobs jobs() {
+        return jobs;
     }
 
     Relay relay() {
@@ -203,10 +211,10 @@ public final class ShardGroup {
         return shards;
     }
 
-    FencedTurn newTurn(Activation activation, Hold hold, boolean readsInbox) {
+    FencedTurn newTurn(Activation activation, Hold hold, boolean woken, Optional<Item> carried) {
         return environment().kinds().isInternal(activation.key.kind())
                 ? internalTurns.create(context, activation, hold)
-                : new Turn(context, activation, hold, readsInbox);
+                : new Turn(context, activation, hold, woken, carried);
     }
 
     @Override

@@ -16,11 +16,13 @@ import dev.pando.entities.internal.base.ShardProtocol.Unavailable;
 import dev.pando.entities.internal.commit.Abort;
 import dev.pando.entities.internal.commit.Committer;
 import dev.pando.entities.internal.turn.Activation;
+import dev.pando.entities.internal.turn.CarriedMessage;
 import dev.pando.entities.internal.turn.FencedTurn;
 import dev.pando.entities.internal.turn.Hold;
 import dev.pando.entities.internal.turn.RequestQueue;
 import dev.pando.entities.internal.turn.RequestQueue.Request;
 import dev.pando.sql.internal.entities.EntityStore.Holder;
+import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
@@ -51,6 +53,7 @@ final class ShardState {
     private final Environment environment;
     private final int number;
     private final ActivationTable table;
+    private final HeldReads heldReads = new HeldReads();
     private final Map<Pid, FencedTurn> turns = new LinkedHashMap<>();
 
     /// The entities that have work, and wait for a token.
@@ -61,6 +64,10 @@ final class ShardState {
 
     /// Whether a commit under the held token may still be on its way, so that durable entities need a new one.
     private boolean inDoubt;
+
+    // Under the held token, see CarriedMessage.
+    private long acquiredNanos;
+    private long highestItem;
 
     private long lastToken;
     private Optional<Instant> takeover = Optional.empty();
@@ -93,23 +100,48 @@ final class ShardState {
             return;
         }
         Activation activation = table.checkOut(kind, invoke.key());
-        long now = environment.nanos();
-        Request request = Request.of(invoke, from, now);
-        activation
-                .queue()
-                .offer(request, now)
-                .ifPresentOrElse(
-                        refusal -> refuse(activation, request, refusal), () -> expireBy(request.latestStartNanos()));
+        Request request = Request.of(invoke, from, environment.nanos());
+        // Only a running turn may read the version, so its end decides.
+        if (invoke.seenVersion() != 0
+                && hold != null
+                && !inDoubt
+                && (activation.running || activation.version() == invoke.seenVersion())) {
+            heldReads.hold(request);
+        } else {
+            enqueue(activation, request);
+        }
         schedule(activation);
     }
 
-    void wake(Key key) {
+    private void enqueue(Activation activation, Request request) {
+        activation
+                .queue()
+                .offer(request, environment.nanos())
+                .ifPresentOrElse(
+                        refusal -> refuse(activation, request, refusal), () -> expireBy(request.latestStartNanos()));
+    }
+
+    void release(HeldReads.Timeout timeout) {
+        for (Request request : heldReads.release(timeout)) {
+            Key key = timeout.entity();
+            Activation activation =
+                    table.checkOut(requireNonNull(environment.kinds().named(key.kind())), key);
+            enqueue(activation, request);
+            schedule(activation);
+        }
+    }
+
+    private void refuseHeldReads(String cause) {
+        heldReads.releaseAll().forEach(request -> request.from().reply(new Unavailable(cause, false)));
+    }
+
+    void wake(Key key, @Nullable CarriedMessage carried) {
         Kind kind = environment.kinds().named(key.kind());
         if (kind == null) {
             environment.kinds().noteRequested(key.kind());
         } else if (!group.relay().isHeldElsewhere(number)) {
             Activation activation = table.checkOut(kind, key);
-            activation.woken = true;
+            activation.wake(carried);
             schedule(activation);
         }
     }
@@ -131,7 +163,12 @@ final class ShardState {
                 && activation.hasRequests()
                 && (inDoubt || !group.database().hasCurrentLease());
         if (hold != null && (callsOnly || !inDoubt)) {
-            FencedTurn turn = group.newTurn(activation, hold, activation.woken && !callsOnly);
+            boolean woken = activation.woken && !callsOnly;
+            Optional<Item> carried = Optional.ofNullable(activation.carried)
+                    .filter(message -> woken && isUnseen(message))
+                    .map(CarriedMessage::message);
+            FencedTurn turn = group.newTurn(activation, hold, woken, carried);
+            activation.carried = null;
             parked.remove(activation);
             activation.woken = false;
             activation.running = true;
@@ -139,6 +176,10 @@ final class ShardState {
         } else {
             parked.add(activation);
         }
+    }
+
+    private boolean isUnseen(CarriedMessage carried) {
+        return carried.startNanos() - acquiredNanos > 0 && carried.message().number() > highestItem;
     }
 
     private void acquire() {
@@ -186,20 +227,29 @@ final class ShardState {
         hold = new Hold(acquired.token(), acquired.since(), takeover);
         inDoubt = false;
         lastToken = acquired.token();
+        acquiredNanos = environment.nanos();
+        highestItem = 0;
     }
 
     void turnEnded(Exit exit) {
         FencedTurn turn = turns.remove(exit.from());
         if (turn != null) {
+            Activation activation = turn.activation();
             finish(turn, exit.reason());
-            schedule(turn.activation());
+            heldReads
+                    .releaseOutdated(activation.key, activation.version())
+                    .forEach(request -> enqueue(activation, request));
+            schedule(activation);
         }
     }
 
     private void finish(FencedTurn turn, ExitReason reason) {
         Activation activation = turn.activation();
         activation.running = false;
-        activation.woken |= turn.hasLeftItems();
+        highestItem = Math.max(highestItem, turn.highestItem());
+        if (turn.hasLeftItems()) {
+            activation.wake(null);
+        }
         turn.finish(reason).ifPresent(abort -> {
             // One-way requests must not overtake those that have just failed.
             refuse(List.of(activation), abort.cause());
@@ -226,6 +276,7 @@ final class ShardState {
 
     void lost() {
         hold = null;
+        refuseHeldReads("its shard has moved");
     }
 
     void sweep() {
@@ -270,6 +321,7 @@ final class ShardState {
     /// Lets the running turns commit and answer. All other requests go back to their callers.
     void stop() {
         String cause = "its shard is moving";
+        refuseHeldReads(cause);
         refuse(List.copyOf(parked), cause);
         turns.values().forEach(turn -> refuse(List.of(turn.activation()), cause));
         for (Pid pid : List.copyOf(turns.keySet())) {

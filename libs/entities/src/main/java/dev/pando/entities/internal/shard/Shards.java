@@ -11,13 +11,16 @@ import dev.pando.core.Protocols;
 import dev.pando.core.Self;
 import dev.pando.entities.internal.base.Address;
 import dev.pando.entities.internal.base.ShardProtocol;
+import dev.pando.entities.internal.turn.CarriedMessage;
 import dev.pando.entities.internal.turn.TurnContext;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Placement;
 import dev.pando.horde.Redistribution;
 import dev.pando.horde.SupervisorMembers;
 import dev.pando.horde.SupervisorOptions;
+import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
+import dev.pando.sql.internal.entities.Result;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -105,6 +108,24 @@ public final class Shards implements TurnContext.Waker {
                 log.debug("{} cannot be woken now: {}", key, e.reason());
             }
         });
+    }
+
+    @Override
+    public void wake(Key key, Result result, long startNanos) {
+        Item message =
+                result instanceof Result.Peeked peeked ? peeked.messages().get(key) : null;
+        if (message == null) {
+            wake(key);
+        } else {
+            findHere(key.shard())
+                    .ifPresentOrElse(
+                            shard -> Self.send(shard, new CarriedMessage(key, message, startNanos)), () -> wake(key));
+        }
+    }
+
+    @Override
+    public boolean isHere(Key key) {
+        return findHere(key.shard()).isPresent();
     }
 
     /// Wakes an entity of this node after a delay, unless its shard has moved by then.

@@ -1,8 +1,8 @@
 /// The shards of a node. A `ShardGroup` has those of one region, or those without a region.
 ///
 /// - `Shards` finds the process of a `Shard` in the cluster. Its `ShardState` queues each request at the entity's
-///   activation, which an `ActivationTable` keeps in memory, and starts the turns.
-/// - `InboxPoller` wakes entities that have messages, timers or actions. `Maintenance` passivates idle entities, and
+///   activation, which an `ActivationTable` keeps in memory, and starts the turns. `HeldReads` wait for a change.
+/// - `InboxPoller` wakes entities that have messages or timers. `Maintenance` passivates idle entities, and
 ///   drains a node that has no database.
 @NullMarked
 package dev.pando.entities.internal.shard;

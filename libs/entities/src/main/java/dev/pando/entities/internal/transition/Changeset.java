@@ -1,6 +1,5 @@
 package dev.pando.entities.internal.transition;
 
-import dev.pando.Action;
 import dev.pando.Entity;
 import dev.pando.entities.internal.base.Address;
 import dev.pando.entities.internal.base.ShardProtocol.Value;
@@ -40,8 +39,9 @@ public record Changeset(
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
     public record Message(Entity<?, ?> receiver, Object message, Address address, byte[] payload) {}
 
+    /// An action or a job.
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-    public record Performed(Action action, byte[] payload) {}
+    public record Performed(Object work, byte[] payload) {}
 
     public sealed interface AfterCommit {}
 
@@ -52,6 +52,10 @@ public record Changeset(
     /// The number of items that a commit writes or deletes.
     public int items() {
         return timers.size() + messages.size() + actions.size();
+    }
+
+    public boolean hasStoredEffects() {
+        return cancelsAllTimers || items() > 0 || !writes.isEmpty();
     }
 
     /// The name of a timer for people.

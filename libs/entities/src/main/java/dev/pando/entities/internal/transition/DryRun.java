@@ -1,6 +1,5 @@
 package dev.pando.entities.internal.transition;
 
-import dev.pando.Action;
 import dev.pando.Entity;
 import dev.pando.core.Node;
 import dev.pando.core.Protocols;
@@ -85,8 +84,7 @@ public final class DryRun implements Transition.Destinations {
     }
 
     @Override
-    public void declare(Action action) {
-        Class<?> type = action.getClass();
+    public void declare(Class<?> type) {
         if (!type.isHidden() && !type.isAnonymousClass()) {
             node.addProtocols(Protocols.of(type));
         }

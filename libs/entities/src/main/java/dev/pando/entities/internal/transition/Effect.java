@@ -2,6 +2,7 @@ package dev.pando.entities.internal.transition;
 
 import dev.pando.Action;
 import dev.pando.Entity;
+import dev.pando.Job;
 import dev.pando.sql.internal.entities.Write;
 import java.time.Instant;
 
@@ -21,6 +22,8 @@ public sealed interface Effect {
     record AfterCommit(Runnable code) implements Effect {}
 
     record Perform(Action action) implements Effect {}
+
+    record Start(Job<?> job) implements Effect {}
 
     record RunSql(Write write) implements Effect {}
 

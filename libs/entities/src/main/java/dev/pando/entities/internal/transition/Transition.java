@@ -2,9 +2,11 @@ package dev.pando.entities.internal.transition;
 
 import dev.pando.Action;
 import dev.pando.Entity;
+import dev.pando.Job;
 import dev.pando.core.Node;
 import dev.pando.core.Step;
 import dev.pando.entities.internal.base.Address;
+import dev.pando.entities.internal.base.JobClasses;
 import dev.pando.entities.internal.base.Kind;
 import dev.pando.entities.internal.base.Payloads;
 import dev.pando.entities.internal.base.ShardProtocol.Value;
@@ -43,8 +45,8 @@ public record Transition(Node node, Destinations destinations) {
         /// Serializes a message, and returns the code that publishes it.
         <T> Runnable publication(String topic, Class<T> type, T message);
 
-        /// Runs before an action is serialized.
-        default void declare(Action action) {}
+        /// Runs before an action or a job is serialized.
+        void declare(Class<?> type);
     }
 
     /// A request as the handler gets it.
@@ -148,10 +150,8 @@ public record Transition(Node node, Destinations destinations) {
                 case Effect.CancelTimer(String name) -> setTimer(storedName(name), Optional.empty());
                 case Effect.SetStateTimeout(Instant due, Object message) ->
                     setTimer(Changeset.STATE_TIMEOUT, timer(due, message));
-                case Effect.Perform(Action action) -> {
-                    destinations.declare(action);
-                    actions.add(new Changeset.Performed(action, write(action)));
-                }
+                case Effect.Perform(Action action) -> perform(action);
+                case Effect.Start(Job<?> job) -> perform(job);
                 case Effect.Publish(String topic, Object message) -> {
                     Class<?> type =
                             message instanceof Enum<?> constant ? constant.getDeclaringClass() : message.getClass();
@@ -161,6 +161,11 @@ public record Transition(Node node, Destinations destinations) {
                 case Effect.RunSql(Write write) -> writes.add(write);
                 case Effect.Delete _ -> deletes = true;
             }
+        }
+
+        private void perform(Object work) {
+            destinations.declare(JobClasses.classOf(work));
+            actions.add(new Changeset.Performed(work, write(work)));
         }
 
         /// Timers with the same due time fire in the order in which they were last set.

@@ -4,6 +4,7 @@ import dev.pando.entities.internal.base.Kind;
 import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Key;
 import java.util.SequencedMap;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 /// An entity in memory. It has a process only during a [Turn]. A node may have millions, so it is small.
 
@@ -30,6 +31,9 @@ public final class Activation {
     /// How long it may stay idle; 0 to keep it for ever.
     long idleNanos;
 
+    /// Grows with each change of the state, from a random number. It is 0 until somebody awaits a change.
+    private long version;
+
     /// Null unless something has failed lately.
     private @Nullable RecentFailures failures;
 
@@ -37,6 +41,10 @@ public final class Activation {
 
     private @Nullable RequestQueue queue;
     public boolean woken;
+
+    /// Null unless it came with the only wake-up since the last turn began.
+    public @Nullable CarriedMessage carried;
+
     public boolean running;
     public long lastUsedNanos;
 
@@ -77,6 +85,32 @@ public final class Activation {
         return failures;
     }
 
+    public void wake(@Nullable CarriedMessage message) {
+        carried = woken ? null : message;
+        woken = true;
+    }
+
+    public long version() {
+        return version;
+    }
+
+    void startVersions(RandomGenerator random) {
+        if (version == 0) {
+            version = random.nextLong(1, Long.MAX_VALUE / 2);
+        }
+    }
+
+    void stateChanged() {
+        if (version != 0) {
+            version++;
+        }
+    }
+
+    /// Whether the state has changed since it had this version, and has been in memory under one token all the time.
+    boolean descendsFrom(long former) {
+        return former != 0 && version > former && version - former < Integer.MAX_VALUE;
+    }
+
     public boolean isLoaded() {
         return token != 0;
     }
@@ -104,6 +138,7 @@ public final class Activation {
         state = null;
         header = Header.EMPTY;
         token = 0;
+        version = 0;
         answers = null;
     }
 }

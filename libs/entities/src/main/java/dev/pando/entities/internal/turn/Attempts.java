@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *            and the real outcome replaces it. Other items cost no further write.
  * Invariant. An item becomes a dead letter only after a failure that it had alone, see Quarantine.
  */
-/// Counts the failed attempts of a shard group's messages, timers and actions. Thread-safe.
+/// Counts the failed attempts of a shard group's messages and timers. Thread-safe.
 ///
 /// @param unstarted by item number, the attempts before one that was recorded in advance and has not started
 public record Attempts(Environment environment, String region, Quarantine quarantine, Map<Long, Integer> unstarted) {
@@ -35,7 +35,7 @@ public record Attempts(Environment environment, String region, Quarantine quaran
     private static final BackOff RETRIES = new BackOff(Duration.ofMillis(200), Duration.ofMinutes(10));
 
     /// From this many failures on, an item *keeps failing*: health reports it, and timers no longer wait for it.
-    static final int KEEPS_FAILING = 3;
+    public static final int KEEPS_FAILING = 3;
 
     /// Health reports a failure for this long after the next attempt was due.
     private static final Duration REPORT_LIFETIME = Duration.ofMinutes(1);
@@ -104,7 +104,7 @@ public record Attempts(Environment environment, String region, Quarantine quaran
         }
     }
 
-    void report(Key entity, String detail, Duration untilRetry) {
+    public void report(Key entity, String detail, Duration untilRetry) {
         var _ = environment.problems().report(Problems.Type.FAILING, entity, detail, untilRetry.plus(REPORT_LIFETIME));
     }
 
@@ -125,12 +125,10 @@ public record Attempts(Environment environment, String region, Quarantine quaran
     }
 
     /// The failure to store before a suspect's attempt.
-    ///
-    /// @param delayMin before which the item is not available again
-    Settlement inAdvance(Item suspect, Duration delayMin) {
+    Settlement inAdvance(Item suspect) {
         int attempts = suspect.attempts() + 1;
         Duration backOff = attempts < KEEPS_FAILING || isLast(suspect) ? Duration.ZERO : RETRIES.delay(attempts - 1);
-        Instant retryAt = environment.now().plus(backOff.compareTo(delayMin) > 0 ? backOff : delayMin);
+        Instant retryAt = environment.now().plus(backOff);
         return new Settlement.Failed(suspect.number(), attempts, Optional.of(retryAt), UNFINISHED);
     }
 
@@ -139,10 +137,8 @@ public record Attempts(Environment environment, String region, Quarantine quaran
     }
 
     private static String describe(Item item) {
-        return switch (item.type()) {
-            case MESSAGE -> "the message from " + item.name();
-            case TIMER -> "the timer " + Changeset.timerName(item.name());
-            case ACTION -> "the action " + item.name();
-        };
+        return item.type() == Item.Type.TIMER
+                ? "the timer " + Changeset.timerName(item.name())
+                : "the message from " + item.name();
     }
 }

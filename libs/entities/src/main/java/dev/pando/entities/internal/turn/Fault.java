@@ -10,7 +10,7 @@ import java.io.StringWriter;
 /// @param cause for the log
 /// @param byDeletion whether the code hung, and a deletion has ended it
 
-record Fault(String text, String stack, Throwable cause, boolean byDeletion) {
+public record Fault(String text, String stack, Throwable cause, boolean byDeletion) {
 
     /// The stack goes to the caller's node, and contains messages of any length.
     private static final int STACK_CHARS_MAX = 64 << 10;
@@ -24,7 +24,7 @@ record Fault(String text, String stack, Throwable cause, boolean byDeletion) {
     }
 
     /// Call this in the process of the user's code, because it may override the exception's methods.
-    static Fault of(Throwable thrown) {
+    public static Fault of(Throwable thrown) {
         try {
             var stack = new StringWriter();
             thrown.printStackTrace(new PrintWriter(stack));
@@ -34,7 +34,7 @@ record Fault(String text, String stack, Throwable cause, boolean byDeletion) {
         }
     }
 
-    static Fault of(String text) {
+    public static Fault of(String text) {
         return withStack(text, "");
     }
 

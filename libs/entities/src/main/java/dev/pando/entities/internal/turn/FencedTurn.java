@@ -62,6 +62,7 @@ public abstract class FencedTurn implements ProcessBody {
     // The shard reads these once the process has ended.
 
     private final Queue<Request> unanswered = new ConcurrentLinkedQueue<>();
+    private long highestItem;
     private boolean leftItems;
     private boolean complete;
     private @Nullable Abort abort;
@@ -195,6 +196,15 @@ public abstract class FencedTurn implements ProcessBody {
 
     public final long token() {
         return hold.token();
+    }
+
+    final void noteSeen(Item item) {
+        highestItem = Math.max(highestItem, item.number());
+    }
+
+    /// The highest number of the items that this turn may have handled.
+    public final long highestItem() {
+        return highestItem;
     }
 
     public final boolean hasLeftItems() {

@@ -3,11 +3,13 @@ package dev.pando.entities.internal.turn;
 import dev.pando.Ask;
 import dev.pando.Entity;
 import dev.pando.InMemoryEntity;
+import dev.pando.Job;
 import dev.pando.core.Down;
 import dev.pando.core.Exit;
 import dev.pando.core.internal.CoreAccess;
 import dev.pando.entities.internal.base.Address;
 import dev.pando.entities.internal.base.Environment;
+import dev.pando.entities.internal.base.JobClasses;
 import dev.pando.entities.internal.base.Kind;
 import dev.pando.entities.internal.base.Payloads;
 import dev.pando.entities.internal.base.Settings;
@@ -114,5 +116,14 @@ final class Handler implements Callable<Handler.Handled>, Transition.Destination
     @Override
     public <T> Runnable publication(String topic, Class<T> type, T message) {
         return context.topics().topic(topic, type).prepare(message);
+    }
+
+    /// No node would claim a job whose class is serializable only by accident.
+    @Override
+    public void declare(Class<?> type) {
+        if (Job.class.isAssignableFrom(type) && !environment.kinds().jobs().knows(JobClasses.queueOf(type))) {
+            throw new IllegalArgumentException("this node does not know the job " + type.getName()
+                    + ". Declare it as a record inside its entity, or add it to Pando.start");
+        }
     }
 }

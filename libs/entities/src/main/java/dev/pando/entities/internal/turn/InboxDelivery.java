@@ -1,6 +1,5 @@
 package dev.pando.entities.internal.turn;
 
-import dev.pando.core.Self;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.transition.Changeset;
 import dev.pando.sql.internal.entities.Item;
@@ -13,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Hands the loaded items of an inbox to the entity's handler, in the order of time, and starts its actions.
+/// Hands the loaded items of an inbox to the entity's handler, in the order of time.
 final class InboxDelivery {
 
     /// After this time the rest of the inbox waits for the next turn, so that a backlog cannot starve calls.
@@ -51,14 +50,7 @@ final class InboxDelivery {
 
     /// @param afterEach runs between the items
     void deliver(Result.Loaded loaded, Runnable afterEach) {
-        for (Item action : InboxOrder.ofType(loaded, Item.Type.ACTION)) {
-            entity.pending().settled.add(ActionRunner.claim(action, environment.now()));
-            var start =
-                    new ActionRunner.Start(activation.key, action, turn.token(), turn.hold.mayHaveCrashedOn(action));
-            entity.pending().afterCommit.add(() -> Self.cast(turn.context.actionRunner(), start));
-        }
-        boolean continues = loaded.truncated().contains(Item.Type.ACTION);
-
+        boolean continues = false;
         long sliceEnd = environment.nanos() + TIME_SLICE.toNanos();
         for (Item item : InboxOrder.merge(loaded)) {
             Next next = environment.nanos() - sliceEnd < 0 ? deliver(item) : Next.RELOAD;
@@ -108,7 +100,7 @@ final class InboxDelivery {
             return Next.WAIT;
         }
         try (var _ = permit.get()) {
-            entity.pending().settled.add(attempts.inAdvance(item, Duration.ZERO));
+            entity.pending().settled.add(attempts.inAdvance(item));
             attempts.commitInAdvance(item, entity::commit);
             Next next = attempt(item);
             if (attempts.isLast(item)) {

@@ -40,7 +40,7 @@ final class InboxOrder {
         return merged;
     }
 
-    static List<Item> ofType(Result.Loaded loaded, Item.Type type) {
+    private static List<Item> ofType(Result.Loaded loaded, Item.Type type) {
         return loaded.inbox().stream().filter(item -> item.type() == type).toList();
     }
 }

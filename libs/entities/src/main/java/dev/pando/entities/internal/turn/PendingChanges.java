@@ -2,6 +2,7 @@ package dev.pando.entities.internal.turn;
 
 import dev.pando.entities.internal.transition.Changeset;
 import dev.pando.sql.internal.entities.Changes;
+import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Row;
 import dev.pando.sql.internal.entities.Settlement;
 import dev.pando.sql.internal.entities.Write;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// What a turn has done since its last commit.
 final class PendingChanges {
@@ -44,7 +46,7 @@ final class PendingChanges {
     /// The application's SQL. A request that has any commits alone.
     List<Write> writes = List.of();
 
-    /// The user's code, the starts of actions, and the replies, in their order.
+    /// The user's code and the replies, in their order.
     final List<Runnable> afterCommit = new ArrayList<>();
 
     /// Whether a result depends on a state that another node may have changed.
@@ -64,6 +66,15 @@ final class PendingChanges {
 
     boolean isLarge() {
         return timers.size() + messages.size() + actions.size() >= LARGE_ITEMS || bytes >= LARGE_BYTES;
+    }
+
+    /// Whether the commit is part of the node's group commit.
+    boolean sharesTransaction() {
+        return writes.isEmpty() && !isLarge();
+    }
+
+    Stream<Key> receivers() {
+        return messages.stream().map(Changes.Message::receiver).distinct();
     }
 
     void setTimer(String name, Optional<Changeset.Timer> timer) {

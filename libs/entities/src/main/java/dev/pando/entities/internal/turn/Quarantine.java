@@ -14,7 +14,7 @@ public final class Quarantine {
     /// A suspect that hangs must not hold up the others.
     private static final Duration PERMIT_LIFETIME = Duration.ofSeconds(10);
 
-    final class Permit implements AutoCloseable {
+    public final class Permit implements AutoCloseable {
         private final long endNanos = nanos.getAsLong() + PERMIT_LIFETIME.toNanos();
 
         @Override
@@ -37,7 +37,7 @@ public final class Quarantine {
     }
 
     /// Empty if the suspect has to wait.
-    synchronized Optional<Permit> tryEnter(boolean alone) {
+    public synchronized Optional<Permit> tryEnter(boolean alone) {
         while (!running.isEmpty() && nanos.getAsLong() - running.getFirst().endNanos >= 0) {
             running.removeFirst();
         }

@@ -1,5 +1,6 @@
 package dev.pando.entities.internal.turn;
 
+import dev.pando.entities.internal.base.ShardProtocol.Answer;
 import dev.pando.entities.internal.base.ShardProtocol.Failure;
 import dev.pando.entities.internal.base.ShardProtocol.Forgotten;
 import dev.pando.entities.internal.base.ShardProtocol.Invoke;
@@ -7,6 +8,8 @@ import dev.pando.entities.internal.base.ShardProtocol.Mode;
 import dev.pando.entities.internal.base.ShardProtocol.Outcome;
 import dev.pando.entities.internal.base.ShardProtocol.RequestId;
 import dev.pando.entities.internal.base.ShardProtocol.Value;
+import dev.pando.entities.internal.base.ShardProtocol.Versioned;
+import dev.pando.entities.internal.transition.Changeset;
 import dev.pando.entities.internal.turn.RequestQueue.Request;
 import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Operation;
@@ -61,6 +64,12 @@ record RequestHandling(FencedTurn turn, WorkingCopy entity, IdempotentAnswers id
 
     /// The answer leaves with the commit that has the request's changes.
     void handle(Request request) {
+        if (request.invoke().isAwaited()) {
+            Answer answer = read(new Part(request, 0));
+            entity.pending().afterCommit.add(() -> turn.reply(request, answer));
+            handleUrgent();
+            return;
+        }
         RequestId id = request.invoke().id();
         long lowestAccepted = entity.header().lowestAccepted(id.caller());
         if (id.number() < lowestAccepted) {
@@ -79,6 +88,38 @@ record RequestHandling(FencedTurn turn, WorkingCopy entity, IdempotentAnswers id
             }
             handleUrgent();
         }
+    }
+
+    /// Runs the read of an `await`, which needs no record because it changes nothing.
+    private Answer read(Part part) {
+        Activation activation = turn.activation;
+        Handler handler = entity.handler(part.payload(), Handler.Source.CALL);
+        UserProcess.Ending<Handler.Handled> ending =
+                entity.evaluate(handler, part.invoke().callers());
+        activation.startVersions(turn.environment.random());
+        // A state that was committed during the wait is current enough.
+        entity.pending().needsCurrentState |=
+                !activation.descendsFrom(part.invoke().seenVersion());
+        return switch (ending) {
+            case UserProcess.Threw<Handler.Handled>(Fault fault) -> failure(part, handler, fault);
+            case UserProcess.Returned<Handler.Handled>(Handler.Handled handled) ->
+                onlyReads(handled.changes())
+                        ? new Versioned(handled.changes().answer(), activation.version())
+                        : new Failure(
+                                true,
+                                turn.key + " cannot be awaited with " + handler.requestName()
+                                        + ", which changes the state or has effects. Call it once, and await a request"
+                                        + " that only reads",
+                                "");
+        };
+    }
+
+    /// The initial state of an in-memory entity is a new object each time.
+    private boolean onlyReads(Changeset changes) {
+        boolean changed = turn.activation.kind.inMemory && !entity.exists()
+                ? changes.hasStoredEffects()
+                : entity.isChangedBy(changes);
+        return !changed && changes.afterCommit().isEmpty();
     }
 
     private void handleOnce(Part part) {

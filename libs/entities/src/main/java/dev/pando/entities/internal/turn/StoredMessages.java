@@ -22,7 +22,7 @@ public final class StoredMessages {
     }
 
     /// This runs the user's code.
-    Object read(byte[] payload, List<StateMigration<?>> migrations) {
+    public Object read(byte[] payload, List<StateMigration<?>> migrations) {
         CoreAccess.StoredMessage message =
                 CoreAccess.readStoredMessage(node.codec().acrossPackages(), payload, migrations);
         for (String field : message.skippedFields()) {

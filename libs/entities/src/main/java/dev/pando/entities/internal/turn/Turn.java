@@ -6,6 +6,7 @@ import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Settlement;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,10 +26,13 @@ import java.util.Optional;
 public final class Turn extends FencedTurn {
 
     private final boolean readsInbox;
+    private final Optional<Item> carried;
 
-    public Turn(TurnContext context, Activation activation, Hold hold, boolean readsInbox) {
+    /// @param carried stands for the inbox, see [CarriedMessage]
+    public Turn(TurnContext context, Activation activation, Hold hold, boolean woken, Optional<Item> carried) {
         super(context, activation, hold);
-        this.readsInbox = readsInbox;
+        this.readsInbox = woken && carried.isEmpty();
+        this.carried = carried;
     }
 
     @Override
@@ -36,11 +40,15 @@ public final class Turn extends FencedTurn {
         var idempotent = new IdempotentAnswers(context.database(), activation);
         Optional<Result.Loaded> loaded = load();
         loaded.ifPresent(found -> idempotent.loaded(found.answers()));
+        Optional<Result.Loaded> inbox = readsInbox
+                ? loaded
+                : carried.map(message -> new Result.Loaded(Optional.empty(), List.of(message), Collections.emptyMap()));
+        inbox.ifPresent(found -> found.inbox().forEach(this::noteSeen));
         Header header;
         try {
             header = Header.read(activation.header);
         } catch (IllegalStateException e) {
-            refuseAll(loaded.map(Result.Loaded::inbox).orElse(List.of()), Fault.of(e));
+            refuseAll(inbox.map(Result.Loaded::inbox).orElse(List.of()), Fault.of(e));
             return;
         }
 
@@ -48,8 +56,8 @@ public final class Turn extends FencedTurn {
         var requests = new RequestHandling(this, entity, idempotent);
         try {
             requests.handleUrgent();
-            if (readsInbox) {
-                new InboxDelivery(this, entity).deliver(loaded.orElseThrow(), requests::handleUrgent);
+            if (inbox.isPresent()) {
+                new InboxDelivery(this, entity).deliver(inbox.get(), requests::handleUrgent);
                 if (activation.kind.inMemory) {
                     // If this commit is in doubt, the state keeps its results. Those of calls must not be kept.
                     entity.commit();

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 /// Runs the user's code once, in a process of its own. Whatever that code throws, links to or receives, and
 /// whether it ever returns, its owner stays in control. Only the owner's process may use this.
 
-final class UserProcess<T> {
+public final class UserProcess<T> {
 
-    sealed interface Ending<T> {}
+    public sealed interface Ending<T> {}
 
-    record Returned<T>(T value) implements Ending<T> {}
+    public record Returned<T>(T value) implements Ending<T> {}
 
-    record Threw<T>(Fault fault) implements Ending<T> {}
+    public record Threw<T>(Fault fault) implements Ending<T> {}
 
     private final Node node = Self.node();
     private final Monitored process;
@@ -27,7 +27,7 @@ final class UserProcess<T> {
     private volatile @Nullable Ending<T> ownEnding;
     private boolean ended;
 
-    UserProcess(Callable<T> code) {
+    public UserProcess(Callable<T> code) {
         process = Self.spawnMonitor(() -> {
             thread = Thread.currentThread();
             try {
@@ -39,7 +39,7 @@ final class UserProcess<T> {
     }
 
     /// Empty if the code still runs after the timeout, which may be negative.
-    Optional<Ending<T>> await(long timeoutNanos) {
+    public Optional<Ending<T>> await(long timeoutNanos) {
         Duration timeout = Duration.ofNanos(Math.max(timeoutNanos, 0));
         return Self.receive(Down.class, down -> down.ref().equals(process.monitor()), timeout)
                 .map(down -> {
@@ -52,7 +52,7 @@ final class UserProcess<T> {
     }
 
     /// An exception with the current stack of the code.
-    Exception snapshot(String message) {
+    public Exception snapshot(String message) {
         var snapshot = new TimeoutException(message);
         Thread running = thread;
         snapshot.setStackTrace(running == null ? new StackTraceElement[0] : running.getStackTrace());
@@ -60,7 +60,7 @@ final class UserProcess<T> {
     }
 
     /// Interrupts code that still runs, and ends the processes that are linked to it. The owner may be exiting.
-    void kill() {
+    public void kill() {
         if (!ended) {
             node.exit(process.pid(), ExitReason.killed());
         }

@@ -1,9 +1,12 @@
 package dev.pando.entities.internal.turn;
 
+import dev.pando.Job;
 import dev.pando.cluster.internal.TopicAccess;
+import dev.pando.core.Self;
 import dev.pando.entities.internal.base.Address;
 import dev.pando.entities.internal.base.Envelope;
 import dev.pando.entities.internal.base.Environment;
+import dev.pando.entities.internal.base.JobClasses;
 import dev.pando.entities.internal.base.Settings;
 import dev.pando.entities.internal.base.WriteContext;
 import dev.pando.entities.internal.commit.Abort;
@@ -11,7 +14,9 @@ import dev.pando.entities.internal.commit.Committer;
 import dev.pando.entities.internal.transition.Changeset;
 import dev.pando.entities.internal.turn.Handler.Handled;
 import dev.pando.sql.internal.entities.Changes;
+import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Operation;
+import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Row;
 import java.time.Duration;
 import java.util.HashSet;
@@ -34,6 +39,9 @@ final class WorkingCopy {
 
     /// Results wait at most this long for a series of fast handlers.
     private static final Duration BATCH_DURATION_MAX = Duration.ofMillis(100);
+
+    /// A wider fan-out shares its reads anyway.
+    private static final int PEEKED_MESSAGES_MAX = 16;
 
     private final FencedTurn turn;
     private final TurnContext context;
@@ -104,8 +112,8 @@ final class WorkingCopy {
         void record(Handled handled, boolean changed);
     }
 
-    /// Runs a handler. Either all its changes are applied, or it returns why none are.
-    Optional<Fault> run(Handler handler, List<String> callers, Success success) {
+    /// Runs a handler, and applies none of its changes.
+    UserProcess.Ending<Handled> evaluate(Handler handler, List<String> callers) {
         // The afterCommit code of an in-memory entity can reach its state, and so must not run beside a handler.
         if (pending.isLarge()
                 || (activation.kind.inMemory && pending.hasUserCode)
@@ -114,7 +122,12 @@ final class WorkingCopy {
         }
         Runnable ifSlow =
                 pending.afterCommit.isEmpty() && !pending.hasEffects() && !pending.rowChanged ? null : this::commit;
-        return switch (watchdog.run(handler, handler::requestName, callers, ifSlow)) {
+        return watchdog.run(handler, handler::requestName, callers, ifSlow);
+    }
+
+    /// Runs a handler. Either all its changes are applied, or it returns why none are.
+    Optional<Fault> run(Handler handler, List<String> callers, Success success) {
+        return switch (evaluate(handler, callers)) {
             case UserProcess.Threw<Handled>(Fault fault) -> Optional.of(fault);
             case UserProcess.Returned<Handled>(Handled handled) -> {
                 if (PendingChanges.isLarge(handled.changes())
@@ -171,14 +184,20 @@ final class WorkingCopy {
         }
     }
 
-    /// Returns whether anything has changed that is stored.
+    /// Whether a handler has changed anything that is stored.
     @SuppressWarnings("ReferenceEquality") // an unchanged state is the same object
+    boolean isChangedBy(Changeset changes) {
+        return changes.state() != state || changes.hasStoredEffects();
+    }
+
+    /// Returns [#isChangedBy].
+    @SuppressWarnings("ReferenceEquality")
     private boolean apply(Handled handled, List<String> callers) {
         Changeset changes = handled.changes();
-        boolean changed = changes.state() != state
-                || changes.cancelsAllTimers()
-                || changes.items() > 0
-                || !changes.writes().isEmpty();
+        boolean changed = isChangedBy(changes);
+        if (changes.state() != state || activation.kind.inMemory) {
+            activation.stateChanged();
+        }
         if (changes.cancelsAllTimers()) {
             var _ = delete();
         }
@@ -200,7 +219,9 @@ final class WorkingCopy {
         for (Changeset.Performed action : changes.actions()) {
             var id = new UUID(
                     environment.random().nextLong(), environment.random().nextLong());
-            pending.actions.add(new Changes.Action(id.toString(), action.payload()));
+            String queue = JobClasses.queueOf(JobClasses.classOf(action.work()));
+            pending.actions.add(
+                    new Changes.Action(id.toString(), queue, action.work() instanceof Job, action.payload()));
         }
         changes.afterCommit().forEach(next -> addAfterCommit(next, callers));
         return changed;
@@ -256,6 +277,7 @@ final class WorkingCopy {
     /// Deletes the entity, and returns whether it had a state.
     boolean delete() {
         boolean existed = state != null;
+        activation.stateChanged();
         state = null;
         pending.rowChanged |= existed || header.hasStateTimeout;
         header.hasStateTimeout = false;
@@ -271,8 +293,10 @@ final class WorkingCopy {
         pending = new PendingChanges();
         byte[] headerBytes = changes.rowChanged || changes.headerChanged ? header.write() : activation.header;
         unpublished = changes.topics;
+        long start = environment.nanos();
+        Result result;
         try {
-            store(changes, headerBytes);
+            result = store(changes, headerBytes);
         } catch (FencedTurn.Aborted e) {
             failed(changes, e.abort);
             throw e;
@@ -282,26 +306,38 @@ final class WorkingCopy {
         activation.header = headerBytes;
         idempotent.committed(changes.answers);
         activation.idleNanos = idleNanos();
-        wakeReceivers(changes);
+        wakeReceivers(changes, result, start);
         changes.afterCommit.forEach(Runnable::run);
         unpublished = Set.of();
         committedNanos = environment.nanos();
     }
 
-    private void store(PendingChanges changes, byte[] headerBytes) {
+    private Result store(PendingChanges changes, byte[] headerBytes) {
         boolean isDurable = !activation.kind.inMemory;
         Optional<Row> row =
                 isDurable && changes.rowChanged ? Optional.of(new Row((byte[]) state, headerBytes)) : Optional.empty();
         List<Changes.Answer> answers = isDurable ? changes.answers : List.of();
         if (row.isPresent() || changes.hasEffects() || !answers.isEmpty()) {
-            var commit = new Operation.Commit(activation.key, turn.token(), changes.toChanges(row, answers));
-            var _ = turn.resultOf(execute(commit, changes));
+            var commit =
+                    new Operation.Commit(activation.key, turn.token(), changes.toChanges(row, answers), peeks(changes));
+            Result result = turn.resultOf(execute(commit, changes));
             if (changes.isLarge()) {
                 activation.failures().largeCommitEnded(true);
             }
-        } else if (isDurable && changes.needsCurrentState && !turn.isVerified()) {
-            var _ = turn.execute(new Operation.Check(activation.key.shard(), turn.token()));
+            return result;
         }
+        return isDurable && changes.needsCurrentState && !turn.isVerified()
+                ? turn.execute(new Operation.Check(activation.key.shard(), turn.token()))
+                : new Result.Done();
+    }
+
+    private List<Key> peeks(PendingChanges changes) {
+        if (changes.messages.isEmpty()
+                || changes.messages.size() > PEEKED_MESSAGES_MAX
+                || !changes.sharesTransaction()) {
+            return List.of();
+        }
+        return changes.receivers().filter(context.waker()::isHere).toList();
     }
 
     private Committer.Outcome execute(Operation.Commit commit, PendingChanges changes) {
@@ -330,12 +366,16 @@ final class WorkingCopy {
         }
     }
 
-    private void wakeReceivers(PendingChanges changes) {
+    private void wakeReceivers(PendingChanges changes, Result result, long startNanos) {
         if (!changes.messages.isEmpty()) {
-            changes.messages.stream().map(Changes.Message::receiver).distinct().forEach(context.waker()::wake);
+            changes.receivers().forEach(receiver -> context.waker().wake(receiver, result, startNanos));
         }
-        if (!changes.actions.isEmpty()) {
-            turn.leaveItems();
+        // A shared transaction has claimed its jobs already.
+        if (!changes.sharesTransaction()) {
+            changes.actions.stream()
+                    .map(Changes.Action::queue)
+                    .distinct()
+                    .forEach(queue -> Self.cast(context.jobRunner(), new TurnContext.JobsAvailable(queue)));
         }
         for (Optional<Changes.Timer> timer : changes.timers.values()) {
             timer.map(set -> Duration.between(environment.now(), set.due()))

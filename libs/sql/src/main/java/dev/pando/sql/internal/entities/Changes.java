@@ -38,8 +38,12 @@ public record Changes(
         }
     }
 
+    /// An action or a job.
+    ///
+    /// @param queue the name of its class
+    /// @param isJob whether release 0.3 must not see it
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-    public record Action(String id, byte[] payload) {}
+    public record Action(String id, String queue, boolean isJob, byte[] payload) {}
 
     /// The answer to a request with an idempotency key.
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them

@@ -100,7 +100,7 @@ public interface EntityStore extends AutoCloseable {
     /// Ends the holder's lease, so that others can take its shards at once.
     void leave(Holder holder);
 
-    /// Lists entities with available items, in shards that this holder has or that nobody holds under a lease. The
+    /// Lists entities with available messages or timers, in shards that this holder has or that nobody holds. The
     /// work for one page is bounded, so a page can be short and still have a successor.
     ///
     /// @param after [DuePage#next] of the previous page; empty for the first page. An item's position has the time
@@ -113,6 +113,11 @@ public interface EntityStore extends AutoCloseable {
     /// @param next empty on the last page
     /// @param first where the page has met its first due item, of whichever holder; empty if it has met none
     record DuePage(List<Key> entities, Optional<Position> next, Optional<Instant> first) {}
+
+    /// Describes the jobs and actions. The work grows with those that run, and not with those that wait.
+    ///
+    /// @param sizeMax up to which it counts each queue; 0 not to count
+    JobSurvey jobs(Instant now, int sizeMax);
 
     /// Lists the ids of a kind's entities that have a state, in the order of their UTF-8 bytes.
     List<String> ids(String kind, Optional<String> after, int max);
@@ -145,7 +150,8 @@ public interface EntityStore extends AutoCloseable {
     /// A dead letter of an entity.
     ///
     /// @param time of the last failure
-    record Dead(Key entity, Item item, Instant time, String error) {}
+    /// @param queue the class of a job or an action, if that is stored
+    record Dead(Key entity, Item item, Instant time, String error, String queue) {}
 
     /// Makes a dead letter available again, with no failed attempts, and returns whether there was one.
     boolean retryDeadLetter(long number);

@@ -3,7 +3,8 @@ package dev.pando.sql.internal.entities;
 import java.time.Instant;
 
 /// A stored message, timer or action. It belongs to the entity that will handle it: a message to its receiver, a
-/// timer or an action to the entity that created it.
+/// timer or an action to the entity that created it. A job has the type of an action. Neither is part of an inbox: any
+/// holder may [claim][Operation.Claim] them.
 ///
 /// An item is *available* unless it is a dead letter, or has to wait:
 ///

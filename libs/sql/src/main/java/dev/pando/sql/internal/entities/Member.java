@@ -13,5 +13,6 @@ public record Member(Holder holder, Optional<Profile> profile) {
     ///
     /// @param address where it listens for other nodes
     /// @param kinds those of its kinds that belong into this store. No name contains a slash
-    public record Profile(String address, SortedSet<String> kinds) {}
+    /// @param queues the classes of jobs and actions that it runs
+    public record Profile(String address, SortedSet<String> kinds, SortedSet<String> queues) {}
 }

@@ -1,9 +1,11 @@
 package dev.pando.sql.internal.entities;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
@@ -18,6 +20,21 @@ public sealed interface Operation {
     /// Whether it makes its transaction *counted*, see [Verify]. An inbox has what other holders have written.
     default boolean isCounted() {
         return writes() || (this instanceof Load load && load.inbox());
+    }
+
+    /// The size of the application's data that it stores.
+    default long bytes() {
+        return switch (this) {
+            case Commit commit -> commit.changes().bytes();
+            case Finish finish ->
+                finish.outcome().map(outcome -> outcome.length).orElse(0);
+            default -> 0;
+        };
+    }
+
+    /// The receivers at whose inboxes the transaction takes a [Peek] after its changes.
+    default List<Key> peeks() {
+        return List.of();
     }
 
     /// Checks that the database has not gone back in time, and stores the number of a counted transaction. Gives
@@ -94,8 +111,11 @@ public sealed interface Operation {
         }
     }
 
-    /// Writes the changes of an entity. Gives [Result.Done].
-    record Commit(Key key, long token, Changes changes) implements Guarded {
+    /// Writes the changes of an entity. Gives [Result.Done] or [Result.Peeked].
+    record Commit(Key key, long token, Changes changes, List<Key> peeks) implements Guarded {
+        public Commit(Key key, long token, Changes changes) {
+            this(key, token, changes, List.of());
+        }
 
         @Override
         public int shard() {
@@ -120,6 +140,34 @@ public sealed interface Operation {
         }
     }
 
-    /// Records the outcome of an action, which needs no token. Gives [Result.Done].
-    record Settle(Settlement settlement) implements Operation {}
+    /// Takes available jobs and actions: first the retries that are due, and then new ones by number. It follows the
+    /// changes of its transaction, which has at most one claim. It never waits for a lock. Gives [Result.Claimed].
+    ///
+    /// A claim lasts until a [Finish] or a [Fail].
+    ///
+    /// @param token differs from that of every other claim
+    record Claim(long token, List<Demand> demands) implements Operation {
+
+        /// A claim has expired this long after the lease of its holder.
+        public static final Duration GRACE = Duration.ofSeconds(8);
+
+        /// What a holder can take of one queue. It gets no further job once it has [Load#BYTES_MAX] of them.
+        ///
+        /// @param concurrency limits the claimed jobs of all holders together
+        /// @param until when release 0.3, which knows no claims, may run a claimed action
+        public record Demand(String queue, int places, OptionalInt concurrency, Instant until) {}
+    }
+
+    /// Deletes a job or an action and, only if it was still there, stores its outcome as a message. So the first
+    /// outcome wins, whichever claim it has. Gives [Result.Done] or [Result.Peeked].
+    record Finish(ClaimedJob job, Optional<byte[]> outcome, List<Key> peeks) implements Operation {
+
+        /// Each job is a sender of its own, so an outcome that fails holds back no other.
+        public String sender() {
+            return "job " + job.queue() + " " + job.item().name();
+        }
+    }
+
+    /// Records a failure of a job or an action, unless it has another claim by now. Gives [Result.Done].
+    record Fail(long claim, Settlement.Failed failure, boolean keepsClaim) implements Operation {}
 }

@@ -12,6 +12,11 @@ public sealed interface Result {
 
     record Done() implements Result {}
 
+    /// As [Done], with the messages that the operation's [Peek]s have found. There is at least one.
+    record Peeked(Map<Key, Item> messages) implements Result {}
+
+    record Claimed(List<ClaimedJob> jobs) implements Result {}
+
     /// The shard has another token.
     record Fenced() implements Result {}
 
@@ -50,7 +55,7 @@ public sealed interface Result {
 
     /// The stored state, inbox and answers of an entity.
     ///
-    /// @param inbox the first available timers by due time and number, then messages by number, then actions. Of
+    /// @param inbox the first available timers by due time and number, then messages by number. Of
     ///     more items than fit, those that have failed or were postponed count by the end of their wait
     /// @param answers by idempotency key
     /// @param truncated the types of which further items may be available

@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,7 +28,7 @@ public record Scripts(String root, String group, String history, List<String> na
     public static final Scripts ENTITIES = new Scripts(
             "entities",
             "pando_entity_history",
-            List.of("V1__entities.sql", "V2__epochs_and_leases.sql", "V3__relay.sql"));
+            List.of("V1__entities.sql", "V2__epochs_and_leases.sql", "V3__relay.sql", "V4__jobs.sql"));
 
     public static final Scripts NODES = new Scripts("node", "pando_node_history", List.of("V1__node.sql"));
 
@@ -48,6 +49,9 @@ public record Scripts(String root, String group, String history, List<String> na
 
     private static final Pattern CREATED_TABLE =
             Pattern.compile("(?m)^create (?:unlogged )?table (?:if not exists )?(\\w+)");
+
+    private static final Pattern ADDED_COLUMN =
+            Pattern.compile("(?m)^alter table (\\w+) add column if not exists (\\w+)");
 
     private Scripts(String group, String history, List<String> names) {
         this(ROOT, group, history, names);
@@ -89,21 +93,35 @@ public record Scripts(String root, String group, String history, List<String> na
                 "select 'yes' from %s where \"version\" = '" + version() + "' and \"success\"");
     }
 
-    /// The last version whose table exists although the history has no row, as after a test suite has emptied all
-    /// tables; otherwise 0. Only for the scripts of entities, each of which creates a table.
+    /// The last version that is applied although the history has no row, as after a test suite has emptied all
+    /// tables; otherwise 0. Only for the scripts of entities, each of which creates a table or adds a column.
     int unrecordedVersion(Connection connection, String schema) throws SQLException {
         if (!equals(ENTITIES) || finds(connection, schema, Sql.identifier(history), "select 'yes' from %s")) {
             return 0;
         }
         int version = 0;
         for (String name : names) {
-            Matcher table = CREATED_TABLE.matcher(text(name));
-            if (!table.find() || !finds(connection, schema, table.group(1), "select count(*) from %s where false")) {
+            if (!isVisible(connection, schema, text(name))) {
                 break;
             }
             version = versionOf(name);
         }
         return version;
+    }
+
+    private static boolean isVisible(Connection connection, String schema, String script) throws SQLException {
+        Matcher table = CREATED_TABLE.matcher(script);
+        if (table.find()) {
+            return finds(connection, schema, table.group(1), "select count(*) from %s where false");
+        }
+        MatchResult column = ADDED_COLUMN.matcher(script).results().findFirst().orElseThrow();
+        if (schema.isEmpty()) {
+            return finds(
+                    connection, schema, column.group(1), "select count(" + column.group(2) + ") from %s where false");
+        }
+        String query = "select 1 from pg_attribute where attrelid = to_regclass(?) and attname = ?";
+        return !Sql.texts(connection, query, Sql.identifier(schema) + "." + column.group(1), column.group(2))
+                .isEmpty();
     }
 
     /// Whether a table exists, and a query on it has a result.

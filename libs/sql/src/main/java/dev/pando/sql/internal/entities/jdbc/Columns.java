@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /// How values are stored in the format "entities 1".
 final class Columns {
@@ -68,5 +69,10 @@ final class Columns {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JVM has SHA-256", e);
         }
+    }
+
+    /// The text of an error, which is stored in UTF-8; empty if there is none.
+    static String error(byte @Nullable [] stored) {
+        return stored == null ? "" : new String(stored, UTF_8);
     }
 }

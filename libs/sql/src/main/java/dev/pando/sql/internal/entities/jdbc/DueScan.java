@@ -63,6 +63,7 @@ record DueScan(Statements sql, int cluster) {
         return """
             select %3$s, i.nr, i.shard, i.kind, i.id, case when i.type = {MESSAGE} then (%4$s) end from %1$s
             where i.cluster = ? and i.status = %2$s and (%3$s, i.nr) > (?, ?) and %3$s <= ?
+                    and i.type <> {ACTION}
             order by %3$s, i.nr limit %5$s
             """.formatted(items, status, time, ItemTable.BLOCKER, PAGE_ITEMS_MAX + 1);
     }

@@ -1,7 +1,5 @@
 package dev.pando.sql.internal.entities.jdbc;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.pando.sql.internal.entities.EntityStore.Dead;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
@@ -17,7 +15,7 @@ import java.util.TreeMap;
 record ItemQueries(Statements sql, int cluster) {
 
     private static final String DEAD_LETTERS = """
-        select %s, i.shard, i.kind, i.id, i.dead_since, i.error from {items i by dead}
+        select %s, i.shard, i.kind, i.id, i.dead_since, i.error, i.queue from {items i by dead}
         where (i.cluster, i.nr) > (?, ?) and i.cluster <= ? and i.status = {DEAD}
         order by i.cluster, i.nr limit ?
         """.formatted(ItemTable.ITEM);
@@ -35,7 +33,8 @@ record ItemQueries(Statements sql, int cluster) {
                         new Key(row.getInt("shard"), row.getString("kind"), row.getString("id")),
                         ItemTable.item(row),
                         Columns.instant(row.getLong("dead_since")),
-                        new String(row.getBytes("error"), UTF_8)),
+                        Columns.error(row.getBytes("error")),
+                        row.getString("queue")),
                 cluster,
                 after,
                 cluster,

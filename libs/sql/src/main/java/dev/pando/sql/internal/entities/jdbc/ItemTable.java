@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
+import dev.pando.sql.internal.entities.Peek;
 import dev.pando.sql.internal.entities.Settlement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -16,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The inboxes of entities: their messages, timers and actions.
+/// The inboxes of entities: their messages and timers.
 ///
 /// **Problem.** A failed message holds back the later ones of its sender. Reads must not step over all of those again
 /// and again. But a sender cannot mark its message as held back: the receiver's node may remove the obstacle in a
@@ -69,7 +70,7 @@ record ItemTable(Statements sql, int cluster) {
     /// Orders and limits the first ready and the first waiting items of each type.
     static List<Item> inbox(List<Item> available) {
         Comparator<Item> byNumber = Comparator.comparingLong(Item::number);
-        return Stream.of(Item.Type.TIMER, Item.Type.MESSAGE, Item.Type.ACTION)
+        return Stream.of(Item.Type.TIMER, Item.Type.MESSAGE)
                 .flatMap(type -> available.stream()
                         .filter(item -> item.type() == type)
                         .sorted(
@@ -91,11 +92,34 @@ record ItemTable(Statements sql, int cluster) {
             return List.of();
         }
         List<Item> available = new ArrayList<>();
-        for (Item.Type type : Item.Type.values()) {
+        for (Item.Type type : List.of(Item.Type.MESSAGE, Item.Type.TIMER)) {
             available.addAll(items(READY_ITEMS, owner, Columns.code(type)));
             available.addAll(items(DUE_ITEMS, owner, Columns.code(type), now));
         }
         return inbox(available);
+    }
+
+    Peek peek(Key key, long now) throws SQLException {
+        String query = """
+            select i.nr, i.type, i.name, i.due_at,
+                case when i.type = {MESSAGE} and i.status = {READY} and octet_length(i.payload) <= ?
+                    then i.payload end,
+                i.attempts, i.type = {ACTION} or (i.type = {TIMER} and i.wake_at > ?)
+            from {items i by inbox} where i.owner = ? limit ?
+            """;
+        var peek = new Peek();
+        Statements.Reader<Peek> add = row -> {
+            if (row.getBoolean(7)) {
+                peek.addUnrelated();
+            } else if (row.getBytes(5) == null) {
+                peek.addObstacle();
+            } else {
+                peek.addMessage(item(row));
+            }
+            return peek;
+        };
+        var _ = sql.list(query, add, Peek.BYTES_MAX, now, Columns.owner(cluster, key), Peek.ITEMS_MAX);
+        return peek;
     }
 
     /// @param table [#NAME], with its schema if the connection is the application's
@@ -103,8 +127,9 @@ record ItemTable(Statements sql, int cluster) {
         boolean waits = item.type() == Item.Type.TIMER;
         String insert = """
             insert into %s
-                (due_at, wake_at, cluster, shard, type, status, attempts, kind, id, owner, name, name_digest, payload)
-            values (?, ?, ?, ?, ?, case when ? then {WAITING} else {READY} end, 0, ?, ?, ?, ?, ?, ?)
+                (due_at, wake_at, cluster, shard, type, status, attempts, kind, id, owner, name, name_digest,
+                    queue, payload)
+            values (?, ?, ?, ?, ?, ?, 0, ?, ?, ?, ?, ?, ?, ?)
             """;
         var _ = sql.update(
                 insert.formatted(table),
@@ -113,12 +138,13 @@ record ItemTable(Statements sql, int cluster) {
                 cluster,
                 item.key().shard(),
                 Columns.code(item.type()),
-                waits,
+                item.status().code,
                 item.key().kind(),
                 item.key().id(),
                 item.owner(),
                 item.name(),
                 item.nameDigest(),
+                item.queue(),
                 item.payload());
     }
 
@@ -161,7 +187,7 @@ record ItemTable(Statements sql, int cluster) {
 
     boolean retryDeadLetter(long number) throws SQLException {
         String retry = """
-            update pando_entity_item set status = {READY}, dead_since = null, attempts = 0
+            update pando_entity_item set status = {READY}, dead_since = null, attempts = 0, holder = null
             where nr = ? and cluster + 0 = ? and status + 0 = {DEAD}
             """;
         return sql.update(retry, number, cluster) == 1;

@@ -5,6 +5,7 @@ import dev.pando.core.TimerStore.Position;
 import dev.pando.sql.internal.entities.Checkpoint;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Item;
+import dev.pando.sql.internal.entities.JobSurvey;
 import dev.pando.sql.internal.entities.Member;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Packet;
@@ -195,6 +196,11 @@ public final class JdbcEntityStore implements EntityStore {
             });
         }
         return found.page();
+    }
+
+    @Override
+    public JobSurvey jobs(Instant now, int sizeMax) {
+        return run(Mode.READ, sql -> new JobTable(sql, cluster).survey(Columns.micros(now), sizeMax));
     }
 
     @Override

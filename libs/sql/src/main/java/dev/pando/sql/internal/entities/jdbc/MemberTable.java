@@ -20,9 +20,10 @@ record MemberTable(Statements sql, int cluster) {
 
     void announce(Holder holder, Member.Profile profile) throws SQLException {
         var _ = sql.update(
-                "update pando_entity_lease set address = ?, kinds = ? where cluster = ? and holder = ?",
+                "update pando_entity_lease set address = ?, kinds = ?, queues = ? where cluster = ? and holder = ?",
                 profile.address(),
                 String.join(SEPARATOR, profile.kinds()),
+                String.join(SEPARATOR, profile.queues()),
                 cluster,
                 holder.id());
     }
@@ -36,7 +37,7 @@ record MemberTable(Statements sql, int cluster) {
 
     List<Member> members() throws SQLException {
         return sql.list(
-                "select holder, node, address, kinds" + CURRENT + " order by holder",
+                "select holder, node, address, kinds, coalesce(queues, '') as queues" + CURRENT + " order by holder",
                 row -> new Member(new Holder(row.getLong("holder"), row.getString("node")), profile(row)),
                 cluster);
     }
@@ -46,9 +47,12 @@ record MemberTable(Statements sql, int cluster) {
         if (kinds == null) {
             return Optional.empty();
         }
-        SortedSet<String> names = Arrays.stream(kinds.split(SEPARATOR, -1))
+        return Optional.of(new Member.Profile(row.getString("address"), names(kinds), names(row.getString("queues"))));
+    }
+
+    private static SortedSet<String> names(String joined) {
+        return Arrays.stream(joined.split(SEPARATOR, -1))
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
-        return Optional.of(new Member.Profile(row.getString("address"), names));
     }
 }

@@ -8,7 +8,8 @@ import java.util.List;
 
 /// A row that a commit adds to the table of items.
 @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-record NewItem(Key key, byte[] owner, Item.Type type, String name, long due, byte[] payload) {
+record NewItem(
+        Key key, byte[] owner, Item.Type type, Status status, String name, String queue, long due, byte[] payload) {
 
     /// The items of a commit, in the order of their numbers.
     static List<NewItem> of(int cluster, Key key, Changes changes, long now) {
@@ -21,13 +22,22 @@ record NewItem(Key key, byte[] owner, Item.Type type, String name, long due, byt
             items.add(of(cluster, message.receiver(), Item.Type.MESSAGE, sender, now, message.payload()));
         }
         for (Changes.Action action : changes.actions()) {
-            items.add(of(cluster, key, Item.Type.ACTION, action.id(), now, action.payload()));
+            items.add(new NewItem(
+                    key,
+                    Columns.owner(cluster, key),
+                    Item.Type.ACTION,
+                    action.isJob() ? Status.JOB : Status.READY,
+                    action.id(),
+                    action.queue(),
+                    now,
+                    action.payload()));
         }
         return items;
     }
 
     static NewItem of(int cluster, Key key, Item.Type type, String name, long due, byte[] payload) {
-        return new NewItem(key, Columns.owner(cluster, key), type, name, due, payload);
+        Status status = type == Item.Type.TIMER ? Status.WAITING : Status.READY;
+        return new NewItem(key, Columns.owner(cluster, key), type, status, name, "", due, payload);
     }
 
     /// The digests of the timers that a commit cancels or replaces by name.

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 ///
 /// | placeholder | stands for |
 /// |---|---|
-/// | `{READY}`, `{WAITING}`, `{PARKED}`, `{DEAD}` | the status of an item, see [ItemTable] |
-/// | `{MESSAGE}`, `{TIMER}` | the type of an item |
+/// | `{READY}`, `{WAITING}`, `{PARKED}`, `{DEAD}`, `{JOB}` | the [Status] of an item |
+/// | `{MESSAGE}`, `{TIMER}`, `{ACTION}` | the type of an item |
 /// | `{CLOCK}` | the database's time |
 /// | `{items i by inbox}` | the table of items with the alias `i`, read through the index `inbox` |
 /// | `{for update}`, `{for update skip locked}`, `{for share skip locked}` | the clause, where rows have locks |
@@ -32,11 +32,8 @@ final class Placeholders {
 
     private static String value(String name, Product product) {
         return switch (name) {
-            case "READY" -> "0";
-            case "WAITING" -> "1";
-            case "PARKED" -> "2";
-            case "DEAD" -> "3";
-            case "MESSAGE", "TIMER" -> Integer.toString(Columns.code(Item.Type.valueOf(name)));
+            case "READY", "WAITING", "PARKED", "DEAD", "JOB" -> Integer.toString(Status.valueOf(name).code);
+            case "MESSAGE", "TIMER", "ACTION" -> Integer.toString(Columns.code(Item.Type.valueOf(name)));
             case "CLOCK" -> product.clock();
             case "for update" -> product.forUpdate();
             case "for update skip locked" -> product.skipLocked("update");

@@ -5,10 +5,12 @@ import static dev.pando.sql.internal.entities.Operation.Load.ITEMS_MAX;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pando.sql.internal.entities.Changes;
+import dev.pando.sql.internal.entities.ClaimedJob;
 import dev.pando.sql.internal.entities.EntityStore.Holder;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Operation;
+import dev.pando.sql.internal.entities.Peek;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Row;
 import dev.pando.sql.internal.entities.Settlement;
@@ -27,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /// Runs operations on PostgreSQL in one round trip, through the functions in `schema/entities`.
 ///
@@ -46,8 +47,6 @@ import java.util.stream.Stream;
 ///
 /// **Invariant.** Every commit under a token is visible before that token is replaced.
 final class PostgresBatch {
-
-    private static final int UNGUARDED = 0;
 
     private static final String REWOUND = "PN001";
     private static final String FENCED = "PN002";
@@ -99,13 +98,18 @@ final class PostgresBatch {
             "id text",
             "owner bytea",
             "type int4",
+            "status int4",
             "name text",
             "digest bytea",
+            "queue text",
             "due int8",
             "payload bytea");
     private final ArrayArguments answers =
             new ArrayArguments("answer", "guard int4", "owner bytea", "key text", "content bytea", "expires int8");
     private final ArrayArguments moves = new ArrayArguments("move", "shard int4", "acquires bool", "above int8");
+    private final ArrayArguments peeks = new ArrayArguments("peek", "owner bytea");
+    private final Map<Key, Integer> peekPositions = new HashMap<>();
+    private final PostgresJobs jobs;
 
     /// What the functions have returned, by the positions of their arguments.
     private static final class Output {
@@ -117,6 +121,12 @@ final class PostgresBatch {
         final Map<Integer, List<Item>> inboxes = new HashMap<>();
         final Map<Integer, byte[]> answers = new HashMap<>();
         final Map<Integer, Result> moves = new HashMap<>();
+        final Map<Integer, Peek> peeks = new HashMap<>();
+        final List<ClaimedJob> claimed = new ArrayList<>();
+
+        Peek peek(int position) {
+            return peeks.computeIfAbsent(position, _ -> new Peek());
+        }
     }
 
     /// Finds the result of one operation.
@@ -136,6 +146,7 @@ final class PostgresBatch {
         this.holder = holder;
         this.now = now;
         this.operations = operations;
+        this.jobs = new PostgresJobs(cluster);
         for (Operation operation : operations) {
             if (operation instanceof Operation.Guarded guarded) {
                 var _ = allGuards.positionOf(guarded);
@@ -155,15 +166,31 @@ final class PostgresBatch {
             case Operation.Commit commit -> {
                 int guard = writeGuards.positionOf(commit);
                 commit(guard, commit.key(), commit.changes());
-                yield output -> output.fencedWrites.get(guard) ? new Result.Fenced() : new Result.Done();
+                Outcome peeked = peek(commit);
+                yield output -> output.fencedWrites.get(guard) ? new Result.Fenced() : peeked.in(output);
             }
-            case Operation.Settle(Settlement settlement) -> {
-                settle(UNGUARDED, settlement);
+            case Operation.Finish finish -> {
+                jobs.add(finish);
+                yield peek(finish);
+            }
+            case Operation.Fail fail -> {
+                jobs.add(fail);
                 yield _ -> new Result.Done();
+            }
+            case Operation.Claim claim -> {
+                jobs.add(claim);
+                yield output -> new Result.Claimed(output.claimed);
             }
             case Operation.Acquire(int shard, long above) -> move(moves.add(shard, true, above));
             case Operation.Release(int shard) -> move(moves.add(shard, false, 0L));
         };
+    }
+
+    private Outcome peek(Operation operation) {
+        for (Key receiver : operation.peeks()) {
+            peekPositions.computeIfAbsent(receiver, _ -> peeks.add((Object) Columns.owner(cluster, receiver)));
+        }
+        return output -> Peek.resultOf(operation, receiver -> output.peeks.get(peekPositions.get(receiver)));
     }
 
     private static Outcome move(int position) {
@@ -218,8 +245,10 @@ final class PostgresBatch {
                     item.key().id(),
                     item.owner(),
                     Columns.code(item.type()),
+                    item.status().code,
                     item.name(),
                     item.nameDigest(),
+                    item.queue(),
                     item.due(),
                     item.payload());
         }
@@ -271,13 +300,9 @@ final class PostgresBatch {
         if (FENCED.equals(error.getSQLState())) {
             return Optional.of(new Result.Fenced());
         }
-        return LOCK_TIMEOUT.equals(error.getSQLState()) && commits()
+        return LOCK_TIMEOUT.equals(error.getSQLState()) && (!writeGuards.arguments.isEmpty() || jobs.mayWaitForLock())
                 ? Optional.of(new Result.Locked())
                 : Optional.empty();
-    }
-
-    private boolean commits() {
-        return Stream.of(writeGuards.arguments, done, delays).anyMatch(list -> !list.isEmpty());
     }
 
     /// PostgreSQL runs the calls in their order.
@@ -290,24 +315,21 @@ final class PostgresBatch {
         }
 
         calls.addIfUsed(
-                "pando_entity_read",
-                List.of(cluster, now, ITEMS_MAX, BYTES_MAX),
-                readGuards.arguments,
-                readRows,
-                readInboxes);
-        // Answers expire by the earlier clock. The call before has checked the guards, in the same snapshot.
+                "pando_entity_read", List.of(cluster, now, ITEMS_MAX, BYTES_MAX), readGuards.arguments, readRows);
+        calls.addIfUsed("pando_entity_read_inboxes", List.of(now, ITEMS_MAX, BYTES_MAX), readInboxes);
+        // Answers expire by the earlier clock. The first read has checked the guards, in the same snapshot.
         String earlier = "least(" + now + ", pando_entity_clock())";
         calls.addIfUsed(
                 "pando_entity_read", List.of(cluster, earlier, ITEMS_MAX, BYTES_MAX, "null", "null"), readAnswers);
 
-        if (commits()) {
-            calls.add("pando_entity_fence", List.of(cluster), writeGuards.arguments);
-        }
+        calls.addIfUsed("pando_entity_fence", List.of(cluster), writeGuards.arguments);
         calls.addIfUsed("pando_entity_write_rows", List.of(cluster, now), rows);
         calls.addIfUsed("pando_entity_write_outcomes", List.of(cluster, now, ITEMS_MAX), done, delays);
         calls.addIfUsed("pando_entity_write_cancellations", List.of(), cancelAll, cancels);
-        calls.addIfUsed("pando_entity_write_items", List.of(cluster), items);
+        calls.addIfUsed("pando_entity_add_items", List.of(cluster), items);
         calls.addIfUsed("pando_entity_write_answers", List.of(cluster, now), answers);
+        jobs.addCalls(calls, holder, now);
+        calls.addIfUsed("pando_entity_peek", List.of(now, Peek.ITEMS_MAX, Peek.BYTES_MAX), peeks);
         calls.addIfUsed("pando_entity_move", List.of(cluster, holder.id()), moves);
         return calls;
     }
@@ -336,7 +358,7 @@ final class PostgresBatch {
         }
     }
 
-    private static void read(ResultSet row, Output output) throws SQLException {
+    private void read(ResultSet row, Output output) throws SQLException {
         int position = row.getInt("n");
         String part = row.getString("part");
         switch (part) {
@@ -349,15 +371,11 @@ final class PostgresBatch {
                         .add(Columns.type(row.getInt("type")));
             case "row" -> output.rows.put(position, new Row(row.getBytes("content"), row.getBytes("header")));
             case "item" ->
-                output.inboxes
-                        .computeIfAbsent(position, _ -> new ArrayList<>())
-                        .add(new Item(
-                                row.getLong("nr"),
-                                Columns.type(row.getInt("type")),
-                                row.getString("name"),
-                                Columns.instant(row.getLong("at")),
-                                row.getBytes("content"),
-                                row.getInt("attempts")));
+                output.inboxes.computeIfAbsent(position, _ -> new ArrayList<>()).add(item(row));
+            case "peeked message" -> output.peek(position).addMessage(item(row));
+            case "peeked unrelated" -> output.peek(position).addUnrelated();
+            case "peeked obstacle" -> output.peek(position).addObstacle();
+            case "claimed" -> output.claimed.add(jobs.claimed(row));
             case "answer" -> output.answers.put(position, row.getBytes("content"));
             case "acquired", "taken over" ->
                 output.moves.put(
@@ -365,5 +383,15 @@ final class PostgresBatch {
             case "refused" -> output.moves.put(position, new Result.Refused(row.getString("name")));
             default -> throw new IllegalStateException("the database has returned the unknown part " + part);
         }
+    }
+
+    private static Item item(ResultSet row) throws SQLException {
+        return new Item(
+                row.getLong("nr"),
+                Columns.type(row.getInt("type")),
+                row.getString("name"),
+                Columns.instant(row.getLong("at")),
+                row.getBytes("content"),
+                row.getInt("attempts"));
     }
 }

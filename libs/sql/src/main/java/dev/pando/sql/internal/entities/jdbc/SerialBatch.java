@@ -5,12 +5,14 @@ import dev.pando.sql.internal.entities.EntityStore.Holder;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Operation;
+import dev.pando.sql.internal.entities.Peek;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Row;
 import dev.pando.sql.internal.entities.Settlement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,7 @@ final class SerialBatch {
     private final ShardTable shards;
     private final EntityTable entities;
     private final ItemTable items;
+    private final JobTable jobs;
     private long loadedBytes;
 
     SerialBatch(Statements sql, int cluster, long now) {
@@ -37,6 +40,7 @@ final class SerialBatch {
         this.shards = new ShardTable(sql, cluster);
         this.entities = new EntityTable(sql, cluster);
         this.items = new ItemTable(sql, cluster);
+        this.jobs = new JobTable(sql, cluster);
     }
 
     List<Result> run(Holder holder, List<Operation> operations) throws SQLException {
@@ -49,8 +53,13 @@ final class SerialBatch {
                 case Operation.Check check -> results.set(i, isCurrent(check) ? DONE : FENCED);
                 case Operation.Load load -> results.set(i, load(load));
                 case Operation.Commit commit -> results.set(i, commit(commit));
-                case Operation.Settle(Settlement settlement) -> items.settle(settlement, now);
-                case Operation.Verify _, Operation.Writes _, Operation.Acquire _, Operation.Release _ -> {}
+                case Operation.Finish finish -> jobs.finish(finish, now);
+                case Operation.Fail fail -> jobs.fail(fail, now);
+                case Operation.Verify _,
+                        Operation.Claim _,
+                        Operation.Writes _,
+                        Operation.Acquire _,
+                        Operation.Release _ -> {}
             }
         }
         for (int i = 0; i < operations.size(); i++) {
@@ -58,9 +67,21 @@ final class SerialBatch {
                 results.set(i, shards.acquire(holder, acquire));
             } else if (operations.get(i) instanceof Operation.Release(int shard)) {
                 shards.release(holder, shard);
+            } else if (operations.get(i) instanceof Operation.Claim claim) {
+                results.set(i, new Result.Claimed(jobs.claim(holder, claim, now)));
+            } else if (results.get(i) instanceof Result.Done) {
+                results.set(i, peek(operations.get(i)));
             }
         }
         return results;
+    }
+
+    private Result peek(Operation operation) throws SQLException {
+        Map<Key, Peek> peeks = new HashMap<>();
+        for (Key receiver : operation.peeks()) {
+            peeks.put(receiver, items.peek(receiver, now));
+        }
+        return Peek.resultOf(operation, peeks::get);
     }
 
     private boolean verify(Holder holder, Operation.Verify verify, List<Operation> operations) throws SQLException {

@@ -1,0 +1,77 @@
+package dev.pando;
+
+import dev.pando.core.BackOff;
+import dev.pando.entities.internal.base.Settings;
+import java.time.Duration;
+import java.util.OptionalInt;
+
+/// How the jobs or actions of one class run. Immutable. See [Pando.Builder#job].
+public final class JobOptions {
+
+    private static final BackOff DEFAULT_BACK_OFF = new BackOff(Duration.ofMillis(200), Duration.ofMinutes(10));
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
+
+    private final int attempts;
+    private final BackOff backOff;
+    private final Duration timeout;
+    private final OptionalInt concurrency;
+
+    JobOptions(int attempts) {
+        this(attempts, DEFAULT_BACK_OFF, DEFAULT_TIMEOUT, OptionalInt.empty());
+    }
+
+    private JobOptions(int attempts, BackOff backOff, Duration timeout, OptionalInt concurrency) {
+        this.attempts = attempts;
+        this.backOff = backOff;
+        this.timeout = timeout;
+        this.concurrency = concurrency;
+    }
+
+    /// How often one is tried; by default as [Pando.Builder#attempts] says. An attempt that a crash or a shutdown
+    /// ends counts too.
+    public JobOptions attempts(int attempts) {
+        return new JobOptions(positive("attempts", attempts), backOff, timeout, concurrency);
+    }
+
+    public int attempts() {
+        return attempts;
+    }
+
+    /// The delay before a retry doubles from `min` up to `max`, by default from 200 ms to 10 minutes. Jitter adds up
+    /// to a quarter.
+    public JobOptions backOff(Duration min, Duration max) {
+        var delays = new BackOff(Settings.positive("min", min), Settings.positive("max", max));
+        return new JobOptions(attempts, delays, timeout, concurrency);
+    }
+
+    public BackOff backOff() {
+        return backOff;
+    }
+
+    /// How long an attempt may run before it is interrupted and has failed, 1 minute by default.
+    public JobOptions timeout(Duration timeout) {
+        return new JobOptions(attempts, backOff, Settings.positive("timeout", timeout), concurrency);
+    }
+
+    public Duration timeout() {
+        return timeout;
+    }
+
+    /// How many may run at a time on all nodes together; for regional entities, in each region. By default each node
+    /// runs up to 256. A JVM that pauses for over 8 seconds, or code that ignores its interrupt, can exceed
+    /// the limit.
+    public JobOptions concurrency(int concurrency) {
+        return new JobOptions(attempts, backOff, timeout, OptionalInt.of(positive("concurrency", concurrency)));
+    }
+
+    public OptionalInt concurrency() {
+        return concurrency;
+    }
+
+    private static int positive(String name, int value) {
+        if (value < 1) {
+            throw new IllegalArgumentException(name + " is " + value + ": give 1 or more");
+        }
+        return value;
+    }
+}

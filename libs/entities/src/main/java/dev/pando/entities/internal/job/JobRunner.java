@@ -1,0 +1,150 @@
+package dev.pando.entities.internal.job;
+
+import dev.pando.core.Down;
+import dev.pando.core.Exit;
+import dev.pando.core.ExitReason;
+import dev.pando.core.GenServer;
+import dev.pando.core.Notice;
+import dev.pando.core.Pid;
+import dev.pando.core.Self;
+import dev.pando.core.Signal;
+import dev.pando.core.StateStoreException;
+import dev.pando.core.Step;
+import dev.pando.entities.internal.base.Environment;
+import dev.pando.entities.internal.commit.Committer;
+import dev.pando.entities.internal.commit.GroupDatabase;
+import dev.pando.entities.internal.turn.TurnContext.JobsAvailable;
+import dev.pando.sql.internal.entities.ClaimedJob;
+import dev.pando.sql.internal.entities.JobSurvey;
+import dev.pando.sql.internal.entities.Operation;
+import dev.pando.sql.internal.entities.Result;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/// Claims jobs, and starts a [JobRun] for each. It never blocks before its shutdown.
+///
+/// A node claims its own jobs when it stores them. A periodic survey finds the others: those of busy or dead nodes,
+/// and late retries.
+record JobRunner(Jobs jobs) implements GenServer<JobsAvailable, JobRunner.State> {
+
+    private static final Logger log = LoggerFactory.getLogger(JobRunner.class);
+
+    /// For the jobs that a shutdown has interrupted to give their claims back.
+    static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
+
+    static final Duration SURVEY_INTERVAL = Duration.ofSeconds(1);
+
+    private record SurveyDue() implements Notice {}
+
+    private record Surveyed(JobSurvey survey) implements Notice {}
+
+    record State(Places places, Orphans orphans, Map<Pid, ClaimedJob> runs) {}
+
+    @Override
+    public State init() {
+        Self.trapExits(true);
+        var places = new Places(
+                environment().settings().jobs(), environment().random().nextLong(Long.MAX_VALUE / 2));
+        jobs.started(Self.pid(), places);
+        startSurvey();
+        return new State(places, new Orphans(database().lease().holder().id(), places), new LinkedHashMap<>());
+    }
+
+    @Override
+    public Step<State> handle(JobsAvailable available, State state) {
+        state.places().available(available.queue());
+        return claim(state);
+    }
+
+    @Override
+    public Step<State> handleInfo(Signal signal, State state) {
+        switch (signal) {
+            case Committer.Succeeded(Result.Claimed(List<ClaimedJob> claimed)) -> {
+                state.places().claimed(claimed);
+                claimed.forEach(job ->
+                        state.runs().put(Self.spawnLink(new JobRun(jobs.context, state.places(), job)), job));
+            }
+            case Committer.Failed _ -> state.places().claimed(List.of());
+            case Exit exit ->
+                Optional.ofNullable(state.runs().remove(exit.from())).ifPresent(state.places()::ended);
+            case SurveyDue _ -> startSurvey();
+            case Surveyed(JobSurvey survey) -> surveyed(survey, state);
+            case Down _ -> {
+                var _ = Self.sendAfter(SURVEY_INTERVAL, new SurveyDue());
+            }
+            default -> {}
+        }
+        return claim(state);
+    }
+
+    private Step<State> claim(State state) {
+        jobs.nextClaim(state.places()).ifPresent(database()::submit);
+        return Step.noReply(state);
+    }
+
+    private void startSurvey() {
+        Pid runner = Self.pid();
+        var _ = Self.spawnMonitor(() -> {
+            try {
+                Self.send(
+                        runner,
+                        new Surveyed(database().store().jobs(environment().now(), 0)));
+            } catch (StateStoreException e) {
+                // The lease keeper reports an outage.
+                log.atLevel(e.isTemporary() ? Level.DEBUG : Level.ERROR)
+                        .log("the jobs cannot be read: {}", e.getMessage());
+            }
+        });
+    }
+
+    private void surveyed(JobSurvey survey, State state) {
+        jobs.surveyed(survey);
+        List<Operation.Fail> orphans =
+                state.orphans().release(survey, environment().nanos());
+        if (!orphans.isEmpty()) {
+            log.warn("{} jobs or actions have lost their node, and are available again", orphans.size());
+            orphans.forEach(database()::submitAndForget);
+        }
+        for (JobSurvey.Queue queue : survey.queues()) {
+            int limit = environment()
+                    .settings()
+                    .jobs()
+                    .of(queue.name())
+                    .concurrency()
+                    .orElse(Integer.MAX_VALUE);
+            if (queue.availableSince().isPresent() && jobs.runs(queue) && survey.running(queue.name()) < limit) {
+                state.places().available(queue.name());
+            }
+        }
+    }
+
+    /// Waits for the runs, each of which ends at the shutdown timeout by itself.
+    @Override
+    public void terminate(ExitReason reason, State state) {
+        jobs.stopClaiming();
+        long now = environment().nanos();
+        long deadline = now + Math.max(state.places().nanosLeft(now), 0) + RELEASE_TIMEOUT.toNanos();
+        for (;
+                !state.places().isIdle() && now - deadline < 0;
+                now = environment().nanos()) {
+            Self.receive(Signal.class, Duration.ofNanos(deadline - now)).ifPresent(signal -> {
+                var _ = handleInfo(signal, state);
+            });
+        }
+        state.runs().keySet().forEach(run -> Self.exit(run, ExitReason.killed()));
+    }
+
+    private Environment environment() {
+        return jobs.context.environment();
+    }
+
+    private GroupDatabase database() {
+        return jobs.context.database();
+    }
+}

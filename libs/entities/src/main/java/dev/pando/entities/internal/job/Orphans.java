@@ -1,0 +1,62 @@
+package dev.pando.entities.internal.job;
+
+import dev.pando.sql.internal.entities.JobSurvey;
+import dev.pando.sql.internal.entities.Operation;
+import dev.pando.sql.internal.entities.Settlement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Finds the claims under which nothing runs: their node has died, or their answer has never reached this one. It does
+/// no I/O.
+final class Orphans {
+
+    /// The error of an attempt that could not report one. It marks the job as a *suspect*, which may have ended the
+    /// JVM, and whose further attempts are counted in advance. This is a stored format.
+    static final String UNFINISHED = "its node was lost while it ran";
+
+    /// All leases look expired for a moment after an outage, or after a step of the database's clock. And a survey can
+    /// be older than the end of a job.
+    private static final Duration CONFIRMATION_DELAY = Duration.ofSeconds(1);
+
+    private final long holder;
+    private final Places places;
+    private Map<JobSurvey.Claim, Long> firstSeenNanos = new HashMap<>();
+
+    Orphans(long holder, Places places) {
+        this.holder = holder;
+        this.places = places;
+    }
+
+    /// Returns the operations that make the orphans of a survey available again.
+    List<Operation.Fail> release(JobSurvey survey, long nowNanos) {
+        Map<JobSurvey.Claim, Long> seen = new HashMap<>();
+        List<Operation.Fail> releases = new ArrayList<>();
+        for (JobSurvey.Claim claim : survey.claims()) {
+            if (claim.holder() == holder ? !places.uses(claim) : claim.expired()) {
+                long since = firstSeenNanos.getOrDefault(claim, nowNanos);
+                if (nowNanos - since < CONFIRMATION_DELAY.toNanos()) {
+                    seen.put(claim, since);
+                } else {
+                    releases.add(release(claim));
+                }
+            }
+        }
+        firstSeenNanos = seen;
+        return releases;
+    }
+
+    private Operation.Fail release(JobSurvey.Claim claim) {
+        boolean counts = !places.hasIssued(claim) && !claim.error().equals(UNFINISHED);
+        var failure = new Settlement.Failed(
+                claim.number(),
+                claim.attempts() + (counts ? 1 : 0),
+                Optional.of(Instant.EPOCH),
+                counts ? UNFINISHED : claim.error());
+        return new Operation.Fail(claim.token(), failure, false);
+    }
+}

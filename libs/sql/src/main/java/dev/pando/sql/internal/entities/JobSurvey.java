@@ -1,0 +1,32 @@
+package dev.pando.sql.internal.entities;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// The jobs and actions of a store, without dead letters.
+///
+/// @param queues those with unclaimed jobs
+/// @param claims of all holders
+public record JobSurvey(List<Queue> queues, List<Claim> claims) {
+
+    /// The unclaimed jobs of one class.
+    ///
+    /// @param name empty for the actions that release 0.3 has stored
+    /// @param kind of the entity of one of them
+    /// @param isJob whether that one is a job, and not an action
+    /// @param availableSince for how long one has been waiting for a place; empty if all wait for their retries
+    /// @param size counted up to the limit of the survey
+    public record Queue(String name, String kind, boolean isJob, Optional<Instant> availableSince, int size) {}
+
+    /// The claim of one job.
+    ///
+    /// @param expired see [Operation.Claim#GRACE]
+    public record Claim(
+            String queue, long number, long holder, long token, int attempts, String error, boolean expired) {}
+
+    public int running(String queue) {
+        return (int)
+                claims.stream().filter(claim -> claim.queue().equals(queue)).count();
+    }
+}
