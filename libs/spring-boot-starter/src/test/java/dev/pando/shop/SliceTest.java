@@ -2,10 +2,10 @@ package dev.pando.shop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.pando.Pando;
 import dev.pando.spring.test.PandoTest;
+import dev.pando.tools.Poll;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -20,7 +20,7 @@ final class SliceTest {
     void scannedEntitiesAndActionsRunWithImportedBeans(@Autowired Pando pando, @Autowired Mailer mailer) {
         assertThat(pando.call(new Counter("ada"), new Counter.Add(2))).isEqualTo(2);
         assertThat(pando.call(new Counter("ada"), new Counter.Report())).isEqualTo("shop@example.org");
-        await().until(() -> mailer.sent().contains("ada has 2"));
+        Poll.until(() -> mailer.sent().contains("ada has 2"));
     }
 
     @Test

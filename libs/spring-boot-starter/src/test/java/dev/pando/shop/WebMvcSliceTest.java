@@ -3,6 +3,7 @@ package dev.pando.shop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.spring.test.AutoConfigurePando;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.webmvc.test.autoconfigure.WebMvcTest;
@@ -10,6 +11,7 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 @WebMvcTest(ShopController.class)
 @AutoConfigurePando
+@Tag("slow")
 final class WebMvcSliceTest {
 
     @Test

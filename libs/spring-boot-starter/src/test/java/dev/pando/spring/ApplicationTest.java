@@ -3,11 +3,11 @@ package dev.pando.spring;
 import static dev.pando.spring.Instance.as;
 import static dev.pando.spring.Instance.send;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.pando.shop.Counter;
 import dev.pando.shop.Mailer;
 import dev.pando.shop.ShopController;
+import dev.pando.tools.Poll;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -57,7 +57,7 @@ final class ApplicationTest {
     @Test
     void scannedEntitiesAndActionsUseBeans() {
         assertThat(shop.pando().call(new Counter("mail"), new Counter.Report())).isEqualTo("shop@example.org");
-        await().until(() -> shop.bean(Mailer.class).sent().contains("mail has 0"));
+        Poll.until(() -> shop.bean(Mailer.class).sent().contains("mail has 0"));
     }
 
     @Test
@@ -123,7 +123,7 @@ final class ApplicationTest {
         try (EventClient client = EventClient.open(shop.request("/shop/watch-in-view"))) {
             client.awaitText("event:open\ndata: 1\n\n");
 
-            await().until(() -> shop.bean(ShopController.class).entityManagers.get() == 0);
+            Poll.until(() -> shop.bean(ShopController.class).entityManagers.get() == 0);
         }
     }
 
@@ -145,7 +145,7 @@ final class ApplicationTest {
             }
             ada.awaitText("\"left\":{\"bob\"");
         }
-        await().until(() -> controller.viewers("room").count() == 0
+        Poll.until(() -> controller.viewers("room").count() == 0
                 && controller.sums("room").localSubscribers() == 0);
     }
 

@@ -5,10 +5,10 @@ import static dev.pando.spring.Instance.send;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.pando.shop.Reports;
 import dev.pando.shop.ShopController;
+import dev.pando.tools.Poll;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -17,10 +17,12 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// One scenario, because each instance takes seconds to start.
+@Tag("slow")
 final class ClusterTest {
 
     /// A stream that delayed the shutdown would do so for longer than any wait of the test.
@@ -55,7 +57,7 @@ final class ClusterTest {
 
             ShopController controller = one.bean(ShopController.class);
             var slow = Instance.HTTP.sendAsync(one.request("/shop/slow/ada").build(), BodyHandlers.ofString());
-            await().until(controller.gate::hasQueuedThreads);
+            Poll.until(controller.gate::hasQueuedThreads);
             CompletableFuture<Void> closed = CompletableFuture.runAsync(one::close, Thread::startVirtualThread);
             leaving.awaitEnd();
             console.awaitEnd();
@@ -68,12 +70,12 @@ final class ClusterTest {
 
             Reports reports = two.bean(Reports.class);
             int before = reports.written().size();
-            await().until(() -> reports.written().size() > before);
+            Poll.until(() -> reports.written().size() > before);
             assertThat(reports.written()).doesNotHaveDuplicates();
 
             send(two.request("/shop/blow"));
             staying.awaitEnd();
-            await().until(() -> !two.context().isActive());
+            Poll.until(() -> !two.context().isActive());
         }
     }
 
@@ -83,11 +85,11 @@ final class ClusterTest {
         client.setReceiveBufferSize(1_024);
         client.connect(new InetSocketAddress(uri.getHost(), uri.getPort()));
         client.getOutputStream().write(("GET " + uri.getPath() + " HTTP/1.1\r\nHost: shop\r\n\r\n").getBytes(US_ASCII));
-        await().until(() -> client.getInputStream().available() > 0);
+        Poll.until(() -> client.getInputStream().available() > 0);
         int headers = client.getInputStream().available();
         for (int megabytes = 0; megabytes < 12; megabytes++) {
             shop.pando().topic("flood", String.class).publish("x".repeat(1 << 20));
         }
-        await().until(() -> client.getInputStream().available() > headers);
+        Poll.until(() -> client.getInputStream().available() > headers);
     }
 }

@@ -1,7 +1,8 @@
 package dev.pando.spring;
 
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pando.tools.Poll;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpRequest;
@@ -50,12 +51,12 @@ final class EventClient implements AutoCloseable {
     }
 
     void awaitText(String part) {
-        await().atMost(DEADLINE).pollInterval(Duration.ofMillis(10)).until(this::text, all -> all.contains(part));
+        Poll.eventually(DEADLINE, () -> assertThat(text()).contains(part));
     }
 
     /// Fails if the connection breaks instead.
     void awaitEnd() {
-        await().atMost(DEADLINE).pollInterval(Duration.ofMillis(10)).until(() -> ended);
+        Poll.until("the stream ends", DEADLINE, () -> ended);
     }
 
     @Override

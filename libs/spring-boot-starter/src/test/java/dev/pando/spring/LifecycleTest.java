@@ -10,6 +10,7 @@ import dev.pando.core.Step;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -41,6 +42,7 @@ final class LifecycleTest {
     }
 
     @Test
+    @Tag("slow")
     void aPausedContextLeavesItsEntitiesToTheNextOneAndTakesThemBackAtItsRestart(@TempDir Path folder) {
         application(folder, "first").run(first -> {
             assertThat(read(first)).containsOnly("first 1");
@@ -78,6 +80,7 @@ final class LifecycleTest {
                 .withPropertyValues(
                         "spring.datasource.url=" + Instance.sqlite(folder),
                         "pando.cluster.host=127.0.0.1",
+                        "pando.shards=8",
                         "pando.packages=dev.pando.spring")
                 .withBean(Label.class, () -> new Label(label));
     }

@@ -3,12 +3,12 @@ package dev.pando.spring;
 import static dev.pando.spring.Instance.send;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.pando.postgres.PostgresServer;
 import dev.pando.shop.Shop;
 import dev.pando.testkit.FreePorts;
 import dev.pando.tools.Command;
+import dev.pando.tools.Poll;
 import dev.pando.tools.Tools;
 import java.io.IOException;
 import java.net.URI;
@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,8 +32,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 @Tag("thorough")
 final class ProcessesIT {
 
-    private static final ConditionFactory SOON =
-            await().atMost(Duration.ofMinutes(3)).ignoreExceptions();
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
@@ -49,7 +47,13 @@ final class ProcessesIT {
         }
 
         void awaitReadiness(int status) {
-            SOON.until(() -> send(request("/actuator/health/readiness")).statusCode() == status);
+            Poll.until("readiness is " + status + "; see " + log, TIMEOUT, () -> {
+                try {
+                    return send(request("/actuator/health/readiness")).statusCode() == status;
+                } catch (IOException _) {
+                    return false;
+                }
+            });
         }
     }
 
@@ -118,7 +122,7 @@ final class ProcessesIT {
 
     private void awaitMoreReports() {
         int before = reports().size();
-        SOON.until(() -> reports().size() >= before + 2);
+        Poll.until("two more reports", TIMEOUT, () -> reports().size() >= before + 2);
     }
 
     private List<Long> reports() {

@@ -1,8 +1,6 @@
 package dev.pando.spring.internal.schedule;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.pando.Pando;
 import dev.pando.entities.testkit.InMemoryPando;
@@ -13,6 +11,7 @@ import dev.pando.spring.internal.schedule.PandoSchedule.Instance;
 import dev.pando.spring.internal.schedule.PandoSchedule.Look;
 import dev.pando.spring.internal.schedule.PandoSchedule.Register;
 import dev.pando.spring.internal.schedule.PandoSchedule.State;
+import dev.pando.tools.Poll;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -64,7 +63,7 @@ final class ScheduleTest {
             start(often, InstantSource.offset(InstantSource.system(), Duration.ofMillis(skew)), runs::add);
         }
 
-        await().atMost(60, SECONDS).until(() -> runs.size() >= 10);
+        Poll.until(() -> runs.size() >= 10);
 
         assertThat(List.copyOf(runs)).doesNotHaveDuplicates().isSorted();
     }
@@ -74,7 +73,7 @@ final class ScheduleTest {
         pando.call(SCHEDULE, register(HOURLY.text(), NOON));
 
         start(HOURLY, at(Duration.ofMinutes(200)), runs::add);
-        await().until(() -> !runs.isEmpty());
+        Poll.until(() -> !runs.isEmpty());
         stopRunners();
 
         assertThat(runs).containsExactly(NOON.plus(Duration.ofHours(3)));
@@ -112,7 +111,7 @@ final class ScheduleTest {
             runs.add(due);
             throw new IllegalStateException("no paper");
         });
-        await().until(() -> runner.problem().isPresent());
+        Poll.until(() -> runner.problem().isPresent());
         stopRunners();
 
         assertThat(runner.problem().orElseThrow()).contains("has failed", "no paper");
@@ -133,7 +132,7 @@ final class ScheduleTest {
                 }
             });
 
-            await().atMost(PandoSchedule.LEASE.dividedBy(2)).until(() -> runs.size() > 1);
+            Poll.until("the next run", PandoSchedule.LEASE.dividedBy(2), () -> runs.size() > 1);
         } finally {
             logging.setLogLevel(ClusterScheduled.class.getName(), null);
         }
@@ -146,7 +145,7 @@ final class ScheduleTest {
         Semaphore gate = new Semaphore(0);
         Consumer<Instant> hang = _ -> gate.acquireUninterruptibly();
         List<JobRunner> both = List.of(start(HOURLY, now::get, hang), start(HOURLY, now::get, hang));
-        await().until(gate::hasQueuedThreads);
+        Poll.until(gate::hasQueuedThreads);
 
         now.set(NOON.plus(Duration.ofMinutes(121)));
         assertThat(both).allMatch(runner -> runner.problem().isEmpty());
@@ -155,10 +154,10 @@ final class ScheduleTest {
             assertThat(runner.problem().orElseThrow())
                     .contains("the run of 2026-03-01T14:00:00Z is overdue", "2026-03-01T13:00:00Z on test");
         }
-        await().until(() -> log.getAll().contains("Semaphore.acquireUninterruptibly"));
+        Poll.until(() -> log.getAll().contains("Semaphore.acquireUninterruptibly"));
 
         gate.release(2);
-        await().until(() -> both.getFirst().problem().isEmpty());
+        Poll.until(() -> both.getFirst().problem().isEmpty());
     }
 
     @ParameterizedTest(name = "{3}")
@@ -189,13 +188,13 @@ final class ScheduleTest {
 
         start(HOURLY, at(Duration.ofHours(1)), runs::add);
 
-        await().until(() -> !runs.isEmpty());
+        Poll.until(() -> !runs.isEmpty());
     }
 
     @Test
     void aRivalThatCouldNotSeeThisInstanceIsAProblem() {
         JobRunner runner = start(HOURLY, at(Duration.ZERO), runs::add);
-        await().until(() -> !pando.call(SCHEDULE, new Look()).owners().isEmpty());
+        Poll.until(() -> !pando.call(SCHEDULE, new Look()).owners().isEmpty());
 
         var rival = new Instance("far", new Owner(new Application("billing", List.of()), "Tasks"), List.of());
         pando.call(SCHEDULE, new Register(HOURLY.text(), NOON, Optional.of(rival)));
@@ -216,7 +215,7 @@ final class ScheduleTest {
         pando.call(SCHEDULE, register(HOURLY.text(), NOON));
         Semaphore gate = new Semaphore(0);
         JobRunner runner = start(HOURLY, at(Duration.ofHours(1)), _ -> gate.acquireUninterruptibly());
-        await().until(gate::hasQueuedThreads);
+        Poll.until(gate::hasQueuedThreads);
 
         runner.stop();
         gate.release();
@@ -233,7 +232,7 @@ final class ScheduleTest {
         assertThat(isGranted(claim(1))).isTrue();
 
         start(HOURLY, at(Duration.ofHours(2)), runs::add);
-        await().atMost(PandoSchedule.LEASE.multipliedBy(3)).until(() -> !runs.isEmpty());
+        Poll.until("the next run", PandoSchedule.LEASE.multipliedBy(3), () -> !runs.isEmpty());
 
         assertThat(runs).containsExactly(NOON.plus(Duration.ofHours(2)));
         assertThat(log).contains("the run of 2026-03-01T13:00:00Z on other may be incomplete");
@@ -245,9 +244,13 @@ final class ScheduleTest {
         pando.call(SCHEDULE, register(HOURLY.text(), NOON));
         Semaphore gate = new Semaphore(0);
         start(HOURLY, at(Duration.ofHours(1)), _ -> gate.acquireUninterruptibly());
-        await().until(gate::hasQueuedThreads);
+        Poll.until(gate::hasQueuedThreads);
 
-        await().during(PandoSchedule.LEASE.plusSeconds(2)).atMost(30, SECONDS).until(() -> !isGranted(claim(2)));
+        long end = System.nanoTime() + PandoSchedule.LEASE.plusSeconds(2).toNanos();
+        Poll.until("the first lease is over", () -> {
+            assertThat(isGranted(claim(2))).isFalse();
+            return System.nanoTime() - end > 0;
+        });
         gate.release();
     }
 
