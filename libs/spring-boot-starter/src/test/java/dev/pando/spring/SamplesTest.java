@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Compiles the Java blocks of the guide and of this module's Javadoc. Each is a member of a class.
+@Tag("slow")
 final class SamplesTest {
 
     private static final Pattern BLOCK = Pattern.compile("^```java\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
@@ -24,6 +26,7 @@ final class SamplesTest {
         import static org.junit.jupiter.api.Assertions.assertEquals;
         import dev.pando.*;
         import dev.pando.cluster.topics.*;
+        import dev.pando.core.Self;
         import dev.pando.core.Step;
         import dev.pando.spring.*;
         import dev.pando.spring.test.*;
@@ -35,10 +38,15 @@ final class SamplesTest {
         import org.springframework.boot.webmvc.test.autoconfigure.WebMvcTest;
         import org.springframework.context.annotation.Bean;
         import org.springframework.core.annotation.Order;
+        import org.springframework.data.annotation.Id;
+        import org.springframework.data.repository.CrudRepository;
+        import org.springframework.jdbc.core.simple.JdbcClient;
         import org.springframework.security.config.Customizer;
         import org.springframework.security.config.annotation.web.builders.HttpSecurity;
         import org.springframework.security.web.SecurityFilterChain;
+        import org.springframework.stereotype.Service;
         import org.springframework.test.web.servlet.assertj.MockMvcTester;
+        import org.springframework.transaction.annotation.Transactional;
         import org.springframework.web.bind.annotation.*;
         import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
         class Guide {

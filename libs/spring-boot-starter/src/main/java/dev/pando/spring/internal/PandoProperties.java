@@ -54,7 +54,8 @@ public record PandoProperties(
         @Nullable Integer attempts,
         @DefaultValue("true") boolean exitOnFailure,
         @DefaultValue Cluster cluster,
-        @DefaultValue Events events) {
+        @DefaultValue Events events,
+        @DefaultValue Sqlite sqlite) {
 
     private static final int PORT_MAX = 65_535;
 
@@ -86,6 +87,13 @@ public record PandoProperties(
             }
         }
     }
+
+    /// The application's own use of SQLite.
+    ///
+    /// @param immediateTransactions Whether the application's transactions on SQLite take the write lock at their
+    ///     first statement, unless they are read-only. Without it, one that reads and then writes fails if an
+    ///     entity commits in between.
+    public record Sqlite(@DefaultValue("false") boolean immediateTransactions) {}
 
     /// Server-sent events.
     ///

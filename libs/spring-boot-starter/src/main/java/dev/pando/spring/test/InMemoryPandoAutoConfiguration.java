@@ -8,6 +8,7 @@ import dev.pando.spring.internal.Builders;
 import dev.pando.spring.internal.PandoLifecycle;
 import dev.pando.spring.internal.PandoProperties;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -16,11 +17,15 @@ import org.springframework.util.ClassUtils;
 /// Defines the [Pando] bean first, so that [PandoAutoConfiguration] backs off.
 @AutoConfiguration(
         before = PandoAutoConfiguration.class,
-        beforeName = "dev.pando.spring.internal.web.PandoWebMvcAutoConfiguration")
+        beforeName = {
+            "dev.pando.spring.internal.transaction.PandoTransactionAutoConfiguration",
+            "dev.pando.spring.internal.web.PandoWebMvcAutoConfiguration"
+        })
 @EnableConfigurationProperties(PandoProperties.class)
 final class InMemoryPandoAutoConfiguration {
 
     @Bean
+    @ConditionalOnMissingBean(DatabasePandoAutoConfiguration.class)
     Pando pando(ApplicationContext context, PandoProperties properties) {
         if (!ClassUtils.isPresent("dev.pando.entities.testkit.InMemoryPando", context.getClassLoader())) {
             throw new IllegalStateException(

@@ -29,7 +29,7 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 ///
 /// Of the application's components, only [dev.pando.spring.PandoCustomizer]s are scanned. Provide the beans that
 /// handlers need with `@Import` or `@MockitoBean`. Time is real. Tests that share a context share their entities, so
-/// give each its own ids.
+/// give each its own ids. Writes are skipped, unless you add [AutoConfigurePandoDatabase].
 @Documented
 @Inherited
 @Target(ElementType.TYPE)
