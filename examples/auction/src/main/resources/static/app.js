@@ -2,17 +2,24 @@
 
 const RETRY_DELAY_MS = 1000;
 const REQUEST_TIMEOUT_MS = 20_000;
+const REFRESH_DELAY_MS = 200;
 
-const user = new URLSearchParams(location.search).get("name");
+const parameters = new URLSearchParams(location.search);
+const user = parameters.get("name");
+const page = /^[1-9]\d{0,8}$/.test(parameters.get("page")) ? Number(parameters.get("page")) : 1;
 const query = `?name=${encodeURIComponent(user)}`;
 const cards = new Map(); // auction id → { lot, card }
 const visitors = new Map(); // name → time of arrival
+let filter; // the fields of the search form, as the URL has set them
+let missed = null; // the changes since a running refresh began
 
 const $ = (selector, parent = document) => parent.querySelector(selector);
 const element = (tag, textContent, properties) => Object.assign(document.createElement(tag), { textContent }, properties);
 const euros = (cents) => (cents / 100).toLocaleString("en", { style: "currency", currency: "EUR" });
 // crypto.randomUUID is missing on plain HTTP, except on localhost.
 const randomId = () => crypto.getRandomValues(new Uint32Array(4)).join("");
+const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
+const pageQuery = (page) => `?${new URLSearchParams({ ...filter, page })}`;
 
 /** Repeats a request under one idempotency key until its outcome is known. Throws if it is refused. */
 async function post(path, body, onRetry) {
@@ -26,7 +33,7 @@ async function post(path, body, onRetry) {
       throw new Error(problem.detail ?? `The server answered with status ${response.status}.`);
     }
     onRetry();
-    await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
+    await sleep(RETRY_DELAY_MS);
   }
 }
 
@@ -62,7 +69,6 @@ function status({ status, deadline, offers }) {
 function addCard(id) {
   const card = $("#lot").content.firstElementChild.cloneNode(true);
   onSubmit($("form", card), (fields) => [`auctions/${encodeURIComponent(id)}/bids`, { cents: Math.round(fields.euros * 100) }]);
-  $("#lots").prepend(card);
   return card;
 }
 
@@ -91,10 +97,43 @@ function showLot(lot) {
   }));
 }
 
-function showLots(lots) {
+function showPage({ lots, hasNext }) {
   const ids = new Set(lots.map((lot) => lot.id));
   [...cards.keys()].filter((id) => !ids.has(id)).forEach(removeCard);
-  lots.toSorted((a, b) => Date.parse(a.deadline) - Date.parse(b.deadline)).forEach(showLot);
+  lots.forEach((lot, index) => {
+    showLot(lot);
+    const { card } = cards.get(lot.id);
+    const occupant = $("#lots").children[index] ?? null;
+    if (card !== occupant) $("#lots").insertBefore(card, occupant);
+  });
+  const link = (a, to, exists) => (exists ? a.setAttribute("href", pageQuery(to)) : a.removeAttribute("href"));
+  link($("[rel=prev]"), page - 1, page > 1);
+  link($("[rel=next]"), page + 1, hasNext);
+  $("#page").textContent = `Page ${page}`;
+  $("nav").hidden = page === 1 && !hasNext;
+}
+
+/** A bid changes only its card. Any other change can move lots into or out of this page. */
+function onChange(lot) {
+  if (cards.has(lot.id)) showLot(lot);
+  if (missed) missed.push(lot);
+  else if (lot.status !== "OPEN" || lot.bids === 0) refresh();
+}
+
+/** Queries the page again, and then replays the changes that its answer may lack. */
+async function refresh() {
+  for (let delay = REFRESH_DELAY_MS; ; delay = RETRY_DELAY_MS) {
+    missed = [];
+    await sleep(delay);
+    const found = await fetch(`auctions${pageQuery(page)}`, { signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) })
+      .then((response) => response.ok && response.json())
+      .catch(() => null);
+    if (!found) continue;
+    const changes = missed;
+    missed = null;
+    showPage(found);
+    return changes.forEach(onChange);
+  }
 }
 
 function showVisitors({ snapshot, joined, updated, left }) {
@@ -106,10 +145,10 @@ function showVisitors({ snapshot, joined, updated, left }) {
 }
 
 function connect() {
-  const events = new EventSource(`events${query}`);
+  const events = new EventSource(`events${pageQuery(page)}`);
   const on = (name, show) => events.addEventListener(name, (event) => show(JSON.parse(event.data)));
-  on("lots", showLots);
-  on("lot", showLot);
+  on("lots", showPage);
+  on("lot", onChange);
   on("balance", (cents) => ($("#balance").textContent = euros(cents)));
   on("visitors", showVisitors);
   events.onopen = () => ($("#connection").textContent = "");
@@ -126,6 +165,11 @@ function connect() {
 if (user?.trim() && user.length <= $("#enter input").maxLength) {
   $("#user").textContent = user;
   $("main").hidden = $("#deposit").hidden = false;
+  const { name, search, status: wanted } = $("#filter").elements;
+  name.value = user;
+  search.value = parameters.get("search")?.slice(0, search.maxLength) ?? "";
+  wanted.value = parameters.get("status") ?? "";
+  filter = Object.fromEntries(new FormData($("#filter")));
   onSubmit($("#deposit"), () => ["deposits", { cents: 10_000 }]);
   onSubmit($("#sell"), (fields) => [`auctions/${randomId()}`, { title: fields.item, seconds: Number(fields.seconds) }]);
   setInterval(() => cards.forEach(({ lot, card }) => ($(".status", card).textContent = status(lot))), 1000);

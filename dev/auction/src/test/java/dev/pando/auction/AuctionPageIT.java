@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.browser.Browser;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -56,6 +57,15 @@ class AuctionPageIT {
             all.forEach(browser -> browser.find(".status", "sold to Ada"));
             ada.find("#balance", "€80.01");
             sam.find("#balance", "€19.99");
+
+            try (Client client = new Client(site.instance(1))) {
+                Load.AUCTIONS.forEach(auction -> client.open(auction, Load.SELLER, Duration.ofDays(1)));
+            }
+            sam.find("[rel=next][href]", "Next").sendKeys(Keys.ENTER);
+            sam.find("#page", "Page 2");
+            sam.find("article:only-child", TITLE);
+            sam.find("#filter [type=search]", "").sendKeys("LONG-7", Keys.ENTER);
+            sam.find("article:only-child", "long-7");
 
             bob.driver().get("about:blank");
             seesVisitors(sam, "Ada", "Sam");

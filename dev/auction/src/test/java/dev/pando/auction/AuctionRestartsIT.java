@@ -24,7 +24,7 @@ class AuctionRestartsIT {
                 Client client = new Client(site.proxy());
                 Browser sellersPage = Browser.start()) {
             site.start(0, 1, 2);
-            sellersPage.driver().get(site.proxy() + "?name=" + Load.SELLER);
+            sellersPage.driver().get(site.proxy() + "?search=long-&name=" + Load.SELLER);
             try (Load load = new Load(client)) {
                 awaitProgress(site, load);
                 for (int restart = 0; restart < ROLLING_RESTARTS * Site.INSTANCES; restart++) {
@@ -72,7 +72,7 @@ class AuctionRestartsIT {
 
     /// After a lost bid two answers have the same number. After a doubled one, a number is missing.
     private static void assertEachBidCountsOnce(Client client, Load load, Browser sellersPage) {
-        List<JsonNode> lots = lots(client, "long-");
+        List<JsonNode> lots = client.lots("long-");
         assertThat(lots).hasSameSizeAs(Load.AUCTIONS);
         for (JsonNode lot : lots) {
             String id = lot.get("id").asText();
@@ -94,17 +94,11 @@ class AuctionRestartsIT {
             throws InterruptedException {
         Site.await(
                 "the short auctions end",
-                () -> lots(client, "short-").stream()
+                () -> client.lots("short-").stream()
                         .allMatch(lot -> lot.get("status").asText().endsWith("SOLD")));
         assertThat(load.traded()).isPositive();
         // A deposit answers with the balance.
         assertThat(client.deposit(Load.BUYER, 1) - 1).isEqualTo(Load.FUNDS - load.traded());
         sellersPage.find("#balance", String.format(Locale.ROOT, "€%.2f", load.traded() / 100.0));
-    }
-
-    private static List<JsonNode> lots(Client client, String prefix) {
-        return client.lots().stream()
-                .filter(lot -> lot.get("id").asText().startsWith(prefix))
-                .toList();
     }
 }

@@ -10,6 +10,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,11 +54,17 @@ final class Client implements AutoCloseable {
         return post("deposits", user, Map.of("cents", cents)).orElseThrow().asLong();
     }
 
-    List<JsonNode> lots() {
-        return send(HttpRequest.newBuilder(site.resolve("auctions")))
-                .orElseThrow()
-                .valueStream()
-                .toList();
+    /// The lots of all pages.
+    List<JsonNode> lots(String search) {
+        List<JsonNode> lots = new ArrayList<>();
+        for (int number = 1; ; number++) {
+            JsonNode page = send(HttpRequest.newBuilder(site.resolve("auctions?search=" + search + "&page=" + number)))
+                    .orElseThrow();
+            page.get("lots").forEach(lots::add);
+            if (!page.get("hasNext").asBoolean()) {
+                return lots;
+            }
+        }
     }
 
     List<String> failures() {

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 /// Bidders who compete in long auctions, and a buyer and a seller who trade in short ones.
 final class Load implements AutoCloseable {
 
-    /// So many that each instance holds some.
+    /// So many that each instance holds some. They fit on one page.
     static final List<String> AUCTIONS =
             IntStream.range(0, 12).mapToObj(i -> "long-" + i).toList();
 

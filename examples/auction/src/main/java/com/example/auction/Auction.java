@@ -13,7 +13,7 @@ import java.util.List;
 
 /// Takes bids until its deadline, and then sells to the highest bidder who can pay.
 ///
-/// It handles one request at a time. The new state commits together with the timers and messages in `effects()`.
+/// It handles one request at a time. The new state commits together with its timers, messages and table row.
 record Auction(String id) implements Entity<Auction.Request, Lot> {
 
     /// The topic on which all auctions publish their changes.
@@ -30,6 +30,8 @@ record Auction(String id) implements Entity<Auction.Request, Lot> {
     record Get() implements Request, Ask<Auction, Lot> {}
 
     record Charged(boolean paid) implements Request, Ask<Auction, Void> {}
+
+    record Reindex() implements Request, Ask<Auction, Void> {}
 
     record Close() implements Request {}
 
@@ -53,6 +55,10 @@ record Auction(String id) implements Entity<Auction.Request, Lot> {
             case Open open -> open(open, lot);
             case Bid bid -> bid(bid, lot);
             case Get get -> Step.reply(get, lot, lot);
+            case Reindex reindex -> {
+                LotTable.write(effects(), lot);
+                yield Step.reply(reindex, lot);
+            }
             case Close _ -> Step.noReply(charge(lot));
             case Charged charged -> Step.reply(charged, charged.paid() ? sell(lot) : charge(lot.withoutHighestOffer()));
             case Remove _ -> {
@@ -108,8 +114,9 @@ record Auction(String id) implements Entity<Auction.Request, Lot> {
         return publish(lot);
     }
 
-    /// Subscribers get the lot after the commit, so they never see a bid that was not stored.
+    /// Queries and subscribers get the lot after the commit, so they never see a bid that was not stored.
     private Lot publish(Lot lot) {
+        LotTable.write(effects(), lot);
         effects().publish(TOPIC, lot);
         return lot;
     }

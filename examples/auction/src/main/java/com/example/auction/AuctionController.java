@@ -11,8 +11,6 @@ import jakarta.validation.constraints.Positive;
 import jakarta.validation.constraints.Size;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.stream.Gatherers;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -25,10 +23,9 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /// The page's API. Each POST has an idempotency key, so a browser or a proxy may repeat it on any instance.
 @RestController
-record AuctionController(Pando pando, EventStreams streams) {
+record AuctionController(Pando pando, EventStreams streams, LotTable table) {
 
     private static final String KEY = "Idempotency-Key";
-    private static final int CONCURRENT_READS = 32;
 
     /// The parameter `?name=` stands in for a login. With Spring Security, take a `Principal` instead.
     record User(@NotBlank @Size(max = 30) String name) {}
@@ -64,20 +61,18 @@ record AuctionController(Pando pando, EventStreams streams) {
     }
 
     @GetMapping("/auctions")
-    List<Lot> lots() {
-        return pando.ids(Auction.class)
-                .gather(Gatherers.mapConcurrent(CONCURRENT_READS, auction -> pando.call(auction, new Auction.Get())))
-                .toList();
+    LotTable.Page lots(@Valid LotTable.Filter filter) {
+        return table.find(filter);
     }
 
     /// Sends the current state, and then its changes. The user is present while the stream is open.
     @GetMapping("/events")
-    SseEmitter events(@Valid User user) {
+    SseEmitter events(@Valid User user, @Valid LotTable.Filter filter) {
         Account account = new Account(user.name());
         Topic<Lot> changes = pando.topic(Auction.TOPIC, Lot.class);
         Presence<Instant> visitors = changes.presence(Instant.class);
         return streams.builder()
-                .snapshot("lots", this::lots)
+                .snapshot("lots", () -> table.find(filter))
                 .topic("lot", changes)
                 .snapshot("balance", () -> pando.call(account, new Account.Get()))
                 .topic("balance", pando.topic(account.topic(), Long.class))
