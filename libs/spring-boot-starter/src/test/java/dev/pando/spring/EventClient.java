@@ -9,6 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.stream.Stream;
 
 /// Reads server-sent events, as a browser's tab does.
@@ -28,14 +29,16 @@ final class EventClient implements AutoCloseable {
     static EventClient open(HttpRequest.Builder request) throws IOException, InterruptedException {
         EventClient client = new EventClient(
                 Instance.HTTP.send(request.header("Accept", "text/event-stream").build(), BodyHandlers.ofLines()));
-        Thread.startVirtualThread(client::read);
+        // Taken here, because a test may close the stream before the reader has started.
+        Iterator<String> lines = client.response.body().iterator();
+        Thread.startVirtualThread(() -> client.read(lines));
         return client;
     }
 
-    private void read() {
+    private void read(Iterator<String> lines) {
         StringBuilder all = new StringBuilder();
         try {
-            response.body().forEach(line -> text = all.append(line).append('\n').toString());
+            lines.forEachRemaining(line -> text = all.append(line).append('\n').toString());
             ended = true;
         } catch (UncheckedIOException e) {
             text = all.append(e).toString();
