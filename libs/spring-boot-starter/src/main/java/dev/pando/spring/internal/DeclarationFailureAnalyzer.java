@@ -2,6 +2,7 @@ package dev.pando.spring.internal;
 
 import dev.pando.Action;
 import dev.pando.Entity;
+import dev.pando.Job;
 import dev.pando.Pando;
 import dev.pando.core.wire.WireException;
 import java.lang.reflect.Constructor;
@@ -24,7 +25,7 @@ final class DeclarationFailureAnalyzer implements FailureAnalyzer {
             if (cause instanceof UnsatisfiedDependencyException unsatisfied
                     && unsatisfied.getInjectionPoint() != null
                     && unsatisfied.getInjectionPoint().getMember() instanceof Constructor<?> constructor
-                    && isEntityOrAction(constructor.getDeclaringClass())) {
+                    && isCreatedByPando(constructor.getDeclaringClass())) {
                 return new FailureAnalysis(
                         EntityScanner.notABean(constructor.getDeclaringClass()),
                         "Remove the annotation that makes it a bean, such as @Component.",
@@ -42,8 +43,10 @@ final class DeclarationFailureAnalyzer implements FailureAnalyzer {
         return null;
     }
 
-    private static boolean isEntityOrAction(Class<?> type) {
-        return Entity.class.isAssignableFrom(type) || Action.class.isAssignableFrom(type);
+    private static boolean isCreatedByPando(Class<?> type) {
+        return Entity.class.isAssignableFrom(type)
+                || Action.class.isAssignableFrom(type)
+                || Job.class.isAssignableFrom(type);
     }
 
     /// Any other exception, such as one of a customizer, needs its stack trace.

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.pando.Action;
 import dev.pando.Entity;
+import dev.pando.Job;
 import dev.pando.spring.internal.schedule.PandoSchedule;
 import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.type.filter.AssignableTypeFilter;
 import org.springframework.util.ClassUtils;
 
-/// Finds an application's entities and actions, and refuses those that are written as if they were beans.
+/// Finds an application's entities, actions and jobs, and refuses those that are written as if they were beans.
 final class EntityScanner {
 
     /// Annotations that Spring applies only to beans. They are given by name, because most are optional.
@@ -43,6 +44,7 @@ final class EntityScanner {
         scanner.setResourceLoader(context);
         scanner.addIncludeFilter(new AssignableTypeFilter(Entity.class));
         scanner.addIncludeFilter(new AssignableTypeFilter(Action.class));
+        scanner.addIncludeFilter(new AssignableTypeFilter(Job.class));
         SortedSet<String> names = new TreeSet<>();
         // Also without a schedule: this node may get the entity of one that a newer instance has.
         names.add(PandoSchedule.class.getName());
@@ -92,7 +94,8 @@ final class EntityScanner {
     }
 
     static String notABean(Class<?> type) {
-        return type.getName() + " is an " + (Entity.class.isAssignableFrom(type) ? "entity" : "action")
+        String work = Job.class.isAssignableFrom(type) ? "a job" : "an action";
+        return type.getName() + " is " + (Entity.class.isAssignableFrom(type) ? "an entity" : work)
                 + ", so it cannot be a bean: Pando finds it by scanning and creates its instances. Put code that"
                 + " needs Spring into a bean, and get that with Self.resource.";
     }

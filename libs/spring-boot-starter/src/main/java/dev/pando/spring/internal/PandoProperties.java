@@ -17,7 +17,7 @@ import org.springframework.util.unit.DataSize;
 /// @param nodeName Name of this instance in logs and in the console, unique in the cluster. Random by default.
 /// @param region Region of this instance. It runs the regional entities of that region.
 /// @param zone Availability zone of this instance.
-/// @param packages Packages to scan for entities and actions, besides that of the application class.
+/// @param packages Packages to scan for entities, actions and jobs, besides that of the application class.
 /// @param dataSource Name of the DataSource bean to use. By default the only or the primary one.
 /// @param regionalDataSource Name of the DataSource bean that stores the entities of this instance's region. By
 ///     default they are in the shared database.
