@@ -3,20 +3,19 @@ package dev.pando.postgres;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// PgBouncer in transaction mode, in front of all databases of one server. It listens on 127.0.0.1, and gives
-/// consecutive transactions different server connections, so code that relies on a session fails soon.
+/// PgBouncer in transaction mode, in front of all databases of one server. It gives consecutive transactions
+/// different server connections, so code that relies on a session fails soon.
 public final class PgBouncer implements AutoCloseable {
 
     /// The message for a machine without the program.
@@ -26,11 +25,11 @@ public final class PgBouncer implements AutoCloseable {
     private static final int POLL_MILLIS = 20;
 
     private final Process process;
-    private final int port;
+    private final String address;
 
-    private PgBouncer(Process process, int port) {
+    private PgBouncer(Process process, String address) {
         this.process = process;
-        this.port = port;
+        this.address = address;
     }
 
     /// Finds the program: on the `PATH`, or else where Debian's package has it.
@@ -53,13 +52,19 @@ public final class PgBouncer implements AutoCloseable {
 
     /// As [#start(Path, String)], on a given port.
     public static PgBouncer start(Path folder, String serverUrl, int port) throws IOException, InterruptedException {
+        return start(PostgresServer.Place.LOOPBACK, folder, serverUrl, port);
+    }
+
+    /// As [#start(Path, String, int)], in another network.
+    public static PgBouncer start(PostgresServer.Place place, Path folder, String serverUrl, int port)
+            throws IOException, InterruptedException {
         URI server = URI.create(serverUrl.substring("jdbc:".length()));
         Path configuration = Files.writeString(folder.resolve("pgbouncer.ini"), """
             [databases]
             * = host=%s port=%s user=%s
 
             [pgbouncer]
-            listen_addr = 127.0.0.1
+            listen_addr = %s
             listen_port = %s
             unix_socket_dir =
             auth_type = any
@@ -69,17 +74,20 @@ public final class PgBouncer implements AutoCloseable {
             max_client_conn = 500
             ignore_startup_parameters = extra_float_digits
             """.formatted(
-                        server.getHost(), server.getPort(), PostgresServer.USER, port));
+                        server.getHost(), server.getPort(), PostgresServer.USER, place.address(), port));
         Path program = program().orElseThrow(() -> new IllegalStateException(MISSING));
         Path log = folder.resolve("pgbouncer.log");
-        Process process = new ProcessBuilder(
-                        PostgresServer.unprivileged(List.of(program.toString(), configuration.toString())))
+        int logged = Files.exists(log) ? Files.readString(log).length() : 0;
+        List<String> command = new ArrayList<>(place.wrapper());
+        command.addAll(PostgresServer.unprivileged(List.of(program.toString(), configuration.toString())));
+        Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(Redirect.appendTo(log.toFile()))
                 .start();
-        var bouncer = new PgBouncer(process, port);
+        var bouncer = new PgBouncer(process, place.address() + ":" + port);
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (!bouncer.listens()) {
+        // This process may not reach that network.
+        while (Files.readString(log).indexOf("listening on", logged) < 0) {
             if (!process.isAlive() || System.nanoTime() - deadline > 0) {
                 bouncer.close();
                 throw new IllegalStateException("PgBouncer does not start:\n" + Files.readString(log));
@@ -89,17 +97,9 @@ public final class PgBouncer implements AutoCloseable {
         return bouncer;
     }
 
-    private boolean listens() {
-        try (Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), port)) {
-            return socket.isConnected();
-        } catch (IOException _) {
-            return false;
-        }
-    }
-
     /// The URL that reaches the same database through PgBouncer.
     public String url(String serverUrl) {
-        return serverUrl.replaceFirst("//[^/]*", "//127.0.0.1:" + port);
+        return serverUrl.replaceFirst("//[^/]*", "//" + address);
     }
 
     /// Kills PgBouncer, which closes all its connections.

@@ -2,13 +2,14 @@ package dev.pando.proof.chaos.entities;
 
 import dev.pando.Ask;
 import dev.pando.Entity;
+import dev.pando.core.Self;
 import dev.pando.core.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /// An account with a journal of all its changes. It deduplicates nothing, so a repeated change shows in the journal.
-/// Its balance may be negative.
+/// Its balance may be negative. Every second account also writes its changes to the [Tables].
 record Account(int number) implements Entity<Account.Request, Account.Journal> {
 
     /// The longest delay of a timer.
@@ -18,7 +19,11 @@ record Account(int number) implements Entity<Account.Request, Account.Journal> {
 
     record Deposit(long order, int cents) implements Request, Ask<Account, Receipt> {}
 
-    /// Debits this account, and credits another one through the outbox.
+    record Redeem(long order, int cents, long voucher) implements Request, Ask<Account, Receipt> {}
+
+    record Deadlock(long order, int cents) implements Request, Ask<Account, Receipt> {}
+
+    /// Debits this account, and credits another one by a message.
     record Transfer(long order, int cents, int to) implements Request, Ask<Account, Receipt> {}
 
     /// Debits this account, and credits it again by a timer.
@@ -69,6 +74,15 @@ record Account(int number) implements Entity<Account.Request, Account.Journal> {
         long now = effects().now().toEpochMilli();
         return switch (request) {
             case Deposit deposit -> enter(deposit, deposit.order(), deposit.cents(), journal);
+            case Redeem redeem -> {
+                Step<Journal> step = enter(redeem, redeem.order(), redeem.cents(), journal);
+                effects().write("insert into vouchers values (?, ?)", redeem.voucher(), redeem.order());
+                yield step;
+            }
+            case Deadlock deadlock -> {
+                effects().write(connection -> Tables.addToBothTotals(connection, deadlock.cents()));
+                yield enter(deadlock, deadlock.order(), deadlock.cents(), journal);
+            }
             case Transfer transfer -> {
                 effects().send(new Account(transfer.to()), new Credit(transfer.order(), transfer.cents(), now));
                 yield enter(transfer, transfer.order(), -transfer.cents(), journal);
@@ -80,14 +94,26 @@ record Account(int number) implements Entity<Account.Request, Account.Journal> {
                 yield enter(hold, hold.order(), -hold.cents(), journal);
             }
             case Credit(long order, int cents, long due) ->
-                Step.noReply(journal.with(new Entry(order, true, cents, now - due)));
+                Step.noReply(append(journal, new Entry(order, true, cents, now - due)));
             case Read read -> Step.reply(read, journal.receipt(), journal);
             case ReadJournal read -> Step.reply(read, journal, journal);
         };
     }
 
-    private static Step<Journal> enter(Ask<Account, Receipt> request, long order, int cents, Journal journal) {
-        Journal next = journal.with(new Entry(order, false, cents, 0));
+    boolean writes() {
+        return number % 2 == 1;
+    }
+
+    private Journal append(Journal journal, Entry entry) {
+        Journal next = journal.with(entry);
+        if (writes()) {
+            Self.resource(Tables.class).record(this, next.receipt());
+        }
+        return next;
+    }
+
+    private Step<Journal> enter(Ask<Account, Receipt> request, long order, int cents, Journal journal) {
+        Journal next = append(journal, new Entry(order, false, cents, 0));
         return Step.reply(request, next.receipt(), next);
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -25,6 +26,7 @@ final class Audit {
     private final List<Exchange> history;
     private final Map<Integer, Journal> journals;
     private final Map<Long, Order> orders = new HashMap<>();
+    private final TableAudit tables;
 
     /// By order: the entries that the order itself has made, and those of its message or timer.
     private final Map<Long, List<Place>> changes = new HashMap<>();
@@ -34,10 +36,12 @@ final class Audit {
     /// @param version of the account after the entry
     private record Place(int account, int version) {}
 
-    Audit(List<Exchange> history, Map<Integer, Journal> journals) {
+    /// @param rows the result of [TableAudit#QUERY]
+    Audit(List<Exchange> history, Map<Integer, Journal> journals, List<String> rows) {
         this.history = history;
         this.journals = journals;
         history.forEach(exchange -> orders.put(exchange.order().id(), exchange.order()));
+        this.tables = new TableAudit(orders, journals, rows);
         journals.forEach((account, journal) -> {
             int version = 0;
             for (Entry entry : journal.entries()) {
@@ -48,12 +52,13 @@ final class Audit {
         });
     }
 
-    /// Whether each stored transfer and hold has its credit.
+    /// Whether each stored transfer, hold and payment has its credit.
     boolean isDrained() {
-        return orders.values().stream()
-                .noneMatch(order -> order.type().hasCredit()
-                        && changes.containsKey(order.id())
-                        && !credits.containsKey(order.id()));
+        return tables.isDrained()
+                && orders.values().stream()
+                        .noneMatch(order -> order.type().hasCredit()
+                                && changes.containsKey(order.id())
+                                && !credits.containsKey(order.id()));
     }
 
     /// The sum of all balances.
@@ -73,9 +78,16 @@ final class Audit {
     }
 
     List<String> violations() {
-        List<String> found = new ArrayList<>();
+        List<String> found = new ArrayList<>(tables.violations());
         checkSum(found);
-        history.forEach(exchange -> checkEffects(exchange, found));
+        for (Exchange exchange : history) {
+            if (exchange.order().type().isPayment()) {
+                checkPayment(exchange, found);
+            } else {
+                checkEffects(exchange, found);
+            }
+        }
+        checkRefusals(found);
         journals.forEach((account, journal) -> checkCredits(account, journal, found));
         history.stream()
                 .collect(Collectors.groupingBy(exchange -> exchange.order().account()))
@@ -96,11 +108,34 @@ final class Audit {
 
     private void checkSum(List<String> found) {
         long deposited = orders.values().stream()
-                .filter(order -> !order.type().hasCredit() && changes.containsKey(order.id()))
+                .filter(order ->
+                        tables.hasCommitted(order) || (!order.type().hasCredit() && changes.containsKey(order.id())))
                 .mapToLong(Order::cents)
                 .sum();
         if (total() != deposited) {
             found.add("the sum of all balances is " + total() + " cents, but " + deposited + " were deposited");
+        }
+    }
+
+    private void checkPayment(Exchange exchange, List<String> found) {
+        boolean committed = tables.hasCommitted(exchange.order());
+        if (committed ? exchange.answer().hasNoEffect() : exchange.answer().isConfirmed()) {
+            found.add(exchange + (committed ? " is refused and applied" : " is confirmed and lost"));
+        }
+    }
+
+    /// A request must not fail for the constraint of a neighbour in its transaction.
+    private void checkRefusals(List<String> found) {
+        Set<Long> redeemed = orders.values().stream()
+                .filter(order -> order.type() == Order.Type.REDEEM && changes.containsKey(order.id()))
+                .map(Order::voucher)
+                .collect(Collectors.toSet());
+        for (Exchange exchange : history) {
+            if (exchange.order().type() == Order.Type.REDEEM
+                    && exchange.answer().status() == Status.REFUSED
+                    && !redeemed.contains(exchange.order().voucher())) {
+                found.add(exchange + " is refused, although its voucher is free");
+            }
         }
     }
 
@@ -114,7 +149,7 @@ final class Audit {
                 && exchange.answer().isConfirmed()
                 && !order.type().isRead()) {
             found.add(exchange + " is confirmed and lost");
-        } else if (!changed.isEmpty() && exchange.answer().status() == Status.UNAVAILABLE) {
+        } else if (!changed.isEmpty() && exchange.answer().hasNoEffect()) {
             found.add(exchange + " is refused and applied: " + changed);
         } else if (credited.size() != (order.type().hasCredit() ? changed.size() : 0)
                 || credited.stream().anyMatch(place -> place.account() != order.to())) {
@@ -164,7 +199,7 @@ final class Audit {
         // For each time, the operation with the highest version among those that had ended by then.
         NavigableMap<Long, Exchange> newest = new TreeMap<>();
         exchanges.stream()
-                .filter(exchange -> exchange.answer().isConfirmed())
+                .filter(exchange -> exchange.answer().receipt().isPresent())
                 .sorted(Comparator.comparingLong(Exchange::endedNanos))
                 .forEachOrdered(exchange -> {
                     if (newest.isEmpty()

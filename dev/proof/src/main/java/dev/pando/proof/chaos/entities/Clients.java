@@ -46,6 +46,10 @@ final class Clients implements AutoCloseable {
             Order.Type.TRANSFER,
             Order.Type.TRANSFER,
             Order.Type.HOLD,
+            Order.Type.REDEEM,
+            Order.Type.PAY,
+            Order.Type.PAY_ROLLED_BACK,
+            Order.Type.READ,
             Order.Type.READ,
             Order.Type.READ,
             Order.Type.READ);
@@ -79,14 +83,33 @@ final class Clients implements AutoCloseable {
             for (long sent = 0; !stopped; sent++) {
                 sleep(Duration.ofNanos(begun + TimeUnit.SECONDS.toNanos(sent) / perSecond - now()));
                 firstAccount = (int) (sent / perSecond);
-                Order.Type type = MIX.get(random.nextInt(MIX.size()));
+                if (sent % perSecond == 0) {
+                    deadlockingPair(random).forEach(order -> senders.execute(() -> send(order, anyNode())));
+                }
+                Order.Type drawn = MIX.get(random.nextInt(MIX.size()));
                 int account = firstAccount + random.nextInt(WINDOW);
+                Order.Type type =
+                        drawn == Order.Type.REDEEM && !new Account(account).writes() ? Order.Type.DEPOSIT : drawn;
                 int to = type == Order.Type.TRANSFER ? firstAccount + random.nextInt(WINDOW) : account;
                 Order order = new Order(orders.incrementAndGet(), type, account, 1 + random.nextInt(CENTS_MAX), to);
                 senders.execute(
                         type == Order.Type.DEPOSIT_ONCE ? () -> sendIdempotent(order) : () -> send(order, anyNode()));
             }
         }
+    }
+
+    /// See [Tables#addToBothTotals].
+    private List<Order> deadlockingPair(SplittableRandom random) {
+        int[] accounts = random.ints(firstAccount, firstAccount + WINDOW)
+                .filter(account -> new Account(account).writes())
+                .distinct()
+                .limit(2)
+                .toArray();
+        int cents = 2 * random.nextInt(1, CENTS_MAX / 2);
+        return IntStream.range(0, 2)
+                .mapToObj(i ->
+                        new Order(orders.incrementAndGet(), Order.Type.DEADLOCK, accounts[i], cents + i, accounts[i]))
+                .toList();
     }
 
     private int anyNode() {
@@ -150,7 +173,7 @@ final class Clients implements AutoCloseable {
     /// The times of deposits to one account, one after the other, through the node that needs longest for them. Without
     /// connections, that node is not the account's own.
     Times timeRemoteCalls() {
-        int account = firstAccount;
+        int account = new Account(firstAccount).writes() ? firstAccount + 1 : firstAccount;
         return deployment.serving().stream()
                 .map(node -> Times.of(IntStream.range(0, TIMED_CALLS)
                         .mapToObj(_ -> timeDeposit(account, node))

@@ -15,9 +15,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.LongAdder;
 
 /// Three nodes and PostgreSQL with a synchronous standby. Each node has a network namespace of its own, and the two
-/// database servers share one.
+/// database servers and PgBouncer share one.
 final class Deployment implements AutoCloseable {
 
     static final List<Integer> NODES = List.of(1, 2, 3);
@@ -25,11 +26,13 @@ final class Deployment implements AutoCloseable {
     /// The database's number in the network.
     static final int DATABASE = 4;
 
-    private static final List<Integer> DATABASE_PORTS = List.of(5432, 5433);
+    private static final List<Integer> DATABASE_PORTS = List.of(5432, 5433, 6432);
 
     private final InjectedBug bug;
     private final String logLevel;
     private final boolean connectsNodes;
+    private final boolean pgBouncer;
+    private final LongAdder deadlocks = new LongAdder();
     private final Network network = new Network(DATABASE);
     private final TemporaryFolder folder;
     private final Database database;
@@ -37,14 +40,15 @@ final class Deployment implements AutoCloseable {
     private final Set<Integer> serving = new ConcurrentSkipListSet<>();
 
     /// @param connectsNodes whether the nodes can reach each other, and not only the database
-    Deployment(InjectedBug bug, String logLevel, boolean connectsNodes) throws IOException {
+    Deployment(InjectedBug bug, String logLevel, boolean connectsNodes, boolean pgBouncer) throws IOException {
+        this.pgBouncer = pgBouncer;
         this.connectsNodes = connectsNodes;
         this.bug = bug;
         this.logLevel = logLevel;
         this.folder = TemporaryFolder.create("entities");
         PostgresServer.Place place =
                 new PostgresServer.Place(Network.address(DATABASE), network.inside(DATABASE, List.of()));
-        this.database = new Database(place, folder, DATABASE_PORTS, true, false);
+        this.database = new Database(place, folder, DATABASE_PORTS, true, pgBouncer);
     }
 
     /// Starts the database, and then all nodes at once.
@@ -83,9 +87,10 @@ final class Deployment implements AutoCloseable {
 
     private void launch(int node) throws IOException {
         String name = "node" + node;
-        List<String> java = NodeJvm.command(
-                name, logLevel, "chaos-entities-node", "--database=" + database.url(name, false), "--bug=" + bug);
-        nodes.put(node, new NodeConnection(name, network.inside(node, java)));
+        // Behind PgBouncer, the application's own transactions cannot use named statements.
+        String url = database.url(name, true) + (pgBouncer ? "&prepareThreshold=0" : "");
+        List<String> java = NodeJvm.command(name, logLevel, "chaos-entities-node", "--database=" + url, "--bug=" + bug);
+        nodes.put(node, new NodeConnection(name, network.inside(node, java), deadlocks::increment));
     }
 
     private void admit(int node) {
@@ -112,6 +117,11 @@ final class Deployment implements AutoCloseable {
         return nodes.values().stream()
                 .flatMap(node -> node.program().failure().stream())
                 .toList();
+    }
+
+    /// How often a write has given way in a deadlock.
+    long deadlocks() {
+        return deadlocks.sum();
     }
 
     Network network() {

@@ -20,12 +20,14 @@ enum EntitiesFault implements Choice {
     PARTITION_DATABASE,
     /// A node loses the other nodes and the database.
     ISOLATE_NODE,
+    /// The database ends sessions between their commit and its answer.
+    LOSE_ANSWERS,
     /// SIGKILL for the primary, which then starts again.
     KILL_DATABASE,
     /// The primary is lost for good, and its synchronous standby is promoted.
     PROMOTE_STANDBY;
 
     boolean hitsNode() {
-        return this != ROLLING_RESTART && this != KILL_DATABASE && this != PROMOTE_STANDBY;
+        return this != ROLLING_RESTART && this != LOSE_ANSWERS && this != KILL_DATABASE && this != PROMOTE_STANDBY;
     }
 }

@@ -16,6 +16,19 @@ final class EntitiesFaults {
     /// Longer than the default failure timeout, so that the nodes give each other up.
     private static final Duration PARTITION_TIME = Duration.ofSeconds(8);
 
+    /// A session that waits for the standby has committed, and has not answered yet.
+    static final String LOSE_ANSWERS = """
+        create or replace function lose_answers(duration interval) returns setof int language plpgsql as $$
+        begin
+            while clock_timestamp() < now() + duration loop
+                perform pg_stat_clear_snapshot();
+                return query select pid from pg_stat_activity
+                    where case when wait_event = 'SyncRep' then pg_terminate_backend(pid) end;
+                perform pg_sleep(case when found then 0.1 else 0.002 end);
+            end loop;
+        end $$
+        """;
+
     private final Deployment deployment;
     private final Clients clients;
     private final int victim;
@@ -23,6 +36,7 @@ final class EntitiesFaults {
     private final Duration time;
     private final List<String> violations = new ArrayList<>();
     private Optional<Double> takeoverMillis = Optional.empty();
+    private int lostAnswers;
 
     /// @param time how long the fault lasts beyond what it needs
     EntitiesFaults(Deployment deployment, Clients clients, int victim, Duration time) {
@@ -60,6 +74,11 @@ final class EntitiesFaults {
             case ISOLATE_NODE ->
                 partition(Stream.concat(others.stream(), Stream.of(Deployment.DATABASE))
                         .toList());
+            case LOSE_ANSWERS ->
+                lostAnswers = deployment
+                        .database()
+                        .query("select distinct lose_answers('5 s')")
+                        .size();
             case KILL_DATABASE -> {
                 deployment.database().killPrimary();
                 Thread.sleep(time);
@@ -84,7 +103,8 @@ final class EntitiesFaults {
         deployment.start(victim);
         clients.history().stream()
                 .filter(exchange -> exchange.invokedNanos() > begun && exchange.node() != victim)
-                .filter(exchange -> !exchange.answer().isConfirmed())
+                .filter(exchange ->
+                        !exchange.answer().isConfirmed() && exchange.answer().status() != Answer.Status.REFUSED)
                 .forEach(exchange -> violations.add(exchange + " has failed during a graceful restart"));
     }
 
@@ -119,6 +139,10 @@ final class EntitiesFaults {
     /// How long it took until all accounts answered without the victim, if the fault demands that.
     Optional<Double> takeoverMillis() {
         return takeoverMillis;
+    }
+
+    int lostAnswers() {
+        return lostAnswers;
     }
 
     List<String> violations() {

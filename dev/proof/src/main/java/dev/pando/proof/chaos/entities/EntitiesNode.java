@@ -14,6 +14,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,6 +28,9 @@ import picocli.CommandLine.Option;
 public final class EntitiesNode implements Subcommand, Callable<Integer> {
 
     static final String READY = "ready";
+
+    /// The line that it prints for each deadlock of a write.
+    static final String DEADLOCK = "deadlock";
 
     record Attempt(long number, Order order) {}
 
@@ -42,17 +46,19 @@ public final class EntitiesNode implements Subcommand, Callable<Integer> {
     private final Map<Account, Receipt> firstReads = new ConcurrentHashMap<>();
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, SQLException {
         HikariDataSource connections = new HikariDataSource();
         connections.setJdbcUrl(database);
-        Pando pando = Pando.start(connections, Account.class);
+        var tables = new Tables(connections, bug);
+        tables.create();
+        Pando pando = Pando.builder(Account.class).resource(tables).start(connections);
         ObjectMapper json = Json.mapper();
         Program.print(READY);
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = input.readLine(); line != null; line = input.readLine()) {
             Attempt attempt = json.readValue(line, Attempt.class);
             Thread.startVirtualThread(() -> {
-                Reply reply = new Reply(attempt.number(), answer(pando, attempt.order()));
+                Reply reply = new Reply(attempt.number(), answer(pando, tables, attempt.order()));
                 Program.print(json.valueToTree(reply).toString());
             });
         }
@@ -61,22 +67,26 @@ public final class EntitiesNode implements Subcommand, Callable<Integer> {
         return 0;
     }
 
-    private Answer answer(Pando pando, Order order) {
+    private Answer answer(Pando pando, Tables tables, Order order) {
         try {
-            return execute(pando, order);
+            return execute(pando, tables, order);
         } catch (EntityException e) {
             Status status = switch (e.reason()) {
                 case UNAVAILABLE -> Status.UNAVAILABLE;
                 case UNKNOWN_OUTCOME -> Status.UNKNOWN;
-                case REJECTED, FAILED -> Status.UNEXPECTED;
+                case FAILED ->
+                    order.type() == Order.Type.REDEEM && e.toString().contains("SQLState 23505")
+                            ? Status.REFUSED
+                            : Status.UNEXPECTED;
+                case REJECTED -> Status.UNEXPECTED;
             };
             return Answer.failed(status, e.toString());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | InterruptedException e) {
             return Answer.failed(Status.UNEXPECTED, e.toString());
         }
     }
 
-    private Answer execute(Pando pando, Order order) {
+    private Answer execute(Pando pando, Tables tables, Order order) throws InterruptedException {
         Account account = new Account(order.account());
         Account.Deposit deposit = new Account.Deposit(order.id(), order.cents());
         return switch (order.type()) {
@@ -86,6 +96,10 @@ public final class EntitiesNode implements Subcommand, Callable<Integer> {
                         bug == InjectedBug.FORGET_KEY
                                 ? pando.call(account, deposit)
                                 : pando.callOnce("order " + order.id(), account, deposit));
+            case REDEEM ->
+                Answer.of(pando.call(account, new Account.Redeem(order.id(), order.cents(), order.voucher())));
+            case DEADLOCK -> Answer.of(pando.call(account, new Account.Deadlock(order.id(), order.cents())));
+            case PAY, PAY_ROLLED_BACK -> tables.pay(pando, order);
             case TRANSFER ->
                 Answer.of(pando.call(account, new Account.Transfer(order.id(), order.cents(), order.to())));
             case HOLD -> Answer.of(pando.call(account, new Account.Hold(order.id(), order.cents())));

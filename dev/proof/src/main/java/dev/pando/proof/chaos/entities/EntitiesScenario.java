@@ -1,6 +1,7 @@
 package dev.pando.proof.chaos.entities;
 
 import dev.pando.cli.UsageException;
+import dev.pando.postgres.PgBouncer;
 import dev.pando.proof.chaos.entities.Account.Journal;
 import dev.pando.proof.chaos.entities.Answer.Status;
 import dev.pando.proof.chaos.testbed.Choice;
@@ -35,8 +36,8 @@ import picocli.CommandLine.Option;
         name = "entities",
         description =
                 "Kills, stops and partitions three nodes with entities, and fails their PostgreSQL over. Checks that"
-                        + " the history is linearizable and that no money is lost. Needs Linux, root and the programs"
-                        + " of PostgreSQL.")
+                        + " the history is linearizable, that no money is lost, and that the application's tables"
+                        + " match the states. Needs Linux, root and the programs of PostgreSQL.")
 public final class EntitiesScenario extends Scenario {
 
     private static final int HEALTHY_MILLIS_MAX = 2_000;
@@ -63,13 +64,16 @@ public final class EntitiesScenario extends Scenario {
             split = ",",
             description =
                     "Only these: kill-node, stop-node, pause-node, restart-node, rolling-restart, partition-nodes,"
-                            + " partition-database, isolate-node, kill-database, promote-standby.")
+                            + " partition-database, isolate-node, lose-answers, kill-database, promote-standby.")
     private List<String> only = new ArrayList<>();
 
     @Option(
             names = "--no-connections",
             description = "The nodes reach only the database. Also times calls through it, after the last fault.")
     private boolean noConnections;
+
+    @Option(names = "--pgbouncer", description = "The nodes reach the database through PgBouncer in transaction mode.")
+    private boolean pgBouncer;
 
     @Option(names = "--history", paramLabel = "FILE", description = "Writes the history to this file, as JSON lines.")
     private @Nullable Path historyFile;
@@ -78,6 +82,7 @@ public final class EntitiesScenario extends Scenario {
     private PostgresOption postgres = new PostgresOption();
 
     private List<EntitiesFault> kinds = List.of();
+    private int lostAnswers;
 
     /// @param takeover from the fault until all accounts answered through the other nodes
     /// @param recovery from the heal until all accounts answered through all nodes
@@ -99,12 +104,15 @@ public final class EntitiesScenario extends Scenario {
 
     @Override
     protected Optional<String> obstacle() {
+        if (pgBouncer && PgBouncer.program().isEmpty()) {
+            return Optional.of("needs pgbouncer: install it, or leave out --pgbouncer");
+        }
         return postgres.obstacle().or(super::obstacle);
     }
 
     @Override
     protected void run(Report report) throws IOException, InterruptedException {
-        Deployment deployment = own(new Deployment(bug(), logLevel(), !noConnections));
+        Deployment deployment = own(new Deployment(bug(), logLevel(), !noConnections, pgBouncer));
         deployment.open(postgres.programs());
         Clients clients = own(new Clients(deployment));
         clients.awaitAnswers(Deployment.NODES).stream().findFirst().ifPresent(silent -> {
@@ -116,7 +124,7 @@ public final class EntitiesScenario extends Scenario {
             report.put("callThroughDatabase", clients.timeRemoteCalls());
         }
         clients.stop();
-        Optional<Audit> audit = drain(clients);
+        Optional<Audit> audit = drain(clients, deployment);
         List<Exchange> exchanges = clients.history();
         if (historyFile != null) {
             write(exchanges, historyFile);
@@ -125,11 +133,15 @@ public final class EntitiesScenario extends Scenario {
                 .collect(Collectors.groupingBy(
                         exchange -> exchange.answer().status(), TreeMap::new, Collectors.counting()));
         report.put("confirmed", answers.getOrDefault(Status.CONFIRMED, 0L))
+                .put("refused", answers.getOrDefault(Status.REFUSED, 0L))
                 .put("unavailable", answers.getOrDefault(Status.UNAVAILABLE, 0L))
                 .put("unknown", answers.getOrDefault(Status.UNKNOWN, 0L))
+                .put("deadlocks", deployment.deadlocks())
+                .put("lostAnswers", lostAnswers)
                 .violations(clients.violations());
         audit.ifPresent(done -> report.put("totalCents", done.total())
                 .put("outboxLateness", Times.of(done.latenessMillis(Order.Type.TRANSFER)))
+                .put("paymentLateness", Times.of(done.latenessMillis(Order.Type.PAY)))
                 .put("timerLateness", Times.of(done.latenessMillis(Order.Type.HOLD)))
                 .violations(done.violations()));
     }
@@ -163,6 +175,7 @@ public final class EntitiesScenario extends Scenario {
             violations.add(String.valueOf(e.getMessage()));
         }
         long healed = clients.now();
+        lostAnswers += faults.lostAnswers();
         violations.addAll(faults.violations());
         violations.addAll(clients.awaitAnswers(deployment.serving()));
         violations.addAll(deployment.failures());
@@ -171,19 +184,21 @@ public final class EntitiesScenario extends Scenario {
     }
 
     /// Waits until the outbox and the timers are empty, and audits the journals then. These are read twice, because a
-    /// reading of all accounts is no snapshot.
+    /// reading of all accounts is no snapshot. The tables are read in between.
     ///
     /// @return empty if an account does not answer
-    private static Optional<Audit> drain(Clients clients) throws InterruptedException {
+    private static Optional<Audit> drain(Clients clients, Deployment deployment)
+            throws IOException, InterruptedException {
         long begun = clients.now();
         Map<Integer, Journal> previous = Map.of();
         while (true) {
             Thread.sleep(DRAIN_INTERVAL);
+            List<String> rows = deployment.database().query(TableAudit.QUERY);
             Map<Integer, Journal> journals = clients.journals();
             if (journals.size() < clients.accounts()) {
                 return Optional.empty();
             }
-            Audit audit = new Audit(clients.history(), journals);
+            Audit audit = new Audit(clients.history(), journals, rows);
             if ((audit.isDrained() && journals.equals(previous))
                     || clients.now() - begun > Clients.RECOVERY_TIMEOUT.toNanos()) {
                 return Optional.of(audit);
@@ -199,7 +214,7 @@ public final class EntitiesScenario extends Scenario {
             Order order = exchange.order();
             JsonHistory.Outcome outcome = switch (exchange.answer().status()) {
                 case CONFIRMED -> JsonHistory.Outcome.OK;
-                case UNAVAILABLE -> JsonHistory.Outcome.FAIL;
+                case UNAVAILABLE, REFUSED -> JsonHistory.Outcome.FAIL;
                 case UNKNOWN, UNEXPECTED -> JsonHistory.Outcome.INFO;
             };
             Answer answer = exchange.answer();

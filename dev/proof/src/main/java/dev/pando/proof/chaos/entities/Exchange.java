@@ -18,6 +18,6 @@ record Exchange(Order order, int node, Answer answer, long invokedNanos, long en
                 node,
                 invokedNanos / 1e9,
                 endedNanos / 1e9,
-                answer.receipt().map(Object::toString).orElse(answer.error()));
+                answer.receipt().map(Object::toString).orElse(answer.isConfirmed() ? "committed" : answer.error()));
     }
 }

@@ -33,9 +33,11 @@ final class NodeConnection {
     private final ExecutorService writer =
             Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
 
+    private final Runnable onDeadlock;
     private final Program program;
 
-    NodeConnection(String name, List<String> command) throws IOException {
+    NodeConnection(String name, List<String> command, Runnable onDeadlock) throws IOException {
+        this.onDeadlock = onDeadlock;
         program = new Program(name, command, this::receive, EntitiesNode.READY, false);
         program.whenDrained(() -> {
             writer.shutdown();
@@ -73,6 +75,10 @@ final class NodeConnection {
     }
 
     private void receive(String line) {
+        if (line.equals(EntitiesNode.DEADLOCK)) {
+            onDeadlock.run();
+            return;
+        }
         if (line.equals(EntitiesNode.READY)) {
             return;
         }

@@ -40,7 +40,6 @@ public final class Database implements AutoCloseable {
     private int primary;
 
     /// @param ports [#PORTS] free ones
-    /// @param pgBouncer works only on the loopback address
     public Database(
             PostgresServer.Place place,
             TemporaryFolder folder,
@@ -127,7 +126,7 @@ public final class Database implements AutoCloseable {
 
     public void startPgBouncer() throws IOException, InterruptedException {
         if (bouncerPort.isPresent()) {
-            bouncer = PgBouncer.start(folder.path(), primary().url(PostgresServer.USER), bouncerPort.getAsInt());
+            bouncer = PgBouncer.start(place, folder.path(), primary().url(PostgresServer.USER), bouncerPort.getAsInt());
         }
     }
 
@@ -140,6 +139,11 @@ public final class Database implements AutoCloseable {
                 .stream().map(port -> place.address() + ":" + port).collect(Collectors.joining(","));
         return "jdbc:postgresql://" + hosts + "/" + PostgresServer.USER + "?user=" + PostgresServer.USER
                 + "&targetServerType=primary&connectTimeout=2&ApplicationName=" + client;
+    }
+
+    /// See [PostgresServer#query].
+    public List<String> query(String sql) throws IOException, InterruptedException {
+        return primary().query(sql);
     }
 
     /// Whether a client has written rows in a transaction that now waits for the client.

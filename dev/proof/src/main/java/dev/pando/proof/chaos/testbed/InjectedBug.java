@@ -51,6 +51,10 @@ public enum InjectedBug implements Choice {
     COMMIT_LATE("donations", "durable"),
     /// The nodes ignore idempotency keys.
     FORGET_KEY("donations", "entities"),
+    /// Handlers write their rows on a connection of their own.
+    WRITE_IN_HANDLER("entities"),
+    /// The application commits the message of an outbox before its own row.
+    SEND_EARLY("entities"),
     /// A killed node has lost its journal when it restarts.
     LOSE_JOURNAL("donations");
 

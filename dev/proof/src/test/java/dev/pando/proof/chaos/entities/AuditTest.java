@@ -15,14 +15,15 @@ import org.junit.jupiter.api.Test;
 final class AuditTest {
 
     private static final Order DEPOSIT = new Order(1, Order.Type.DEPOSIT, 0, 10, 0);
-    private static final Order TRANSFER = new Order(2, Order.Type.TRANSFER, 0, 3, 1);
-    private static final Order LATER_TRANSFER = new Order(3, Order.Type.TRANSFER, 0, 4, 1);
+    private static final Order TRANSFER = new Order(2, Order.Type.TRANSFER, 0, 3, 2);
+    private static final Order LATER_TRANSFER = new Order(3, Order.Type.TRANSFER, 0, 4, 2);
     private static final Order HOLD = new Order(4, Order.Type.HOLD, 0, 5, 0);
     private static final Order READ = new Order(5, Order.Type.READ, 0, 0, 0);
     private static final Answer UNKNOWN = Answer.failed(Status.UNKNOWN, "timeout");
 
     private final List<Exchange> history = new ArrayList<>();
     private final Map<Integer, Journal> journals = new HashMap<>();
+    private final List<String> rows = new ArrayList<>();
 
     private Answer enter(int account, Entry entry) {
         Journal journal = journals.getOrDefault(account, Journal.EMPTY).with(entry);
@@ -44,7 +45,7 @@ final class AuditTest {
     }
 
     private Audit audit() {
-        return new Audit(history, journals);
+        return new Audit(history, journals, rows);
     }
 
     private void assertFound(String text) {
@@ -150,6 +151,43 @@ final class AuditTest {
         credit(TRANSFER, 0);
 
         assertFound("overtaken");
+    }
+
+    @Test
+    void aMissingOrRepeatedWriteIsFound() {
+        var deposit = new Order(7, Order.Type.DEPOSIT, 1, 10, 1);
+        note(deposit, apply(deposit), 0, 1);
+        assertFound("balances(1,1,10) of a state is missing");
+
+        rows.addAll(List.of("balances(1,1,10)", "entries(1,1,7)"));
+        assertThat(audit().violations()).isEmpty();
+
+        rows.add("entries(1,1,7)");
+        assertFound("entries(1,1,7) matches no state");
+    }
+
+    @Test
+    void aRefusalWithoutAViolatedConstraintIsFound() {
+        note(new Order(7, Order.Type.REDEEM, 1, 10, 1), Answer.failed(Status.REFUSED, "duplicate"), 0, 1);
+
+        assertFound("its voucher is free");
+    }
+
+    @Test
+    void aPaymentIsCreditedExactlyOnceIfItsTransactionHasCommitted() {
+        var payment = new Order(7, Order.Type.PAY, 0, 10, 0);
+        note(payment, UNKNOWN, 0, 1);
+        assertThat(audit().violations()).isEmpty();
+
+        rows.add("payments(7,0)");
+        assertThat(audit().isDrained()).isFalse();
+        assertFound("committed and lost");
+
+        credit(payment, 0);
+        assertThat(audit().violations()).isEmpty();
+
+        credit(payment, 0);
+        assertFound("more often than it was committed");
     }
 
     @Test

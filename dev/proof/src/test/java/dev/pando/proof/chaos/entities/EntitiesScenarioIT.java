@@ -3,12 +3,14 @@ package dev.pando.proof.chaos.entities;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.pando.postgres.PgBouncer;
 import dev.pando.postgres.PostgresServer;
 import dev.pando.proof.chaos.testbed.Invocation;
 import dev.pando.tools.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,11 +38,12 @@ final class EntitiesScenarioIT {
         Path history = folder.resolve("history.jsonl");
 
         JsonNode report = entities(
-                        "--seconds 1 --faults kill-node,stop-node,partition-database,promote-standby --history "
-                                + history)
+                        "--seconds 1 --faults kill-node,stop-node,partition-database,lose-answers,promote-standby"
+                                + " --history " + history)
                 .passed();
 
-        assertThat(report.get("cycles")).hasSize(4);
+        assertThat(report.get("cycles")).hasSize(5);
+        assertWritesAndOutboxesWereTested(report);
         assertThat(report.at("/outboxLateness/count").asInt()).isPositive();
         assertThat(report.at("/timerLateness/count").asInt()).isPositive();
         assertThat(Files.readAllLines(history))
@@ -55,6 +58,30 @@ final class EntitiesScenarioIT {
 
         assertThat(report.get("cycles")).hasSize(2);
         assertThat(report.at("/callThroughDatabase/count").asInt()).isPositive();
+    }
+
+    @Test
+    void tablesMatchTheStatesThroughPgBouncer() throws IOException {
+        Tools.need(PgBouncer.program().isPresent(), PgBouncer.MISSING);
+
+        assertWritesAndOutboxesWereTested(
+                entities("--seconds 1 --pgbouncer --faults kill-node,lose-answers,kill-database")
+                        .passed());
+    }
+
+    private static void assertWritesAndOutboxesWereTested(JsonNode report) {
+        assertThat(List.of("/refused", "/deadlocks", "/lostAnswers", "/paymentLateness/count"))
+                .allMatch(count -> report.at(count).asInt() > 0);
+    }
+
+    @Test
+    void aWriteOutsideOfTheTransactionIsFound() throws IOException {
+        entities("--seconds 3 --faults pause-node --inject write-in-handler").found("matches no state");
+    }
+
+    @Test
+    void aMessageOfARolledBackTransactionIsFound() throws IOException {
+        entities("--seconds 3 --faults pause-node --inject send-early").found("more often than it was committed");
     }
 
     @Test
