@@ -45,6 +45,14 @@ final class EntitiesIT {
     }
 
     @Test
+    void writesAreMeasuredBesidePlainJdbcOnTwoPools() throws IOException {
+        assertThat(figures("--only writes")).hasSize(2).allSatisfy(figure -> {
+            assertThat(figure.at("/pando/0").asDouble()).isPositive();
+            assertThat(figure.at("/jdbc/0").asDouble()).isPositive();
+        });
+    }
+
+    @Test
     void aJoiningNodeReceivesLessThanAMegabyte() throws IOException {
         assertThat(figures("--only population --population 20000"))
                 .filteredOn(figure -> figure.get("title").asText().startsWith("a joining node"))

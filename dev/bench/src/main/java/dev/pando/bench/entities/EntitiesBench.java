@@ -17,6 +17,7 @@ public final class EntitiesBench {
 
     public enum Part {
         CHANGES,
+        WRITES,
         ACTIVATIONS,
         POPULATION,
         FAILOVER;
@@ -29,9 +30,9 @@ public final class EntitiesBench {
 
     /// The parts to measure, and their sizes.
     ///
-    /// @param nodes of each contender, for changes and activations
+    /// @param nodes of each contender, for changes, writes and activations
     /// @param rounds the turns of each contender, and the kills
-    /// @param turn how long one turn of changes takes
+    /// @param turn how long one turn of changes or writes takes
     /// @param entities how many a turn activates, and how many a failover calls
     /// @param population how many in-memory entities there are
     public record Settings(List<Part> parts, int nodes, int rounds, Duration turn, int entities, int population) {}
@@ -46,6 +47,7 @@ public final class EntitiesBench {
             try (Schema schema = Schema.create(url)) {
                 switch (part) {
                     case CHANGES -> figures.add(new BesidePekko(schema, settings, log).changes());
+                    case WRITES -> figures.addAll(BesideJdbc.measure(schema.url(), settings, log));
                     case ACTIVATIONS -> figures.add(new BesidePekko(schema, settings, log).activations());
                     case POPULATION -> figures.addAll(Population.measure(schema.url(), settings.population()));
                     case FAILOVER -> figures.addAll(Failover.measure(schema.url(), settings, log));

@@ -20,41 +20,50 @@ public record EntitiesReport(List<Figure> figures) {
     ///
     /// @param pando one value for each round
     /// @param pekko one value for each round, or none
+    /// @param jdbc the same, where plain JDBC takes the place of Pekko
     /// @param load the machine's load average over the last minute of the measurement; negative if it is unknown
-    public record Figure(String title, List<Double> pando, List<Double> pekko, double load) {
+    public record Figure(String title, List<Double> pando, List<Double> pekko, List<Double> jdbc, double load) {
 
         static Figure of(String title, List<Double> pando, List<Double> pekko) {
-            return new Figure(
-                    title,
-                    pando,
-                    pekko,
-                    ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
+            return new Figure(title, pando, pekko, List.of(), currentLoad());
+        }
+
+        static Figure besideJdbc(String title, List<Double> pando, List<Double> jdbc) {
+            return new Figure(title, pando, List.of(), jdbc, currentLoad());
+        }
+
+        private static double currentLoad() {
+            return ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
         }
 
         static Figure of(String title, double value) {
             return of(title, List.of(value), List.of());
         }
 
-        /// Pando's value divided by Pekko's, for each round.
+        List<Double> peer() {
+            return jdbc.isEmpty() ? pekko : jdbc;
+        }
+
+        /// Pando's value divided by its peer's, for each round.
         List<Double> ratios() {
-            return IntStream.range(0, pekko.size())
-                    .mapToObj(round -> pando.get(round) / pekko.get(round))
+            return IntStream.range(0, peer().size())
+                    .mapToObj(round -> pando.get(round) / peer().get(round))
                     .toList();
         }
     }
 
     /// Shows the median of the rounds, and the range of the ratios or else of Pando's values.
     public String text() {
-        StringBuilder text =
-                new StringBuilder(String.format(Locale.ROOT, LINE, "", "Pando", "Pekko", "ratio (range)", "load"));
+        StringBuilder text = new StringBuilder(
+                String.format(Locale.ROOT, LINE, "", "Pando", "Pekko, JDBC", "ratio (range)", "load"));
         for (Figure figure : figures) {
-            boolean alone = figure.pekko.isEmpty();
+            boolean alone = figure.peer().isEmpty();
             text.append(String.format(
                     Locale.ROOT,
                     LINE,
                     figure.title,
                     median(figure.pando),
-                    alone ? "" : median(figure.pekko),
+                    alone ? "" : median(figure.peer()),
                     alone ? range(figure.pando) : median(figure.ratios()) + " " + range(figure.ratios()),
                     number(figure.load)));
         }

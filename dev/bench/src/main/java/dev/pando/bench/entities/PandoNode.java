@@ -40,6 +40,23 @@ final class PandoNode implements AutoCloseable {
         }
     }
 
+    /// An [Account] that copies its balance to a table.
+    record ListedAccount(int id) implements Entity<ListedAccount.AddCent, Long> {
+
+        record AddCent() implements Ask<ListedAccount, Long> {}
+
+        @Override
+        public Long init() {
+            return 0L;
+        }
+
+        @Override
+        public Step<Long> handle(AddCent add, Long balance) {
+            effects().write(BesideJdbc.UPDATE_LISTING, balance + 1, id);
+            return Step.reply(add, balance + 1, balance + 1);
+        }
+    }
+
     /// Lives in memory, with a state object of its own.
     record Room(int id) implements InMemoryEntity<Room.Enter, Room.Visits> {
 
@@ -89,7 +106,7 @@ final class PandoNode implements AutoCloseable {
 
     PandoNode(String url) {
         connections.setJdbcUrl(url);
-        pando = Pando.start(connections, Account.class, Room.class, Probe.class);
+        pando = Pando.start(connections, Account.class, ListedAccount.class, Room.class, Probe.class);
     }
 
     Pando pando() {
