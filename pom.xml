@@ -407,6 +407,12 @@
         <artifactId>pekko-persistence-jdbc_2.13</artifactId>
         <version>1.1.1</version>
       </dependency>
+      <!-- Bench: the peer for sagas, which also needs only PostgreSQL. -->
+      <dependency>
+        <groupId>dev.dbos</groupId>
+        <artifactId>transact</artifactId>
+        <version>1.1.0-m6</version>
+      </dependency>
       <!-- Bench: forks, warm-up and profilers for a look at single operations. -->
       <dependency>
         <groupId>org.openjdk.jmh</groupId>

@@ -98,6 +98,10 @@
       <artifactId>pekko-persistence-jdbc_2.13</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.dbos</groupId>
+      <artifactId>transact</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
     </dependency>

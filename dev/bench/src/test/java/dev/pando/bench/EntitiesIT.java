@@ -53,6 +53,15 @@ final class EntitiesIT {
     }
 
     @Test
+    void sagasAreMeasuredBesidePlainJdbcAndDbos() throws IOException {
+        assertThat(figures("--only sagas")).hasSize(8).allSatisfy(figure -> {
+            assertThat(figure.at("/pando/0").asDouble()).isPositive();
+            assertThat(figure.at("/jdbc/0").asDouble() + figure.at("/dbos/0").asDouble())
+                    .isPositive();
+        });
+    }
+
+    @Test
     void aJoiningNodeReceivesLessThanAMegabyte() throws IOException {
         assertThat(figures("--only population --population 20000"))
                 .filteredOn(figure -> figure.get("title").asText().startsWith("a joining node"))

@@ -19,7 +19,7 @@ final class EntitiesOptions extends BenchCommand.Format {
             names = "--only",
             paramLabel = "PART",
             split = ",",
-            description = "Measures only these parts: changes, writes, activations, population, failover.")
+            description = "Measures only these parts: changes, writes, sagas, activations, population, failover.")
     private List<String> only = new ArrayList<>();
 
     @Option(
@@ -33,7 +33,7 @@ final class EntitiesOptions extends BenchCommand.Format {
     @Option(
             names = "--nodes",
             paramLabel = "N",
-            description = "How many nodes each contender has for changes, writes and activations."
+            description = "How many nodes each contender has for changes, writes, sagas and activations."
                     + " Default: ${DEFAULT-VALUE}.")
     private int nodes = 1;
 
@@ -47,7 +47,7 @@ final class EntitiesOptions extends BenchCommand.Format {
     @Option(
             names = "--seconds",
             paramLabel = "S",
-            description = "How long a turn of changes or writes takes. Default: ${DEFAULT-VALUE}.")
+            description = "How long a turn of changes, writes or sagas takes. Default: ${DEFAULT-VALUE}.")
     private int seconds = 3;
 
     @Option(

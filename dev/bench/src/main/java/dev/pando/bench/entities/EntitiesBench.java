@@ -18,6 +18,7 @@ public final class EntitiesBench {
     public enum Part {
         CHANGES,
         WRITES,
+        SAGAS,
         ACTIVATIONS,
         POPULATION,
         FAILOVER;
@@ -30,9 +31,9 @@ public final class EntitiesBench {
 
     /// The parts to measure, and their sizes.
     ///
-    /// @param nodes of each contender, for changes, writes and activations
+    /// @param nodes of each contender, for changes, writes, sagas and activations
     /// @param rounds the turns of each contender, and the kills
-    /// @param turn how long one turn of changes or writes takes
+    /// @param turn how long one turn of changes, writes or sagas takes
     /// @param entities how many a turn activates, and how many a failover calls
     /// @param population how many in-memory entities there are
     public record Settings(List<Part> parts, int nodes, int rounds, Duration turn, int entities, int population) {}
@@ -48,6 +49,7 @@ public final class EntitiesBench {
                 switch (part) {
                     case CHANGES -> figures.add(new BesidePekko(schema, settings, log).changes());
                     case WRITES -> figures.addAll(BesideJdbc.measure(schema.url(), settings, log));
+                    case SAGAS -> figures.addAll(new Sagas(settings, log).measure(schema));
                     case ACTIVATIONS -> figures.add(new BesidePekko(schema, settings, log).activations());
                     case POPULATION -> figures.addAll(Population.measure(schema.url(), settings.population()));
                     case FAILOVER -> figures.addAll(Failover.measure(schema.url(), settings, log));

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The figures of `pando bench entities`.
 public record EntitiesReport(List<Figure> figures) {
@@ -21,15 +22,21 @@ public record EntitiesReport(List<Figure> figures) {
     /// @param pando one value for each round
     /// @param pekko one value for each round, or none
     /// @param jdbc the same, where plain JDBC takes the place of Pekko
+    /// @param dbos the same, for DBOS
     /// @param load the machine's load average over the last minute of the measurement; negative if it is unknown
-    public record Figure(String title, List<Double> pando, List<Double> pekko, List<Double> jdbc, double load) {
+    public record Figure(
+            String title, List<Double> pando, List<Double> pekko, List<Double> jdbc, List<Double> dbos, double load) {
 
         static Figure of(String title, List<Double> pando, List<Double> pekko) {
-            return new Figure(title, pando, pekko, List.of(), currentLoad());
+            return new Figure(title, pando, pekko, List.of(), List.of(), currentLoad());
         }
 
         static Figure besideJdbc(String title, List<Double> pando, List<Double> jdbc) {
-            return new Figure(title, pando, List.of(), jdbc, currentLoad());
+            return new Figure(title, pando, List.of(), jdbc, List.of(), currentLoad());
+        }
+
+        static Figure besideDbos(String title, List<Double> pando, List<Double> dbos) {
+            return new Figure(title, pando, List.of(), List.of(), dbos, currentLoad());
         }
 
         private static double currentLoad() {
@@ -41,7 +48,7 @@ public record EntitiesReport(List<Figure> figures) {
         }
 
         List<Double> peer() {
-            return jdbc.isEmpty() ? pekko : jdbc;
+            return Stream.of(pekko, jdbc, dbos).flatMap(List::stream).toList();
         }
 
         /// Pando's value divided by its peer's, for each round.
@@ -55,7 +62,7 @@ public record EntitiesReport(List<Figure> figures) {
     /// Shows the median of the rounds, and the range of the ratios or else of Pando's values.
     public String text() {
         StringBuilder text = new StringBuilder(
-                String.format(Locale.ROOT, LINE, "", "Pando", "Pekko, JDBC", "ratio (range)", "load"));
+                String.format(Locale.ROOT, LINE, "", "Pando", "Pekko/other", "ratio (range)", "load"));
         for (Figure figure : figures) {
             boolean alone = figure.peer().isEmpty();
             text.append(String.format(

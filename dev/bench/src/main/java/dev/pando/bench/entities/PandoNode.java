@@ -106,7 +106,14 @@ final class PandoNode implements AutoCloseable {
 
     PandoNode(String url) {
         connections.setJdbcUrl(url);
-        pando = Pando.start(connections, Account.class, ListedAccount.class, Room.class, Probe.class);
+        pando = Pando.start(
+                connections,
+                Account.class,
+                ListedAccount.class,
+                Room.class,
+                Probe.class,
+                PandoSaga.Order.class,
+                PandoSaga.Participant.class);
     }
 
     Pando pando() {
