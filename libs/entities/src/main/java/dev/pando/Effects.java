@@ -111,7 +111,14 @@ public final class Effects<M> {
     /// it, the request fails with the database's message and SQLState, and nothing has changed.
     ///
     /// ```java
-    /// effects().write("update orders set status = ? where id = ?", status, id);
+    /// record Stock(String id) implements Entity<Stock.Count, Long> {
+    ///     record Count(long pieces) {}
+    ///     public Long init() { return 0L; }
+    ///     public Step<Long> handle(Count count, Long former) {
+    ///         effects().write("update products set pieces = ? where id = ?", count.pieces(), id);
+    ///         return Step.noReply(count.pieces());
+    ///     }
+    /// }
     /// ```
     ///
     /// Writes run after the handler, in their order, at the isolation level READ COMMITTED. Those of one request

@@ -502,7 +502,7 @@ public final class Pando implements AutoCloseable {
         /// ```java
         /// record Mail(String address) implements Action { public void run(String id) {} }
         ///
-        /// Pando.builder(Order.class).job(Mail.class, options -> options.attempts(5).concurrency(20));
+        /// Pando.Builder node = Pando.builder(Order.class).job(Mail.class, options -> options.concurrency(20));
         /// ```
         ///
         /// @param type a [Job] or an [Action]. It need not be listed among the types

@@ -26,6 +26,7 @@ record Sample(String page, int line, String code, String setup, Optional<String>
         import static dev.pando.core.Step.reply;
         import static org.assertj.core.api.Assertions.assertThat;
         import dev.pando.*;
+            import dev.pando.Job;
         import dev.pando.cluster.*;
         import dev.pando.cluster.discovery.*;
         import dev.pando.cluster.topics.*;
@@ -91,6 +92,7 @@ record Sample(String page, int line, String code, String setup, Optional<String>
                     public Step<String> handle(Place place, String status) { return reply(place, "placed"); }
                 }
                 public Object mailer;
+                    public Pando pando;
             }
         }
         """;

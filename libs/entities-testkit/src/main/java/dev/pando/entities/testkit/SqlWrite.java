@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 /// One call of `effects().write`, as the test kit records it.
 ///
 /// ```java
+/// var order = EntityTester.of(new Order("17"));
+/// order.call(new Order.Place());
 /// assertThat(order.writes()).containsExactly(SqlWrite.of("insert into orders (id) values (?)", "17"));
 /// ```
 ///

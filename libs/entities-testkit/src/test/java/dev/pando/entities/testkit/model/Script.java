@@ -6,11 +6,11 @@ import dev.pando.core.Self;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
+
 /// A generated request. It says what its handler does, so that a [Puppet] and the [Model] can each follow it.
 ///
 /// @param slow whether the handler takes seconds, so that other work queues up behind it
-import java.util.stream.Stream;
-
 record Script(int id, Shape owner, Change change, List<Op> ops, Ending ending, boolean slow)
         implements Ask<Puppet<?>, Integer> {
 
