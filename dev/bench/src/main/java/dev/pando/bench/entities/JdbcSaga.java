@@ -12,6 +12,8 @@ import javax.sql.DataSource;
 /// @param pool without auto-commit
 record JdbcSaga(DataSource pool) implements Saga {
 
+    private static final String BOOK = "update participants set booked = booked + 1 where id = ?";
+
     static void createTables(String url, int callers) throws SQLException {
         Sql.execute(url, "create table orders (id bigint primary key, done int not null)");
         Sql.execute(url, "create table participants (id bigint primary key, booked bigint not null)");
@@ -25,14 +27,20 @@ record JdbcSaga(DataSource pool) implements Saga {
             connection.commit();
             int done = 0;
             for (long step = 0; step < STEPS; step++) {
-                var _ = update(
-                        connection,
-                        "update participants set booked = booked + 1 where id = ?",
-                        (long) caller * STEPS + step);
+                var _ = update(connection, BOOK, (long) caller * STEPS + step);
                 done += update(connection, "update orders set done = done + 1 where id = ?", order);
                 connection.commit();
             }
             return done;
+        }
+    }
+
+    /// The work of one step as a transaction of its own. Returns 1.
+    int book(int participant) throws SQLException {
+        try (Connection connection = pool.getConnection()) {
+            int booked = update(connection, BOOK, participant);
+            connection.commit();
+            return booked;
         }
     }
 

@@ -102,6 +102,7 @@ final class PandoNode implements AutoCloseable {
     }
 
     private final HikariDataSource connections = new HikariDataSource();
+    private final HikariDataSource application = new HikariDataSource();
     private final Pando pando;
 
     PandoNode(String url) {
@@ -114,6 +115,14 @@ final class PandoNode implements AutoCloseable {
                 Probe.class,
                 PandoSaga.Order.class,
                 PandoSaga.Participant.class);
+        application.setJdbcUrl(url);
+        application.setAutoCommit(false);
+        pando.addResource(jdbcSaga());
+    }
+
+    /// On a pool of its own, which opens at its first use.
+    JdbcSaga jdbcSaga() {
+        return new JdbcSaga(application);
     }
 
     Pando pando() {
@@ -163,7 +172,8 @@ final class PandoNode implements AutoCloseable {
 
     @Override
     public void close() {
-        try (connections) {
+        try (connections;
+                application) {
             pando.close();
         }
     }

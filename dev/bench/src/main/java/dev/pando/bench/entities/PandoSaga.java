@@ -5,9 +5,12 @@ import dev.pando.Entity;
 import dev.pando.Job;
 import dev.pando.Pando;
 import dev.pando.bench.measure.Waits;
+import dev.pando.core.Self;
 import dev.pando.core.Step;
+import java.sql.SQLException;
 
-/// A saga as an entity. Each step is either a message to a participant and its answer, or a job.
+/// A saga as an entity. Each step is either a message to a participant and its answer, or a job that updates the
+/// participant's row.
 record PandoSaga(Pando pando, boolean withJobs) implements Saga {
 
     /// Its state is the number of steps that are done.
@@ -18,9 +21,10 @@ record PandoSaga(Pando pando, boolean withJobs) implements Saga {
 
         record Get() implements Request, Ask<Order, Integer> {}
 
-        record CallService() implements Job<Advance> {
+        record CallService(int participant) implements Job<Advance> {
             @Override
-            public Advance run(String id) {
+            public Advance run(String id) throws SQLException {
+                var _ = Self.resource(JdbcSaga.class).book(participant);
                 return new Advance();
             }
 
@@ -42,7 +46,7 @@ record PandoSaga(Pando pando, boolean withJobs) implements Saga {
             }
             int step = done + 1;
             if (step < STEPS && withJobs) {
-                effects().start(new CallService());
+                effects().start(new CallService(caller * STEPS + step));
             } else if (step < STEPS) {
                 effects().send(new Participant(caller * STEPS + step), new Participant.Book(this));
             }

@@ -1,6 +1,6 @@
 package dev.pando.bench.entities;
 
-/// An order that runs its steps one after the other, and stores the result of each.
+/// An order that runs its steps one after the other, and stores the result of each. A step changes one participant.
 @FunctionalInterface
 interface Saga {
 

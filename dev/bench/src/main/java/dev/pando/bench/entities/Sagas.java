@@ -1,6 +1,5 @@
 package dev.pando.bench.entities;
 
-import com.zaxxer.hikari.HikariDataSource;
 import dev.pando.bench.child.FarNodes;
 import dev.pando.bench.entities.EntitiesReport.Figure;
 import dev.pando.bench.measure.Callers;
@@ -43,17 +42,15 @@ final class Sagas {
         JdbcSaga.createTables(schema.url(), MANY.count());
         try (FarNodes far = new FarNodes();
                 PandoNode node = new PandoNode(schema.url());
-                HikariDataSource pool = new HikariDataSource();
-                DbosSaga workflows = new DbosSaga(schema)) {
-            pool.setJdbcUrl(schema.url());
-            pool.setAutoCommit(false);
+                DbosSaga workflows = new DbosSaga(schema, node.jdbcSaga())) {
+
             for (int index = 1; index < settings.nodes(); index++) {
                 far.start(new EntityJvm.ServePando(schema.url()).command());
             }
             node.awaitBalance(settings.nodes());
             var messages = new Series("messages", new PandoSaga(node.pando(), false));
             var jobs = new Series("jobs", new PandoSaga(node.pando(), true));
-            var jdbc = new Series("JDBC", new JdbcSaga(pool));
+            var jdbc = new Series("JDBC", node.jdbcSaga());
             var dbos = new Series("DBOS", workflows);
             alternate(List.of(messages, jobs, jdbc, dbos));
 
