@@ -244,7 +244,7 @@ class DemoIT {
     @Tag("thorough")
     @Test
     void everyProcessEndsWithTheOneThatStartedIt() throws Exception {
-        Process demo = Command.java()
+        Process demo = Command.java("--enable-native-access=ALL-UNNAMED")
                 .mainClass(Main.class, "demo")
                 .output(Redirect.DISCARD)
                 .start();
@@ -269,7 +269,7 @@ class DemoIT {
     @Tag("thorough")
     @Test
     void theNodesCanStayWithAPageThatShowsThem() throws Exception {
-        Process demo = Command.java()
+        Process demo = Command.java("--enable-native-access=ALL-UNNAMED")
                 .mainClass(Main.class, "demo", "--keep", "--count", "50")
                 .output(Redirect.DISCARD)
                 .start();

@@ -73,7 +73,15 @@ final class BankBugs implements Interceptor {
         }
         var id = new RequestId(number, old.id().number(), old.id().lowestOpen(), false);
         var invoke = new Invoke(
-                old.key(), old.mode(), old.requests(), id, old.idempotencyKey(), old.callers(), old.timeoutNanos());
+                old.key(),
+                old.mode(),
+                old.requests(),
+                id,
+                old.idempotencyKey(),
+                old.callers(),
+                old.timeoutNanos(),
+                old.holdNanos(),
+                old.seenVersion());
         return new Packet(packet.peer(), new Request(number, invoke).write(Self.node()), packet.lifetime());
     }
 
