@@ -21,7 +21,9 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -192,6 +194,26 @@ public final class Rules {
         return Stream.concat(Arrays.stream(rules), Stream.of(NO_SPRING, ANY_LOCALE))
                 .map(rule -> dynamicTest(
                         rule.getDescription(), () -> rule.allowEmptyShould(true).check(module)));
+    }
+
+    /// As [#check], with the rules that bind a library unless it is exempt.
+    public static Stream<DynamicTest> checkLibraryWithout(ArchRule... exemptions) {
+        var rules = new ArrayList<>(List.of(
+                NO_ENGINE,
+                NO_APPLICATION,
+                NO_REFLECTION,
+                NO_CYCLES,
+                OWN_INTERNALS,
+                SLF4J_ONLY,
+                QUIET_STREAMS,
+                SEAMS,
+                STABLE_ORDER));
+        rules.removeAll(List.of(exemptions));
+        return check(rules.toArray(ArchRule[]::new));
+    }
+
+    public static Stream<DynamicTest> checkLibrary() {
+        return checkLibraryWithout();
     }
 
     private static boolean reflects(String method) {

@@ -27,13 +27,17 @@ import java.util.stream.Stream;
 import org.joda.money.Money;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Refunds, periods, the history of imports and undo: the same on SQLite, PostgreSQL and H2.
 @Timeout(120)
+@ParameterizedClass
+@EnumSource(names = {"H2_OVER_TCP", "SQLITE", "POSTGRES"})
 class BooksContractTest {
 
     private static final String OPTIONS = "currency=EUR region=x time-column=date";
@@ -42,320 +46,288 @@ class BooksContractTest {
     private static final String FEBRUARY = "Ada,10.00,2025-02-15\nCy,40.00,2025-02-21\n";
     private static final String MARCH = "Ada,10.00,2025-03-15\n";
 
-    @Nested
-    class OnSqlite extends Contract {
-        @Override
-        LedgerPlace open() {
-            return LedgerPlace.sqlite();
-        }
+    @AutoClose
+    private Books books;
+
+    private Ledger ledger;
+    private Path folder;
+
+    @Parameter
+    private LedgerPlace.Kind kind;
+
+    @BeforeEach
+    void start(@TempDir Path temporary) throws SQLException {
+        folder = temporary;
+        books = new Books(kind.open(), folder);
+        ledger = books.ledger;
     }
 
-    @Nested
-    class OnPostgres extends Contract {
-        @Override
-        LedgerPlace open() throws SQLException {
-            return LedgerPlace.postgres();
+    @Test
+    void wholeMonthsOfAnyTimeZoneReadNoDonationAndOtherPeriodsAreExact() throws Exception {
+        var random = new Random(1);
+        var rows = new StringBuilder(HEADER + "Undated,7.00,\n");
+        for (int i = 0; i < 600; i++) {
+            Instant month = TotalsQuery.start("2025-0" + (1 + random.nextInt(4)), ZoneOffset.UTC);
+            long minutes = random.nextInt(4) == 0 ? random.nextInt(40_000) : 5 * (random.nextInt(360) - 180L);
+            rows.append("D" + i + "," + (1 + random.nextInt(99)) + ".10," + month.plusSeconds(60 * minutes) + "\n");
         }
+        books.importing(OPTIONS, rows.toString());
+
+        for (String name : List.of(
+                "UTC", "Asia/Kathmandu", "America/St_Johns", "Pacific/Chatham", "Pacific/Kiritimati", "-12:00")) {
+            ZoneId zone = ZoneId.of(name);
+            DonationQuery year =
+                    DonationQuery.all().from(TotalsQuery.start("2025", zone)).until(TotalsQuery.start("2025-04", zone));
+            assertThat(donationsRead(new TotalsQuery(year, By.MONTH, zone)))
+                    .as(name)
+                    .isZero();
+        }
+        DonationQuery odd = DonationQuery.all()
+                .from(Instant.parse("2025-01-01T03:07:00Z"))
+                .until(Instant.parse("2025-03-10T00:00:00Z"));
+        assertThat(donationsRead(new TotalsQuery(odd, By.MONTH, ZoneId.of("+00:07"))))
+                .isBetween(1L, 100L);
+        assertThat(ledger.totals(TotalsQuery.of(odd)).undated())
+                .singleElement()
+                .satisfies(total -> assertThat(total.net()).hasToString("EUR 7.00"));
     }
 
-    @Nested
-    class OnH2OverTcp extends Contract {
-        @Override
-        LedgerPlace open() {
-            return LedgerPlace.served();
-        }
+    /// Checks the months of a query against the donations themselves.
+    private long donationsRead(TotalsQuery query) {
+        Map<String, Money> expected = new TreeMap<>();
+        ledger.entries(query.filter())
+                .map(Entry::donation)
+                .filter(donation -> !donation.time().equals(Donation.TIME_UNKNOWN))
+                .forEach(donation -> expected.merge(
+                        YearMonth.from(donation.time().atZone(query.zone())).toString(),
+                        donation.amount(),
+                        Money::plus));
+        var sums = new PeriodSums(query);
+        Map<String, Money> found = ledger.snapshot(sums::read).totals().stream()
+                .collect(Collectors.toMap(total -> total.period().orElseThrow(), PeriodTotal::net, Money::plus));
+        assertThat(found).isEqualTo(expected);
+        return sums.donationsRead();
     }
 
-    abstract static class Contract {
+    @Test
+    void donationsOfOlderReleasesAreInTheMonthsAndOneReaderRepairsTheSlots() throws Exception {
+        books.importing(OPTIONS, HEADER + JANUARY);
+        books.execute("delete from donation_slot"); // as release 0.2 leaves it
+        books.importing(OPTIONS, HEADER + FEBRUARY);
+        var months = new TotalsQuery(DonationQuery.all(), By.MONTH, ZoneOffset.UTC);
+        assertThat(donationsRead(months)).isEqualTo(4);
 
-        @AutoClose
-        private Books books;
+        var first = new PeriodSums(months);
+        var second = new PeriodSums(months);
+        assertThat(ledger.snapshot(first::read)).isEqualTo(ledger.snapshot(second::read));
+        books.importing(OPTIONS, HEADER + MARCH);
+        assertThat(ledger.write("repair", first::repair)).isTrue();
+        assertThat(ledger.write("repair", second::repair)).isFalse();
+        assertThat(donationsRead(months)).isZero();
 
-        private Ledger ledger;
-        private Path folder;
+        books.execute("update donation set counted = false"); // as release 0.1 leaves it
+        books.execute("delete from donation_slot");
+        books.execute("delete from donation_total");
+        assertThat(donationsRead(months)).isEqualTo(5);
+        books.undo(2);
+        assertThat(books.totals()).isEqualTo("3: EUR 45.00");
+    }
 
-        abstract LedgerPlace open() throws SQLException;
+    @Test
+    void aRefundCountsInItsOwnMonthAndAFullRefundVoidsAllZakat() throws Exception {
+        books.importing(
+                OPTIONS, HEADER + "Ada,1.00,2025-01-15\nAda,-0.30,2025-02-01\nAda,-0.30,2025-02-01\nAda,-0.40,\n");
 
-        @BeforeEach
-        void start(@TempDir Path temporary) throws SQLException {
-            folder = temporary;
-            books = new Books(open(), folder);
-            ledger = books.ledger;
-        }
+        PeriodTotals totals = ledger.totals(new TotalsQuery(DonationQuery.all(), By.MONTH, ZoneOffset.UTC));
 
-        @Test
-        void wholeMonthsOfAnyTimeZoneReadNoDonationAndOtherPeriodsAreExact() throws Exception {
-            var random = new Random(1);
-            var rows = new StringBuilder(HEADER + "Undated,7.00,\n");
-            for (int i = 0; i < 600; i++) {
-                Instant month = TotalsQuery.start("2025-0" + (1 + random.nextInt(4)), ZoneOffset.UTC);
-                long minutes = random.nextInt(4) == 0 ? random.nextInt(40_000) : 5 * (random.nextInt(360) - 180L);
-                rows.append("D" + i + "," + (1 + random.nextInt(99)) + ".10," + month.plusSeconds(60 * minutes) + "\n");
-            }
-            books.importing(OPTIONS, rows.toString());
-
-            for (String name : List.of(
-                    "UTC", "Asia/Kathmandu", "America/St_Johns", "Pacific/Chatham", "Pacific/Kiritimati", "-12:00")) {
-                ZoneId zone = ZoneId.of(name);
-                DonationQuery year = DonationQuery.all()
-                        .from(TotalsQuery.start("2025", zone))
-                        .until(TotalsQuery.start("2025-04", zone));
-                assertThat(donationsRead(new TotalsQuery(year, By.MONTH, zone)))
-                        .as(name)
-                        .isZero();
-            }
-            DonationQuery odd = DonationQuery.all()
-                    .from(Instant.parse("2025-01-01T03:07:00Z"))
-                    .until(Instant.parse("2025-03-10T00:00:00Z"));
-            assertThat(donationsRead(new TotalsQuery(odd, By.MONTH, ZoneId.of("+00:07"))))
-                    .isBetween(1L, 100L);
-            assertThat(ledger.totals(TotalsQuery.of(odd)).undated())
-                    .singleElement()
-                    .satisfies(total -> assertThat(total.net()).hasToString("EUR 7.00"));
-        }
-
-        /// Checks the months of a query against the donations themselves.
-        private long donationsRead(TotalsQuery query) {
-            Map<String, Money> expected = new TreeMap<>();
-            ledger.entries(query.filter())
-                    .map(Entry::donation)
-                    .filter(donation -> !donation.time().equals(Donation.TIME_UNKNOWN))
-                    .forEach(donation -> expected.merge(
-                            YearMonth.from(donation.time().atZone(query.zone())).toString(),
-                            donation.amount(),
-                            Money::plus));
-            var sums = new PeriodSums(query);
-            Map<String, Money> found = ledger.snapshot(sums::read).totals().stream()
-                    .collect(Collectors.toMap(total -> total.period().orElseThrow(), PeriodTotal::net, Money::plus));
-            assertThat(found).isEqualTo(expected);
-            return sums.donationsRead();
-        }
-
-        @Test
-        void donationsOfOlderReleasesAreInTheMonthsAndOneReaderRepairsTheSlots() throws Exception {
-            books.importing(OPTIONS, HEADER + JANUARY);
-            books.execute("delete from donation_slot"); // as release 0.2 leaves it
-            books.importing(OPTIONS, HEADER + FEBRUARY);
-            var months = new TotalsQuery(DonationQuery.all(), By.MONTH, ZoneOffset.UTC);
-            assertThat(donationsRead(months)).isEqualTo(4);
-
-            var first = new PeriodSums(months);
-            var second = new PeriodSums(months);
-            assertThat(ledger.snapshot(first::read)).isEqualTo(ledger.snapshot(second::read));
-            books.importing(OPTIONS, HEADER + MARCH);
-            assertThat(ledger.write("repair", first::repair)).isTrue();
-            assertThat(ledger.write("repair", second::repair)).isFalse();
-            assertThat(donationsRead(months)).isZero();
-
-            books.execute("update donation set counted = false"); // as release 0.1 leaves it
-            books.execute("delete from donation_slot");
-            books.execute("delete from donation_total");
-            assertThat(donationsRead(months)).isEqualTo(5);
-            books.undo(2);
-            assertThat(books.totals()).isEqualTo("3: EUR 45.00");
-        }
-
-        @Test
-        void aRefundCountsInItsOwnMonthAndAFullRefundVoidsAllZakat() throws Exception {
-            books.importing(
-                    OPTIONS, HEADER + "Ada,1.00,2025-01-15\nAda,-0.30,2025-02-01\nAda,-0.30,2025-02-01\nAda,-0.40,\n");
-
-            PeriodTotals totals = ledger.totals(new TotalsQuery(DonationQuery.all(), By.MONTH, ZoneOffset.UTC));
-
-            assertThat(totals.totals())
-                    .map(total -> total.period().orElseThrow() + " " + total.net())
-                    .containsExactly("2025-01 EUR 1.00", "2025-02 EUR -0.60");
-            assertThat(totals.undated()).map(PeriodTotal::net).containsExactly(Money.parse("EUR -0.40"));
-            assertThat(ledger.totals(TotalsQuery.of(DonationQuery.all())).totals())
-                    .map(total -> total.refunds() + " " + total.net() + " " + total.netZakat())
-                    .containsExactly("3 EUR 0.00 EUR 0.00");
-            List<Refund> paged = new ArrayList<>();
-            RefundPage page = ledger.refunds(DonationQuery.all().limit(1));
-            for (;
-                    page.next().isPresent();
-                    page = ledger.refunds(
-                            DonationQuery.all().limit(1).after(page.next().get()))) {
-                paged.addAll(page.refunds());
-            }
+        assertThat(totals.totals())
+                .map(total -> total.period().orElseThrow() + " " + total.net())
+                .containsExactly("2025-01 EUR 1.00", "2025-02 EUR -0.60");
+        assertThat(totals.undated()).map(PeriodTotal::net).containsExactly(Money.parse("EUR -0.40"));
+        assertThat(ledger.totals(TotalsQuery.of(DonationQuery.all())).totals())
+                .map(total -> total.refunds() + " " + total.net() + " " + total.netZakat())
+                .containsExactly("3 EUR 0.00 EUR 0.00");
+        List<Refund> paged = new ArrayList<>();
+        RefundPage page = ledger.refunds(DonationQuery.all().limit(1));
+        for (;
+                page.next().isPresent();
+                page = ledger.refunds(
+                        DonationQuery.all().limit(1).after(page.next().get()))) {
             paged.addAll(page.refunds());
-            assertThat(paged).hasSize(3).isEqualTo(books.refunds());
         }
+        paged.addAll(page.refunds());
+        assertThat(paged).hasSize(3).isEqualTo(books.refunds());
+    }
 
-        @Test
-        void aSearchIgnoresCaseAndAccentsAndListsTheNewestFirst() throws Exception {
-            books.importing(
-                    OPTIONS, HEADER + "Émile Straße,1,2025-01-01\nBen,2,2025-01-02\nemile strasse,3,2025-01-03\n");
+    @Test
+    void aSearchIgnoresCaseAndAccentsAndListsTheNewestFirst() throws Exception {
+        books.importing(OPTIONS, HEADER + "Émile Straße,1,2025-01-01\nBen,2,2025-01-02\nemile strasse,3,2025-01-03\n");
 
-            DonationPage first = ledger.search(DonationQuery.all().limit(1), "ÉMILE STRASS");
-            DonationPage rest =
-                    ledger.search(DonationQuery.all().after(first.next().orElseThrow()), "émile straß");
+        DonationPage first = ledger.search(DonationQuery.all().limit(1), "ÉMILE STRASS");
+        DonationPage rest = ledger.search(DonationQuery.all().after(first.next().orElseThrow()), "émile straß");
 
-            assertThat(first.entries())
-                    .map(entry -> entry.donation().donor().name())
-                    .containsExactly("emile strasse");
-            assertThat(rest.entries())
-                    .map(entry -> entry.donation().donor().name())
-                    .containsExactly("Émile Straße");
-            assertThat(rest.next()).isEmpty();
+        assertThat(first.entries())
+                .map(entry -> entry.donation().donor().name())
+                .containsExactly("emile strasse");
+        assertThat(rest.entries()).map(entry -> entry.donation().donor().name()).containsExactly("Émile Straße");
+        assertThat(rest.next()).isEmpty();
 
-            books.importing(
-                    "currency=USD region=y time-column=date", HEADER + "A,1,2025-01-02\nB,1,2025-01-02\nC,1,\n");
-            DonationQuery one = DonationQuery.all().limit(1);
-            assertThat(Stream.iterate(
-                                    Optional.of(ledger.search(one, "")),
-                                    Optional::isPresent,
-                                    page -> page.flatMap(DonationPage::next)
-                                            .map(next -> ledger.search(one.after(next), "")))
-                            .flatMap(page -> page.orElseThrow().entries().stream()))
-                    .containsExactlyInAnyOrderElementsOf(books.entries())
-                    .map(entry -> entry.donation().time())
-                    .isSortedAccordingTo(Comparator.reverseOrder());
+        books.importing("currency=USD region=y time-column=date", HEADER + "A,1,2025-01-02\nB,1,2025-01-02\nC,1,\n");
+        DonationQuery one = DonationQuery.all().limit(1);
+        assertThat(Stream.iterate(
+                                Optional.of(ledger.search(one, "")),
+                                Optional::isPresent,
+                                page -> page.flatMap(DonationPage::next)
+                                        .map(next -> ledger.search(one.after(next), "")))
+                        .flatMap(page -> page.orElseThrow().entries().stream()))
+                .containsExactlyInAnyOrderElementsOf(books.entries())
+                .map(entry -> entry.donation().time())
+                .isSortedAccordingTo(Comparator.reverseOrder());
+    }
+
+    @Test
+    void anUndoLeavesATraceAndTheFileCanBeImportedAgain() throws Exception {
+        String file = HEADER + JANUARY + "Ben,-5.00,2025-01-21\nCy,x,2025-01-22\n";
+        ImportResult result = books.importing(OPTIONS, file);
+        assertThat(books.importing(OPTIONS, file).number()).isEqualTo(result.number());
+        assertThat(ledger.imports()).singleElement().satisfies(listed -> {
+            assertThat(listed.files()).containsExactly("1.csv");
+            assertThat(listed.author()).isEqualTo("treasurer");
+            assertThat(listed.state()).isEqualTo(State.DONE);
+            assertThat(listed.donations()).isEqualTo(result.recorded());
+            assertThat(listed.refunds()).isEqualTo(result.refundsRecorded());
+            assertThat(listed.rejected()).isEqualTo(1);
+        });
+
+        ImportRecord trace = books.undo(1);
+
+        assertThat(trace.undo().orElseThrow().author()).isEqualTo("auditor");
+        assertThat(trace.undo().orElseThrow().donations()).isEqualTo(result.recorded());
+        assertThat(trace.undo().orElseThrow().refunds()).isEqualTo(result.refundsRecorded());
+        assertThat(ledger.totals()).isEmpty();
+        assertThat(books.importing(OPTIONS, file).number()).hasValue(2);
+        assertThat(books.undo(1)).isEqualTo(trace);
+        assertThat(books.totals()).isEqualTo("2: EUR 35.00 - 5.00");
+        assertThat(ledger.undoImport(3, "auditor", true)).isEqualTo(new Undoing.NoImport());
+    }
+
+    @Test
+    void anUndoKeepsTheRowsThatALaterImportFoundInTheLedger() throws Exception {
+        String refund = "Cy,-4.00,2025-02-22\n";
+        books.importing(OPTIONS, HEADER + JANUARY + FEBRUARY + refund);
+        books.importing(OPTIONS + " overlap=SAME", HEADER + FEBRUARY + refund + MARCH);
+
+        assertThat(books.undo(1).undo().orElseThrow().kept()).isEqualTo(2);
+        assertThat(books.totals()).isEqualTo("3: EUR 60.00 - 4.00");
+
+        books.undo(2);
+        assertThat(books.totals()).isEmpty();
+    }
+
+    @Test
+    void anUndoRemovesLaterRefundsOnlyIfAskedToAndLeavesNoGapInOthers() throws Exception {
+        books.importing(OPTIONS, HEADER + "Ada,10.00,2025-01-15\n");
+        books.importing(OPTIONS, HEADER + "Ada,-1.00,2025-02-15\n");
+        String id = books.entries().getFirst().donation().id();
+        assertThat(ledger.adjust(refund("by-hand", id))).isInstanceOf(Adjusting.Adjusted.class);
+
+        assertThat(ledger.undoImport(1, "auditor", false)).isEqualTo(new Undoing.Refunded(2));
+        assertThat(ledger.imports()).allMatch(listed -> listed.state() == State.DONE);
+        books.undo(2);
+        assertThat(ledger.adjust(refund("again", id))).isEqualTo(new Adjusting.Adjusted(Money.parse("EUR 6.00")));
+
+        assertThat(ledger.undoImport(1, "auditor", true)).isInstanceOf(Undoing.Undone.class);
+        assertThat(books.totals()).isEmpty();
+    }
+
+    private static Adjustment refund(String id, String donation) {
+        return new Adjustment(id, donation, Money.parse("EUR 2.00"), "given twice");
+    }
+
+    @Test
+    void anErasedDonorStaysErasedAfterAnUndoAndAnImportWithOtherOptions() throws Exception {
+        String file = HEADER + JANUARY + "Ada,-3.00,2025-01-16\n";
+        books.importing(OPTIONS, file);
+        ledger.erase("Ada");
+        assertThat(books.importing(OPTIONS, file).refundsKnown().count()).isEqualTo(1);
+
+        books.undo(1);
+        assertThat(books.totals()).isEmpty();
+        books.importing("currency=EUR region=y time-column=date", file);
+
+        assertThat(books.export()).doesNotContain("Ada").contains("[erased]", "Ben");
+        assertThat(books.totals()).isEqualTo("2: EUR 35.00 - 3.00");
+    }
+
+    private static String manyRows() {
+        return IntStream.range(0, 2_100)
+                .mapToObj(i -> "D" + i % 700 + ",1.00,2025-01-15\n")
+                .collect(Collectors.joining("", HEADER, ""));
+    }
+
+    @Test
+    void anInterruptedImportIsListedAndResumedAndTwoUndosShareTheWork() throws Exception {
+        assertThatThrownBy(() ->
+                        books.importing(OPTIONS, _ -> Thread.currentThread().interrupt(), manyRows()))
+                .isInstanceOf(InterruptedException.class);
+        assertThat(ledger.imports())
+                .map(listed -> listed.state() + " " + listed.donations().count())
+                .containsExactly("RECORDING 1000");
+        assertThat(books.importing(OPTIONS, manyRows()).recorded().count()).isEqualTo(1_100);
+        assertThat(books.totals()).isEqualTo("2100: EUR 2100.00");
+
+        Callable<ImportRecord> undo = () -> books.undo(1);
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (Future<ImportRecord> done : threads.invokeAll(List.of(undo, undo))) {
+                assertThat(done.get().undo().orElseThrow().donations())
+                        .isEqualTo(done.get().donations());
+            }
         }
+        assertThat(books.totals()).isEmpty();
+    }
 
-        @Test
-        void anUndoLeavesATraceAndTheFileCanBeImportedAgain() throws Exception {
-            String file = HEADER + JANUARY + "Ben,-5.00,2025-01-21\nCy,x,2025-01-22\n";
-            ImportResult result = books.importing(OPTIONS, file);
-            assertThat(books.importing(OPTIONS, file).number()).isEqualTo(result.number());
-            assertThat(ledger.imports()).singleElement().satisfies(listed -> {
-                assertThat(listed.files()).containsExactly("1.csv");
-                assertThat(listed.author()).isEqualTo("treasurer");
-                assertThat(listed.state()).isEqualTo(State.DONE);
-                assertThat(listed.donations()).isEqualTo(result.recorded());
-                assertThat(listed.refunds()).isEqualTo(result.refundsRecorded());
-                assertThat(listed.rejected()).isEqualTo(1);
-            });
+    @Test
+    void anUndoStopsARunningImportAndLeavesNothingOfIt() {
+        assertThatThrownBy(() -> books.importing(OPTIONS, _ -> undoFirst(), manyRows()))
+                .isInstanceOf(LedgerException.class)
+                .hasMessageContaining("an import was undone");
 
-            ImportRecord trace = books.undo(1);
+        assertThat(books.totals()).isEmpty();
+        assertThat(ledger.imports()).map(ImportRecord::state).containsExactly(State.UNDONE);
+    }
 
-            assertThat(trace.undo().orElseThrow().author()).isEqualTo("auditor");
-            assertThat(trace.undo().orElseThrow().donations()).isEqualTo(result.recorded());
-            assertThat(trace.undo().orElseThrow().refunds()).isEqualTo(result.refundsRecorded());
-            assertThat(ledger.totals()).isEmpty();
-            assertThat(books.importing(OPTIONS, file).number()).hasValue(2);
-            assertThat(books.undo(1)).isEqualTo(trace);
-            assertThat(books.totals()).isEqualTo("2: EUR 35.00 - 5.00");
-            assertThat(ledger.undoImport(3, "auditor", true)).isEqualTo(new Undoing.NoImport());
-        }
-
-        @Test
-        void anUndoKeepsTheRowsThatALaterImportFoundInTheLedger() throws Exception {
-            String refund = "Cy,-4.00,2025-02-22\n";
-            books.importing(OPTIONS, HEADER + JANUARY + FEBRUARY + refund);
-            books.importing(OPTIONS + " overlap=SAME", HEADER + FEBRUARY + refund + MARCH);
-
-            assertThat(books.undo(1).undo().orElseThrow().kept()).isEqualTo(2);
-            assertThat(books.totals()).isEqualTo("3: EUR 60.00 - 4.00");
-
-            books.undo(2);
-            assertThat(books.totals()).isEmpty();
-        }
-
-        @Test
-        void anUndoRemovesLaterRefundsOnlyIfAskedToAndLeavesNoGapInOthers() throws Exception {
-            books.importing(OPTIONS, HEADER + "Ada,10.00,2025-01-15\n");
-            books.importing(OPTIONS, HEADER + "Ada,-1.00,2025-02-15\n");
-            String id = books.entries().getFirst().donation().id();
-            assertThat(ledger.adjust(refund("by-hand", id))).isInstanceOf(Adjusting.Adjusted.class);
-
-            assertThat(ledger.undoImport(1, "auditor", false)).isEqualTo(new Undoing.Refunded(2));
-            assertThat(ledger.imports()).allMatch(listed -> listed.state() == State.DONE);
-            books.undo(2);
-            assertThat(ledger.adjust(refund("again", id))).isEqualTo(new Adjusting.Adjusted(Money.parse("EUR 6.00")));
-
-            assertThat(ledger.undoImport(1, "auditor", true)).isInstanceOf(Undoing.Undone.class);
-            assertThat(books.totals()).isEmpty();
-        }
-
-        private static Adjustment refund(String id, String donation) {
-            return new Adjustment(id, donation, Money.parse("EUR 2.00"), "given twice");
-        }
-
-        @Test
-        void anErasedDonorStaysErasedAfterAnUndoAndAnImportWithOtherOptions() throws Exception {
-            String file = HEADER + JANUARY + "Ada,-3.00,2025-01-16\n";
-            books.importing(OPTIONS, file);
-            ledger.erase("Ada");
-            assertThat(books.importing(OPTIONS, file).refundsKnown().count()).isEqualTo(1);
-
+    private void undoFirst() {
+        try {
             books.undo(1);
-            assertThat(books.totals()).isEmpty();
-            books.importing("currency=EUR region=y time-column=date", file);
-
-            assertThat(books.export()).doesNotContain("Ada").contains("[erased]", "Ben");
-            assertThat(books.totals()).isEqualTo("2: EUR 35.00 - 3.00");
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
         }
+    }
 
-        private static String manyRows() {
-            return IntStream.range(0, 2_100)
-                    .mapToObj(i -> "D" + i % 700 + ",1.00,2025-01-15\n")
-                    .collect(Collectors.joining("", HEADER, ""));
+    @Test
+    void anExportImportedIntoAnEmptyLedgerGivesTheSameBooks() throws Exception {
+        books.importing(OPTIONS + " source=bank", HEADER + JANUARY + JANUARY + "Cy,3.00,\nCy,-1.00,\n");
+        books.importing("currency=JPY region=x id=no source=y24", "no,donor,amount\n1,Di,500\n");
+        books.importing("currency=JPY region=x id=no source=y25", "no,donor,amount\n1,Ed,700\n");
+        ledger.erase("Ben");
+        int number = 0;
+        for (String name : List.of("=1+1", "'=x", " Total ", "two\nlines, \"quoted\"", "-")) {
+            var donation =
+                    new Donation("-" + number++, new Donor(name), Money.parse("KWD 12.500"), "@home", Samples.TIME);
+            ledger.record(new Entry(donation, Money.parse("KWD 0.001"), "+api", "a", "w", Samples.token(1)));
         }
+        ledger.adjust(new Adjustment("-r", "-0", Money.parse("KWD 1.500"), "=wrong, twice"));
+        ledger.adjust(new Adjustment("1", "y25:1", Money.parse("JPY 7"), "too much"));
+        String export = books.export();
 
-        @Test
-        void anInterruptedImportIsListedAndResumedAndTwoUndosShareTheWork() throws Exception {
-            assertThatThrownBy(() ->
-                            books.importing(OPTIONS, _ -> Thread.currentThread().interrupt(), manyRows()))
-                    .isInstanceOf(InterruptedException.class);
-            assertThat(ledger.imports())
-                    .map(listed -> listed.state() + " " + listed.donations().count())
-                    .containsExactly("RECORDING 1000");
-            assertThat(books.importing(OPTIONS, manyRows()).recorded().count()).isEqualTo(1_100);
-            assertThat(books.totals()).isEqualTo("2100: EUR 2100.00");
-
-            Callable<ImportRecord> undo = () -> books.undo(1);
-            try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-                for (Future<ImportRecord> done : threads.invokeAll(List.of(undo, undo))) {
-                    assertThat(done.get().undo().orElseThrow().donations())
-                            .isEqualTo(done.get().donations());
-                }
-            }
-            assertThat(books.totals()).isEmpty();
+        try (var copy = new Books(LedgerPlace.sqlite(), folder)) {
+            assertThat(copy.importing("", export).question()).isEqualTo(Optional.empty());
+            assertThat(copy.export().lines().sorted())
+                    .containsExactlyElementsOf(export.lines().sorted().toList());
+            assertThat(copy.totals()).isEqualTo(books.totals());
         }
-
-        @Test
-        void anUndoStopsARunningImportAndLeavesNothingOfIt() {
-            assertThatThrownBy(() -> books.importing(OPTIONS, _ -> undoFirst(), manyRows()))
-                    .isInstanceOf(LedgerException.class)
-                    .hasMessageContaining("an import was undone");
-
-            assertThat(books.totals()).isEmpty();
-            assertThat(ledger.imports()).map(ImportRecord::state).containsExactly(State.UNDONE);
-        }
-
-        private void undoFirst() {
-            try {
-                books.undo(1);
-            } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
-        }
-
-        @Test
-        void anExportImportedIntoAnEmptyLedgerGivesTheSameBooks() throws Exception {
-            books.importing(OPTIONS + " source=bank", HEADER + JANUARY + JANUARY + "Cy,3.00,\nCy,-1.00,\n");
-            books.importing("currency=JPY region=x id=no source=y24", "no,donor,amount\n1,Di,500\n");
-            books.importing("currency=JPY region=x id=no source=y25", "no,donor,amount\n1,Ed,700\n");
-            ledger.erase("Ben");
-            int number = 0;
-            for (String name : List.of("=1+1", "'=x", " Total ", "two\nlines, \"quoted\"", "-")) {
-                var donation =
-                        new Donation("-" + number++, new Donor(name), Money.parse("KWD 12.500"), "@home", Samples.TIME);
-                ledger.record(new Entry(donation, Money.parse("KWD 0.001"), "+api", "a", "w", Samples.token(1)));
-            }
-            ledger.adjust(new Adjustment("-r", "-0", Money.parse("KWD 1.500"), "=wrong, twice"));
-            ledger.adjust(new Adjustment("1", "y25:1", Money.parse("JPY 7"), "too much"));
-            String export = books.export();
-
-            try (var copy = new Books(LedgerPlace.sqlite(), folder)) {
-                assertThat(copy.importing("", export).question()).isEqualTo(Optional.empty());
-                assertThat(copy.export().lines().sorted())
-                        .containsExactlyElementsOf(export.lines().sorted().toList());
-                assertThat(copy.totals()).isEqualTo(books.totals());
-            }
-            ImportResult again = books.importing("", export);
-            assertThat(again.known().count()).isEqualTo(books.entries().size());
-            assertThat(again.refundsKnown().count()).isEqualTo(3);
-        }
+        ImportResult again = books.importing("", export);
+        assertThat(again.known().count()).isEqualTo(books.entries().size());
+        assertThat(again.refundsKnown().count()).isEqualTo(3);
     }
 }

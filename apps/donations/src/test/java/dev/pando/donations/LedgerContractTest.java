@@ -32,6 +32,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// The same on SQLite, on H2 in this process, on H2 over TCP, and on PostgreSQL.
 class LedgerContractTest {
@@ -40,47 +43,19 @@ class LedgerContractTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @Nested
-    class OnH2 extends Promises {
-        @Override
-        LedgerPlace open() throws SQLException {
-            return LedgerPlace.embedded();
-        }
-    }
-
-    @Nested
-    class OverTcp extends Promises {
-        @Override
-        LedgerPlace open() {
-            return LedgerPlace.served();
-        }
-    }
-
-    @Nested
-    class OnSqlite extends Promises {
-        @Override
-        LedgerPlace open() {
-            return LedgerPlace.sqlite();
-        }
-    }
-
-    @Nested
-    class OnPostgres extends Promises {
-        @Override
-        LedgerPlace open() throws SQLException {
-            return LedgerPlace.postgres();
-        }
-    }
-
-    abstract static class Promises {
+    @ParameterizedClass
+    @EnumSource
+    class OnEachDatabase {
 
         private LedgerPlace place;
         private Ledger ledger;
 
-        abstract LedgerPlace open() throws SQLException;
+        @Parameter
+        private LedgerPlace.Kind kind;
 
         @BeforeEach
         void start() throws SQLException {
-            place = open();
+            place = kind.open();
             Ledger.migrate(LedgerServer.owner(place.config()));
             ledger = Ledger.open(place.config().timeout(LIMIT));
         }

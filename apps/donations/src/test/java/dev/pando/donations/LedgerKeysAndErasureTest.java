@@ -26,225 +26,201 @@ import java.util.concurrent.Future;
 import org.joda.money.Money;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Idempotency keys of clients, and erasures: the same on each database.
+@ParameterizedClass
+@EnumSource(names = {"H2_OVER_TCP", "SQLITE", "POSTGRES"})
 class LedgerKeysAndErasureTest {
 
     private static final String GRACE = "Grace Hopper,25.00,EUR,eu\n";
     private static final String ADA = "Ada Lovelace,5.00,EUR,eu\n";
 
-    @Nested
-    class OnH2 extends Promises {
-        @Override
-        LedgerPlace open() {
-            return LedgerPlace.served();
-        }
+    @TempDir
+    Path folder;
+
+    private LedgerPlace place;
+    private Ledger ledger;
+
+    @Parameter
+    private LedgerPlace.Kind kind;
+
+    @BeforeEach
+    void start() throws SQLException {
+        place = kind.open();
+        Ledger.migrate(LedgerServer.owner(place.config()));
+        ledger = Ledger.open(place.config().timeout(Duration.ofSeconds(60)));
     }
 
-    @Nested
-    class OnSqlite extends Promises {
-        @Override
-        LedgerPlace open() {
-            return LedgerPlace.sqlite();
-        }
+    @AfterEach
+    void end() throws SQLException {
+        ledger.close();
+        place.close();
     }
 
-    @Nested
-    class OnPostgres extends Promises {
-        @Override
-        LedgerPlace open() throws SQLException {
-            return LedgerPlace.postgres();
-        }
+    private static ClientKey key(String client, String key) {
+        return new ClientKey(Optional.of(client), key);
     }
 
-    abstract static class Promises {
+    private static Entry entry(String id) {
+        return Samples.entry(Samples.donation(id, "EUR 5.00"));
+    }
 
-        @TempDir
-        Path folder;
+    @Test
+    void anIdempotencyKeyBelongsToItsClient() {
+        ClientKey office = key("office", "17");
+        ClientKey branch = key("branch", "17");
+        assertThat(ledger.record(entry(office.id()), office)).isEqualTo(new Recorded());
 
-        private LedgerPlace place;
-        private Ledger ledger;
+        assertThat(ledger.record(entry(branch.id()), branch)).isInstanceOf(Duplicate.class);
+        assertThat(ledger.findDonation(branch)).isEmpty();
+        assertThat(ledger.record(entry(branch.clientId()), branch)).isEqualTo(new Recorded());
 
-        abstract LedgerPlace open() throws SQLException;
+        assertThat(ledger.findDonation(office)).contains(entry(office.id()));
+        assertThat(ledger.findDonation(branch)).contains(entry(branch.clientId()));
+        assertThat(ledger.findDonation(new ClientKey(Optional.empty(), "17"))).contains(entry(office.id()));
+    }
 
-        @BeforeEach
-        void start() throws SQLException {
-            place = open();
-            Ledger.migrate(LedgerServer.owner(place.config()));
-            ledger = Ledger.open(place.config().timeout(Duration.ofSeconds(60)));
+    @Test
+    void aRowWithoutAClientMatchesEveryClientAndBothSpellings() {
+        Entry ofRelease02 = entry(key("office", "\"17\"").id());
+        ledger.record(ofRelease02);
+
+        ClientKey bare = key("branch", "17");
+        assertThat(ledger.record(entry(bare.id()), bare)).isEqualTo(new Duplicate(ofRelease02, true));
+        assertThat(ledger.findDonation(bare)).contains(ofRelease02);
+    }
+
+    @Test
+    void bothSpellingsOfAKeyAtOnceRecordOneDonation() throws Exception {
+        List<Callable<Recording>> sent = new ArrayList<>();
+        for (int i = 0; i < 10; i++) {
+            for (ClientKey key : List.of(key("office", "k" + i), key("office", "\"k" + i + "\""))) {
+                sent.add(() -> ledger.record(entry(key.id()), key));
+            }
+        }
+        List<Recording> answers = new ArrayList<>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (Future<Recording> answer : threads.invokeAll(sent)) {
+                answers.add(answer.get());
+            }
         }
 
-        @AfterEach
-        void end() throws SQLException {
-            ledger.close();
-            place.close();
+        assertThat(answers).filteredOn(Recorded.class::isInstance).hasSize(10);
+        assertThat(ledger.totals().getFirst().donations()).isEqualTo(10);
+    }
+
+    @Test
+    void theKeyOfARefundBelongsToItsClientWhoIsStoredAsItsAuthor() throws SQLException {
+        ledger.record(entry("d"));
+        List<ClientKey> keys =
+                List.of(key("office", "1"), key("branch", "1"), key("office", "\"1\""), key("branch", "\"1\""));
+
+        assertThat(keys.stream()
+                        .map(key ->
+                                ledger.adjust(new Adjustment(key.id(), "d", Money.parse("EUR 1.00"), "twice"), key)))
+                .hasExactlyElementsOfTypes(
+                        Adjusting.Adjusted.class,
+                        Adjusting.Adjusted.class,
+                        Adjusting.Duplicate.class,
+                        Adjusting.Duplicate.class);
+        assertThat(ledger.adjustments("d"))
+                .extracting(Adjustment::id)
+                .containsExactly(keys.get(0).id(), keys.get(1).clientId());
+        assertThat(dump("client_key")).contains("office", "branch");
+    }
+
+    @Test
+    void anErasureFindsEveryUnicodeNormalizationFormAndStoresItsAuthor() throws SQLException {
+        List<String> names =
+                List.of("Jos\u00e9 K\u00f6 5%", "Jose\u0301 Ko\u0308 5%", "Jos\u00e9 \u212ao\u0308 5%", "Jose Ko 5%");
+        for (int i = 0; i < names.size(); i++) {
+            ledger.record(Samples.entry(
+                    new Donation("d" + i, new Donor(names.get(i)), Money.parse("EUR 1.00"), "eu", Samples.TIME)));
         }
 
-        private static ClientKey key(String client, String key) {
-            return new ClientKey(Optional.of(client), key);
-        }
+        assertThat(ledger.erase(names.get(1), "office")).isEqualTo(3);
 
-        private static Entry entry(String id) {
-            return Samples.entry(Samples.donation(id, "EUR 5.00"));
-        }
+        assertThat(dump("donation")).containsOnlyOnce("Jos").contains(names.getLast());
+        assertThat(dump("erasure")).startsWith("office 3 ");
+    }
 
-        @Test
-        void anIdempotencyKeyBelongsToItsClient() {
-            ClientKey office = key("office", "17");
-            ClientKey branch = key("branch", "17");
-            assertThat(ledger.record(entry(office.id()), office)).isEqualTo(new Recorded());
+    @Test
+    void anErasureLeavesNoPlainHashOfTheNameAndKeepsTheRefunds() throws Exception {
+        importOf(GRACE, Overlap.ASK).record(_ -> {});
+        Entry before = entries().getFirst();
+        String id = before.donation().id();
+        String hash = id.substring("gifts:".length(), id.indexOf('.'));
+        ledger.adjust(new Adjustment("r", id, Money.parse("EUR 5.00"), "twice"));
+        List<GroupTotal> totals = ledger.totals();
 
-            assertThat(ledger.record(entry(branch.id()), branch)).isInstanceOf(Duplicate.class);
-            assertThat(ledger.findDonation(branch)).isEmpty();
-            assertThat(ledger.record(entry(branch.clientId()), branch)).isEqualTo(new Recorded());
+        assertThat(ledger.erase("Grace Hopper")).isEqualTo(1);
 
-            assertThat(ledger.findDonation(office)).contains(entry(office.id()));
-            assertThat(ledger.findDonation(branch)).contains(entry(branch.clientId()));
-            assertThat(ledger.findDonation(new ClientKey(Optional.empty(), "17")))
-                    .contains(entry(office.id()));
-        }
+        assertThat(dump("donation") + dump("adjustment") + dump("token_fence")).doesNotContain(hash, "Grace");
+        assertThat(ledger.find(id)).isEmpty();
+        assertThat(ledger.totals()).isEqualTo(totals);
+        assertThat(ledger.adjustments(entries().getFirst().donation().id())).hasSize(1);
+        assertThat(ledger.record(before)).isEqualTo(new Duplicate(entries().getFirst(), true));
+    }
 
-        @Test
-        void aRowWithoutAClientMatchesEveryClientAndBothSpellings() {
-            Entry ofRelease02 = entry(key("office", "\"17\"").id());
-            ledger.record(ofRelease02);
+    @Test
+    void aRepeatedImportKnowsErasedRowsAndCountsFurtherOnes() throws Exception {
+        importOf(GRACE + GRACE + ADA, Overlap.ASK).record(_ -> {});
+        ledger.erase("Grace Hopper");
 
-            ClientKey bare = key("branch", "17");
-            assertThat(ledger.record(entry(bare.id()), bare)).isEqualTo(new Duplicate(ofRelease02, true));
-            assertThat(ledger.findDonation(bare)).contains(ofRelease02);
-        }
+        assertThat(run(GRACE + GRACE + ADA, Overlap.ASK).compare()).isEqualTo(new Comparison(3, 0, false));
+        assertThat(run(GRACE + GRACE + ADA, Overlap.OTHER).compare()).isEqualTo(new Comparison(3, 0, false));
+        assertThat(importOf(GRACE + GRACE + GRACE, Overlap.SAME).record(_ -> {}))
+                .isEqualTo(new ImportRun.Counts(1, 2, 0));
+        assertThat(importOf(GRACE, Overlap.OTHER).record(_ -> {})).isEqualTo(new ImportRun.Counts(1, 0, 0));
+        assertThat(ledger.erase("Grace Hopper")).isEqualTo(2);
+        assertThat(entries()).hasSize(5);
+    }
 
-        @Test
-        void bothSpellingsOfAKeyAtOnceRecordOneDonation() throws Exception {
-            List<Callable<Recording>> sent = new ArrayList<>();
-            for (int i = 0; i < 10; i++) {
-                for (ClientKey key : List.of(key("office", "k" + i), key("office", "\"k" + i + "\""))) {
-                    sent.add(() -> ledger.record(entry(key.id()), key));
+    @Test
+    void aRepeatedImportKnowsAnErasedRowOfRelease01() throws Exception {
+        String id = new RowIds("gifts").next(List.of(GRACE.strip().split(",", -1)));
+        var donation =
+                new Donation(id, new Donor("Grace Hopper"), Money.parse("EUR 25.00"), "eu", Donation.TIME_UNKNOWN);
+        ledger.record(new Entry(donation, Zakat.of(donation.amount()), "gifts", "alpha", "w", Samples.token(1)));
+
+        ledger.erase("Grace Hopper");
+
+        assertThat(ledger.find(id)).isEmpty();
+        assertThat(run(GRACE, Overlap.ASK).compare()).isEqualTo(new Comparison(1, 0, false));
+    }
+
+    private ImportRun run(String rows, Overlap overlap) throws IOException {
+        Path file = Files.writeString(folder.resolve("gifts.csv"), "donor,amount,currency,region\n" + rows);
+        List<DonationFile> files = List.of(DonationFile.open(file, FileOptions.standard()));
+        return new ImportRun(ledger, FileImport.read(files, "gifts", overlap, (_, _) -> {}));
+    }
+
+    private ImportRun importOf(String rows, Overlap overlap) throws IOException {
+        ImportRun run = run(rows, overlap);
+        assertThat(run.compare().inDoubt()).isFalse();
+        return run;
+    }
+
+    private List<Entry> entries() {
+        return ledger.entries(DonationQuery.all()).toList();
+    }
+
+    private String dump(String table) throws SQLException {
+        var text = new StringBuilder();
+        try (Connection connection = place.connect();
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("select * from " + table)) {
+            while (row.next()) {
+                for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+                    text.append(row.getString(i)).append(' ');
                 }
             }
-            List<Recording> answers = new ArrayList<>();
-            try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-                for (Future<Recording> answer : threads.invokeAll(sent)) {
-                    answers.add(answer.get());
-                }
-            }
-
-            assertThat(answers).filteredOn(Recorded.class::isInstance).hasSize(10);
-            assertThat(ledger.totals().getFirst().donations()).isEqualTo(10);
         }
-
-        @Test
-        void theKeyOfARefundBelongsToItsClientWhoIsStoredAsItsAuthor() throws SQLException {
-            ledger.record(entry("d"));
-            List<ClientKey> keys =
-                    List.of(key("office", "1"), key("branch", "1"), key("office", "\"1\""), key("branch", "\"1\""));
-
-            assertThat(keys.stream()
-                            .map(key -> ledger.adjust(
-                                    new Adjustment(key.id(), "d", Money.parse("EUR 1.00"), "twice"), key)))
-                    .hasExactlyElementsOfTypes(
-                            Adjusting.Adjusted.class,
-                            Adjusting.Adjusted.class,
-                            Adjusting.Duplicate.class,
-                            Adjusting.Duplicate.class);
-            assertThat(ledger.adjustments("d"))
-                    .extracting(Adjustment::id)
-                    .containsExactly(keys.get(0).id(), keys.get(1).clientId());
-            assertThat(dump("client_key")).contains("office", "branch");
-        }
-
-        @Test
-        void anErasureFindsEveryUnicodeNormalizationFormAndStoresItsAuthor() throws SQLException {
-            List<String> names = List.of(
-                    "Jos\u00e9 K\u00f6 5%", "Jose\u0301 Ko\u0308 5%", "Jos\u00e9 \u212ao\u0308 5%", "Jose Ko 5%");
-            for (int i = 0; i < names.size(); i++) {
-                ledger.record(Samples.entry(
-                        new Donation("d" + i, new Donor(names.get(i)), Money.parse("EUR 1.00"), "eu", Samples.TIME)));
-            }
-
-            assertThat(ledger.erase(names.get(1), "office")).isEqualTo(3);
-
-            assertThat(dump("donation")).containsOnlyOnce("Jos").contains(names.getLast());
-            assertThat(dump("erasure")).startsWith("office 3 ");
-        }
-
-        @Test
-        void anErasureLeavesNoPlainHashOfTheNameAndKeepsTheRefunds() throws Exception {
-            importOf(GRACE, Overlap.ASK).record(_ -> {});
-            Entry before = entries().getFirst();
-            String id = before.donation().id();
-            String hash = id.substring("gifts:".length(), id.indexOf('.'));
-            ledger.adjust(new Adjustment("r", id, Money.parse("EUR 5.00"), "twice"));
-            List<GroupTotal> totals = ledger.totals();
-
-            assertThat(ledger.erase("Grace Hopper")).isEqualTo(1);
-
-            assertThat(dump("donation") + dump("adjustment") + dump("token_fence"))
-                    .doesNotContain(hash, "Grace");
-            assertThat(ledger.find(id)).isEmpty();
-            assertThat(ledger.totals()).isEqualTo(totals);
-            assertThat(ledger.adjustments(entries().getFirst().donation().id())).hasSize(1);
-            assertThat(ledger.record(before)).isEqualTo(new Duplicate(entries().getFirst(), true));
-        }
-
-        @Test
-        void aRepeatedImportKnowsErasedRowsAndCountsFurtherOnes() throws Exception {
-            importOf(GRACE + GRACE + ADA, Overlap.ASK).record(_ -> {});
-            ledger.erase("Grace Hopper");
-
-            assertThat(run(GRACE + GRACE + ADA, Overlap.ASK).compare()).isEqualTo(new Comparison(3, 0, false));
-            assertThat(run(GRACE + GRACE + ADA, Overlap.OTHER).compare()).isEqualTo(new Comparison(3, 0, false));
-            assertThat(importOf(GRACE + GRACE + GRACE, Overlap.SAME).record(_ -> {}))
-                    .isEqualTo(new ImportRun.Counts(1, 2, 0));
-            assertThat(importOf(GRACE, Overlap.OTHER).record(_ -> {})).isEqualTo(new ImportRun.Counts(1, 0, 0));
-            assertThat(ledger.erase("Grace Hopper")).isEqualTo(2);
-            assertThat(entries()).hasSize(5);
-        }
-
-        @Test
-        void aRepeatedImportKnowsAnErasedRowOfRelease01() throws Exception {
-            String id = new RowIds("gifts").next(List.of(GRACE.strip().split(",", -1)));
-            var donation =
-                    new Donation(id, new Donor("Grace Hopper"), Money.parse("EUR 25.00"), "eu", Donation.TIME_UNKNOWN);
-            ledger.record(new Entry(donation, Zakat.of(donation.amount()), "gifts", "alpha", "w", Samples.token(1)));
-
-            ledger.erase("Grace Hopper");
-
-            assertThat(ledger.find(id)).isEmpty();
-            assertThat(run(GRACE, Overlap.ASK).compare()).isEqualTo(new Comparison(1, 0, false));
-        }
-
-        private ImportRun run(String rows, Overlap overlap) throws IOException {
-            Path file = Files.writeString(folder.resolve("gifts.csv"), "donor,amount,currency,region\n" + rows);
-            List<DonationFile> files = List.of(DonationFile.open(file, FileOptions.standard()));
-            return new ImportRun(ledger, FileImport.read(files, "gifts", overlap, (_, _) -> {}));
-        }
-
-        private ImportRun importOf(String rows, Overlap overlap) throws IOException {
-            ImportRun run = run(rows, overlap);
-            assertThat(run.compare().inDoubt()).isFalse();
-            return run;
-        }
-
-        private List<Entry> entries() {
-            return ledger.entries(DonationQuery.all()).toList();
-        }
-
-        private String dump(String table) throws SQLException {
-            var text = new StringBuilder();
-            try (Connection connection = place.connect();
-                    Statement statement = connection.createStatement();
-                    ResultSet row = statement.executeQuery("select * from " + table)) {
-                while (row.next()) {
-                    for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
-                        text.append(row.getString(i)).append(' ');
-                    }
-                }
-            }
-            return text.toString();
-        }
+        return text.toString();
     }
 }

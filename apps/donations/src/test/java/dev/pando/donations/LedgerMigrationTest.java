@@ -21,6 +21,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// The same on H2 and on PostgreSQL.
 class LedgerMigrationTest {
@@ -31,22 +34,6 @@ class LedgerMigrationTest {
         values ('%s', 'Ada Lovelace', 5, 'USD', 0.12, 'eu-west', '2025-03-01 10:15:30.123456+00', 'test',
             'alpha', '<alpha.1.7>', '0000000000000009/alpha@localhost/1')
         """;
-
-    @Nested
-    class OnH2 extends Promises {
-        @Override
-        LedgerPlace open() throws SQLException {
-            return LedgerPlace.embedded();
-        }
-    }
-
-    @Nested
-    class OnPostgres extends Promises {
-        @Override
-        LedgerPlace open() throws SQLException {
-            return LedgerPlace.postgres();
-        }
-    }
 
     @Test
     void theMigrationMakesTheTableOfTheFence() throws IOException {
@@ -80,19 +67,22 @@ class LedgerMigrationTest {
         }
     }
 
-    abstract static class Promises {
+    @Nested
+    @ParameterizedClass
+    @EnumSource(names = {"H2", "POSTGRES"})
+    class OnEachDatabase {
 
         @AutoClose
         private LedgerPlace place;
 
         private LedgerConfig config;
 
-        /// An empty database.
-        abstract LedgerPlace open() throws SQLException;
+        @Parameter
+        private LedgerPlace.Kind kind;
 
         @BeforeEach
         void start() throws SQLException {
-            place = open();
+            place = kind.open();
             config = place.config();
         }
 

@@ -12,6 +12,22 @@ import java.util.UUID;
 /// A database of a test's own, for an empty ledger.
 public interface LedgerPlace extends AutoCloseable {
 
+    enum Kind {
+        H2,
+        H2_OVER_TCP,
+        SQLITE,
+        POSTGRES;
+
+        LedgerPlace open() throws SQLException {
+            return switch (this) {
+                case H2 -> embedded();
+                case H2_OVER_TCP -> served();
+                case SQLITE -> sqlite();
+                case POSTGRES -> postgres();
+            };
+        }
+    }
+
     LedgerConfig config();
 
     @Override

@@ -16,11 +16,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Each suite in operating-system processes of its own.
 final class SuitesIT {
@@ -48,29 +50,19 @@ final class SuitesIT {
                 .allSatisfy(line -> assertThat(line.figures()).containsOnlyKeys(Column.PANDO));
     }
 
+    /// `KILL` is `KILLS` with ten times the children.
+    static Stream<Work> worksOfSeveralNodes() {
+        return Stream.of(Work.values()).filter(work -> work.suite() != Suite.LOCAL && work != Work.KILL);
+    }
+
     @Tag("thorough")
     @ParameterizedTest
-    @EnumSource(
-            names = {
-                "RPC1",
-                "REGISTER",
-                "LOOKUP",
-                "JOIN",
-                "CONTEND",
-                "START64",
-                "CALL64",
-                "KILLS",
-                "REGISTER1",
-                "REGISTER64",
-                "WHEREIS",
-                "READ64",
-                "LEADER"
-            })
+    @MethodSource("worksOfSeveralNodes")
     void pandoReportsWhatItHasMeasuredOnSeveralNodes(Work work) throws Exception {
         Findings findings = measure(Contender.PANDO, work, Optional.empty());
 
         Meters.assertRows(findings.samples(), work);
-        boolean mayBeZero = work == Work.KILLS || work == Work.CONTEND;
+        boolean mayBeZero = work == Work.KILLS || work == Work.CONTEND || work.isStream();
         assertThat(findings.samples())
                 .noneMatch(Sample::isWrong)
                 .allMatch(sample -> sample.value() > 0 || (mayBeZero && sample.value() == 0));
@@ -78,11 +70,17 @@ final class SuitesIT {
 
     @Tag("thorough")
     @ParameterizedTest
-    @CsvSource({"PEKKO_RECEPTIONIST, VISIBLE_1K", "PEKKO_DDATA, VISIBLE_1K", "PEKKO_SHARDING, START64_1K"})
-    void pekkoReportsWhatItHasMeasured(Contender contender, Row row) throws Exception {
-        assertThat(measure(contender, row.work(), Optional.empty()).samples())
-                .extracting(Sample::row)
-                .containsExactly(row);
+    @CsvSource({
+        "PEKKO, RPC64",
+        "PEKKO, STREAM64",
+        "PEKKO_UNPACED, STREAM1",
+        "PEKKO_RECEPTIONIST, VISIBLE",
+        "PEKKO_DDATA, VISIBLE",
+        "PEKKO_SHARDING, START64",
+        "PEKKO_SHARDING, CALL64"
+    })
+    void pekkoReportsWhatItHasMeasured(Contender contender, Work work) throws Exception {
+        Meters.assertRows(measure(contender, work, Optional.empty()).samples(), work);
     }
 
     @Tag("thorough")

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// How a child came to its node, as all nodes tell it.
-class ArrivalTest {
+class ArrivalTest extends HerdFixture {
 
     private static void awaitCause(
             List<DistributedSupervisor> supervisors, String id, NodeName owner, Arrival.Cause cause) {
@@ -28,94 +28,77 @@ class ArrivalTest {
 
     @Test
     void aChildWasStartedThenMovedThenTakenOver() {
-        try (Herd herd = new Herd(3, Purse.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            String id = Supervisors.placedOn(herd, 0, 1).getFirst();
-            Instant before = Instant.now();
-            supervisors.getFirst().startOrGet(Purse.spec(id));
-            awaitCause(supervisors, id, herd.name(0), Arrival.Cause.STARTED);
-            assertThat(supervisors.get(1).arrival(id).orElseThrow().time())
-                    .isBetween(before.minusMillis(1), Instant.now());
+        List<DistributedSupervisor> supervisors = supervisors(3, Purse.class);
+        String id = Supervisors.placedOn(herd, 0, 1).getFirst();
+        Instant before = Instant.now();
+        supervisors.getFirst().startOrGet(Purse.spec(id));
+        awaitCause(supervisors, id, herd.name(0), Arrival.Cause.STARTED);
+        assertThat(supervisors.get(1).arrival(id).orElseThrow().time()).isBetween(before.minusMillis(1), Instant.now());
 
-            supervisors.get(1).move(id, herd.name(2), LIMIT);
-            awaitCause(supervisors, id, herd.name(2), Arrival.Cause.MOVED);
+        supervisors.get(1).move(id, herd.name(2), LIMIT);
+        awaitCause(supervisors, id, herd.name(2), Arrival.Cause.MOVED);
 
-            herd.crash(2);
-            Supervisors.awaitRunningWithout(supervisors.getFirst(), id, herd.name(2));
-            assertThat(supervisors.getFirst().arrival(id)).map(Arrival::cause).contains(Arrival.Cause.TAKEN_OVER);
-            assertThat(supervisors.getFirst().arrival("nobody")).isEmpty();
-        }
+        herd.crash(2);
+        Supervisors.awaitRunningWithout(supervisors.getFirst(), id, herd.name(2));
+        assertThat(supervisors.getFirst().arrival(id)).map(Arrival::cause).contains(Arrival.Cause.TAKEN_OVER);
+        assertThat(supervisors.getFirst().arrival("nobody")).isEmpty();
     }
 
     @Test
     void aChildThatFollowsThePlacementWasRedistributed() {
-        try (Herd herd = new Herd(2, Purse.class)) {
-            List<DistributedSupervisor> supervisors = new ArrayList<>(Supervisors.on(herd));
-            int third = herd.join(herd.resources(), Purse.class);
-            herd.awaitAll();
-            String id = Supervisors.placedOn(herd, third, 1).getFirst();
-            supervisors.getFirst().startOrGet(Purse.spec(id));
-            supervisors.add(Supervisors.on(herd, third));
-            eventually(() -> assertThat(supervisors.getFirst().misplaced(LIMIT)).isOne());
+        List<DistributedSupervisor> supervisors = new ArrayList<>(supervisors(2, Purse.class));
+        int third = herd.join(herd.resources(), Purse.class);
+        herd.awaitAll();
+        String id = Supervisors.placedOn(herd, third, 1).getFirst();
+        supervisors.getFirst().startOrGet(Purse.spec(id));
+        supervisors.add(Supervisors.on(herd, third));
+        eventually(() -> assertThat(supervisors.getFirst().misplaced(LIMIT)).isOne());
 
-            supervisors.getFirst().redistribute(LIMIT);
+        supervisors.getFirst().redistribute(LIMIT);
 
-            awaitCause(supervisors, id, herd.name(third), Arrival.Cause.REDISTRIBUTED);
-        }
+        awaitCause(supervisors, id, herd.name(third), Arrival.Cause.REDISTRIBUTED);
     }
 
     @Test
     void allNodesSeeADrainAndAnUndrainedNodeTakesChildrenAgain() {
-        try (Herd herd = new Herd(2, Purse.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            String id = Supervisors.placedOn(herd, 0, 1).getFirst();
-            DistributedSupervisor peer = supervisors.get(1);
+        List<DistributedSupervisor> supervisors = supervisors(2, Purse.class);
+        String id = Supervisors.placedOn(herd, 0, 1).getFirst();
+        DistributedSupervisor peer = supervisors.get(1);
 
-            supervisors.getFirst().drain(LIMIT);
-            eventually(() -> assertThat(peer.members(LIMIT))
-                    .isEqualTo(new SupervisorMembers(List.of(herd.name(1)), List.of(herd.name(0)), true)));
+        supervisors.getFirst().drain(LIMIT);
+        eventually(() -> assertThat(peer.members(LIMIT))
+                .isEqualTo(new SupervisorMembers(List.of(herd.name(1)), List.of(herd.name(0)), true)));
 
-            supervisors.getFirst().undrain(LIMIT);
-            eventually(() -> assertThat(peer.members(LIMIT).drained()).isEmpty());
-            assertThat(peer.startOrGet(Purse.spec(id)).pid().node()).isEqualTo(herd.name(0));
-        }
+        supervisors.getFirst().undrain(LIMIT);
+        eventually(() -> assertThat(peer.members(LIMIT).drained()).isEmpty());
+        assertThat(peer.startOrGet(Purse.spec(id)).pid().node()).isEqualTo(herd.name(0));
     }
 
     @Test
     void aDrainedNodeGivesItsChildrenAwayAndTakesNoMore() {
-        try (Herd herd = new Herd(3, Purse.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            List<String> ids = Supervisors.placedOn(herd, 0, 3);
-            ids.subList(0, 2).forEach(id -> supervisors.get(1).startOrGet(Purse.spec(id)));
+        List<DistributedSupervisor> supervisors = supervisors(3, Purse.class);
+        List<String> ids = Supervisors.placedOn(herd, 0, 3);
+        ids.subList(0, 2).forEach(id -> supervisors.get(1).startOrGet(Purse.spec(id)));
 
-            assertThat(supervisors.getFirst().drain(LIMIT)).isZero();
+        assertThat(supervisors.getFirst().drain(LIMIT)).isZero();
 
-            for (String id : ids.subList(0, 2)) {
-                Supervisors.awaitRunningWithout(supervisors.getFirst(), id, herd.name(0));
-                assertThat(supervisors.getFirst().arrival(id))
-                        .map(Arrival::cause)
-                        .contains(Arrival.Cause.DRAINED);
-            }
-            assertThat(supervisors
-                            .get(1)
-                            .startOrGet(Purse.spec(ids.get(2)))
-                            .pid()
-                            .node())
-                    .isNotEqualTo(herd.name(0));
-            assertThat(supervisors.getFirst().drain(LIMIT)).as("once more").isZero();
+        for (String id : ids.subList(0, 2)) {
+            Supervisors.awaitRunningWithout(supervisors.getFirst(), id, herd.name(0));
+            assertThat(supervisors.getFirst().arrival(id)).map(Arrival::cause).contains(Arrival.Cause.DRAINED);
         }
+        assertThat(supervisors.get(1).startOrGet(Purse.spec(ids.get(2))).pid().node())
+                .isNotEqualTo(herd.name(0));
+        assertThat(supervisors.getFirst().drain(LIMIT)).as("once more").isZero();
     }
 
     @Test
     void aTemporaryChildWithoutStateStaysOnADrainedNode() {
-        try (Herd herd = new Herd(2, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            String id = Supervisors.placedOn(herd, 0, 1).getFirst();
-            ChildSpec temporary = Worker.spec(id).restart(Restart.TEMPORARY);
-            supervisors.getFirst().startOrGet(temporary);
+        List<DistributedSupervisor> supervisors = supervisors(2, Worker.class);
+        String id = Supervisors.placedOn(herd, 0, 1).getFirst();
+        ChildSpec temporary = Worker.spec(id).restart(Restart.TEMPORARY);
+        supervisors.getFirst().startOrGet(temporary);
 
-            assertThat(supervisors.getFirst().drain(LIMIT)).isOne();
-            assertThat(supervisors.getFirst().lookup(id)).isPresent();
-        }
+        assertThat(supervisors.getFirst().drain(LIMIT)).isOne();
+        assertThat(supervisors.getFirst().lookup(id)).isPresent();
     }
 }

@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 
 /// Processes that are told what becomes of children.
-class ChildNoticesTest {
+class ChildNoticesTest extends HerdFixture {
 
     private static final Name LISTENER = new Name("listener");
 
@@ -44,48 +44,44 @@ class ChildNoticesTest {
 
     @Test
     void theNodeOfAChildReportsEachStepOfItsLife() {
-        try (Herd herd = new Herd(2, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            String id = Supervisors.placedOn(herd, 1, 1).getFirst();
-            supervisors.get(1).listen(listener(herd.node(1)));
+        List<DistributedSupervisor> supervisors = supervisors(2, Worker.class);
+        String id = Supervisors.placedOn(herd, 1, 1).getFirst();
+        supervisors.get(1).listen(listener(herd.node(1)));
 
-            Pid pid = supervisors.get(1).startOrGet(Worker.spec(id)).pid();
-            supervisors.get(0).terminate(id, Supervisors.LIMIT);
+        Pid pid = supervisors.get(1).startOrGet(Worker.spec(id)).pid();
+        supervisors.get(0).terminate(id, Supervisors.LIMIT);
 
-            eventually(() -> assertThat(of(id)).hasSize(4));
-            assertThat(of(id).subList(0, 3))
-                    .allMatch(ChildNotice.Changed.class::isInstance)
-                    .extracting(notice -> notice.child().state())
-                    .containsExactly(ChildState.STARTING, ChildState.RUNNING, ChildState.STOPPING);
-            assertThat(of(id).getLast())
-                    .isInstanceOf(ChildNotice.Gone.class)
-                    .satisfies(notice -> assertThat(notice.child().pid()).hasValue(pid))
-                    .satisfies(notice -> assertThat(notice.supervisor()).isEqualTo("workers"));
-        }
+        eventually(() -> assertThat(of(id)).hasSize(4));
+        assertThat(of(id).subList(0, 3))
+                .allMatch(ChildNotice.Changed.class::isInstance)
+                .extracting(notice -> notice.child().state())
+                .containsExactly(ChildState.STARTING, ChildState.RUNNING, ChildState.STOPPING);
+        assertThat(of(id).getLast())
+                .isInstanceOf(ChildNotice.Gone.class)
+                .satisfies(notice -> assertThat(notice.child().pid()).hasValue(pid))
+                .satisfies(notice -> assertThat(notice.supervisor()).isEqualTo("workers"));
     }
 
     @Test
     void anotherNodeReportsALossAndWhereTheChildGoesOn() {
-        try (Herd herd = new Herd(3, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            String id = Supervisors.placedOn(herd, 2, 1).getFirst();
-            ProcessBody body = this::hear;
-            herd.node(0)
-                    .start(Supervisor.of(
-                            Strategy.ONE_FOR_ONE, ChildSpec.of("listener", body).name(LISTENER)));
-            supervisors.getFirst().listen(LISTENER);
-            Pid before = supervisors.getFirst().startOrGet(Worker.spec(id)).pid();
+        List<DistributedSupervisor> supervisors = supervisors(3, Worker.class);
+        String id = Supervisors.placedOn(herd, 2, 1).getFirst();
+        ProcessBody body = this::hear;
+        herd.node(0)
+                .start(Supervisor.of(
+                        Strategy.ONE_FOR_ONE, ChildSpec.of("listener", body).name(LISTENER)));
+        supervisors.getFirst().listen(LISTENER);
+        Pid before = supervisors.getFirst().startOrGet(Worker.spec(id)).pid();
 
-            herd.crash(2);
+        herd.crash(2);
 
-            eventually(() -> assertThat(of(id).getLast().child()).satisfies(child -> {
-                assertThat(child.state()).isEqualTo(ChildState.RUNNING);
-                assertThat(child.takeOvers()).isEqualTo(1);
-                assertThat(child.pid()).isPresent().get().isNotEqualTo(before);
-            }));
-            assertThat(of(id)).extracting(notice -> notice.child().state()).contains(ChildState.LOST_OWNER);
-            assertThat(new HashSet<>(of(id))).as("each once").hasSameSizeAs(of(id));
-        }
+        eventually(() -> assertThat(of(id).getLast().child()).satisfies(child -> {
+            assertThat(child.state()).isEqualTo(ChildState.RUNNING);
+            assertThat(child.takeOvers()).isEqualTo(1);
+            assertThat(child.pid()).isPresent().get().isNotEqualTo(before);
+        }));
+        assertThat(of(id)).extracting(notice -> notice.child().state()).contains(ChildState.LOST_OWNER);
+        assertThat(new HashSet<>(of(id))).as("each once").hasSameSizeAs(of(id));
     }
 
     @Test
@@ -117,47 +113,41 @@ class ChildNoticesTest {
 
     @Test
     void aRemovedListenerGetsNoNotices() {
-        try (Herd herd = new Herd(1, Worker.class)) {
-            DistributedSupervisor supervisor = Supervisors.on(herd).getFirst();
-            Pid listener = listener(herd.node(0));
-            supervisor.listen(listener);
-            supervisor.unlisten(listener);
+        DistributedSupervisor supervisor = supervisors(1, Worker.class).getFirst();
+        Pid listener = listener(herd.node(0));
+        supervisor.listen(listener);
+        supervisor.unlisten(listener);
 
-            supervisor.startOrGet(Worker.spec("a"));
+        supervisor.startOrGet(Worker.spec("a"));
 
-            supervisor.listen(listener);
-            supervisor.startOrGet(Worker.spec("b"));
-            eventually(() -> assertThat(of("b")).hasSize(2));
-            assertThat(of("a")).isEmpty();
-        }
+        supervisor.listen(listener);
+        supervisor.startOrGet(Worker.spec("b"));
+        eventually(() -> assertThat(of("b")).hasSize(2));
+        assertThat(of("a")).isEmpty();
     }
 
     @Test
     void onlyProcessesOfItsOwnNodeListen() {
-        try (Herd herd = new Herd(2, Worker.class)) {
-            DistributedSupervisor supervisor = Supervisors.on(herd).getFirst();
-            Pid far = listener(herd.node(1));
+        DistributedSupervisor supervisor = supervisors(2, Worker.class).getFirst();
+        Pid far = listener(herd.node(1));
 
-            assertThatThrownBy(() -> supervisor.listen(far))
-                    .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("is not on this node");
-        }
+        assertThatThrownBy(() -> supervisor.listen(far))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("is not on this node");
     }
 
     @Test
     void childrenThatNobodyHasToFindHaveIdsOfTheirOwn() {
-        try (Herd herd = new Herd(2, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            Set<String> ids = new HashSet<>();
-            for (int i = 0; i < 100; i++) {
-                String id = supervisors.get(i % 2).newId();
-                ChildSpec spec = Worker.spec(id);
-                assertThat(supervisors.get(i % 2).startOrGet(spec)).isInstanceOf(Start.Started.class);
-                assertThat(supervisors.get(i % 2).startOrGet(spec)).isInstanceOf(Start.AlreadyStarted.class);
-                ids.add(id);
-            }
-
-            assertThat(ids).hasSize(100);
+        List<DistributedSupervisor> supervisors = supervisors(2, Worker.class);
+        Set<String> ids = new HashSet<>();
+        for (int i = 0; i < 100; i++) {
+            String id = supervisors.get(i % 2).newId();
+            ChildSpec spec = Worker.spec(id);
+            assertThat(supervisors.get(i % 2).startOrGet(spec)).isInstanceOf(Start.Started.class);
+            assertThat(supervisors.get(i % 2).startOrGet(spec)).isInstanceOf(Start.AlreadyStarted.class);
+            ids.add(id);
         }
+
+        assertThat(ids).hasSize(100);
     }
 }

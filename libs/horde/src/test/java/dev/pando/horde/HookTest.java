@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// What the user hands in is asked, and harms no child when it fails.
-class HookTest {
+class HookTest extends HerdFixture {
 
     private static final Duration SHORT = Duration.ofMillis(50);
 
@@ -27,29 +27,26 @@ class HookTest {
             }
             return Placement.consistentHash().place(id, candidates);
         };
-        try (Herd herd = new Herd(2, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd, moody, (_, _, _) -> true);
-            List<Pid> healthy = Supervisors.start(supervisors, 12);
+        herd = new Herd(2, Worker.class);
+        List<DistributedSupervisor> supervisors = Supervisors.on(herd, moody, (_, _, _) -> true);
+        List<Pid> healthy = Supervisors.start(supervisors, 12);
 
-            failsWith(
-                    new ExitReason.Timeout(SHORT), () -> supervisors.getFirst().startOrGet(Worker.spec("bad"), SHORT));
+        failsWith(new ExitReason.Timeout(SHORT), () -> supervisors.getFirst().startOrGet(Worker.spec("bad"), SHORT));
 
-            assertThat(supervisors.getFirst().startOrGet(Worker.spec("good"))).isNotNull();
-            assertThat(healthy).allMatch(herd::isAlive);
-        }
+        assertThat(supervisors.getFirst().startOrGet(Worker.spec("good"))).isNotNull();
+        assertThat(healthy).allMatch(herd::isAlive);
     }
 
     @Test
     void aPlacementMayChooseNobodyForNow() {
         Placement none = (_, _) -> Optional.empty();
-        try (Herd herd = new Herd(2, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd, none, (_, _, _) -> true);
+        herd = new Herd(2, Worker.class);
+        List<DistributedSupervisor> supervisors = Supervisors.on(herd, none, (_, _, _) -> true);
 
-            assertThatThrownBy(() -> supervisors.getFirst().startOrGet(Worker.spec("x"), SHORT))
-                    .isInstanceOf(ExitException.class);
+        assertThatThrownBy(() -> supervisors.getFirst().startOrGet(Worker.spec("x"), SHORT))
+                .isInstanceOf(ExitException.class);
 
-            assertThat(herd.census.births()).isEmpty();
-        }
+        assertThat(herd.census.births()).isEmpty();
     }
 
     @Test
@@ -58,58 +55,54 @@ class HookTest {
             assertThat(candidates).extracting(Candidate::node).isSorted();
             return Optional.of(candidates.getLast().node());
         };
-        try (Herd herd = new Herd(3, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd, last, (_, _, _) -> true);
+        herd = new Herd(3, Worker.class);
+        List<DistributedSupervisor> supervisors = Supervisors.on(herd, last, (_, _, _) -> true);
 
-            List<NodeName> chosen =
-                    Supervisors.start(supervisors, 12).stream().map(Pid::node).toList();
+        List<NodeName> chosen =
+                Supervisors.start(supervisors, 12).stream().map(Pid::node).toList();
 
-            assertThat(chosen).containsOnly(herd.name(2));
-        }
+        assertThat(chosen).containsOnly(herd.name(2));
     }
 
     @Test
     void whatOneNodeStartsRunsOnceThoughEachNodeNamesAnother() {
-        try (Herd herd = new Herd(3, Worker.class)) {
-            List<DistributedSupervisor> supervisors = atOdds(herd);
-            List<Pid> started = Supervisors.start(supervisors, 12);
-            Supervisors.awaitRunning(supervisors, 12);
-            assertThat(herd.census.births()).hasSize(12);
+        herd = new Herd(3, Worker.class);
+        List<DistributedSupervisor> supervisors = atOdds(herd);
+        List<Pid> started = Supervisors.start(supervisors, 12);
+        Supervisors.awaitRunning(supervisors, 12);
+        assertThat(herd.census.births()).hasSize(12);
 
-            herd.crash(0);
+        herd.crash(0);
 
-            DistributedSupervisor survivor = supervisors.get(1);
-            Supervisors.awaitNodes(survivor, 2);
-            for (int i = 0; i < 12; i++) {
-                Pid before = started.get(i);
-                Pid now = survivor.startOrGet(Worker.spec("c" + i)).pid();
-                assertThat(herd.isAlive(now)).isTrue();
-                if (herd.isAlive(before)) {
-                    assertThat(now).isEqualTo(before);
-                }
+        DistributedSupervisor survivor = supervisors.get(1);
+        Supervisors.awaitNodes(survivor, 2);
+        for (int i = 0; i < 12; i++) {
+            Pid before = started.get(i);
+            Pid now = survivor.startOrGet(Worker.spec("c" + i)).pid();
+            assertThat(herd.isAlive(now)).isTrue();
+            if (herd.isAlive(before)) {
+                assertThat(now).isEqualTo(before);
             }
         }
     }
 
     @Test
     void oneCopyStaysOfWhatAllStartAtOnceThoughEachNodeNamesAnother() {
-        try (Herd herd = new Herd(3, Worker.class)) {
-            List<DistributedSupervisor> supervisors = atOdds(herd);
-            Callers<Pid> callers = new Callers<>();
-            for (int i = 0; i < 36; i++) {
-                DistributedSupervisor supervisor = supervisors.get(i % 3);
-                String id = "c" + i / 3;
-                callers.add(() -> supervisor.startOrGet(Worker.spec(id)).pid());
-            }
-
-            assertThat(callers.go().results()).hasSize(36);
-
-            eventually(() -> assertThat(herd.copies()).hasSize(12).allSatisfy((id, copies) -> {
-                assertThat(copies).as(id).hasSize(1);
-                assertThat(supervisors)
-                        .allSatisfy(one -> assertThat(one.lookup(id)).contains(copies.getFirst()));
-            }));
+        herd = new Herd(3, Worker.class);
+        List<DistributedSupervisor> supervisors = atOdds(herd);
+        Callers<Pid> callers = new Callers<>();
+        for (int i = 0; i < 36; i++) {
+            DistributedSupervisor supervisor = supervisors.get(i % 3);
+            String id = "c" + i / 3;
+            callers.add(() -> supervisor.startOrGet(Worker.spec(id)).pid());
         }
+
+        assertThat(callers.go().results()).hasSize(36);
+
+        eventually(() -> assertThat(herd.copies()).hasSize(12).allSatisfy((id, copies) -> {
+            assertThat(copies).as(id).hasSize(1);
+            assertThat(supervisors).allSatisfy(one -> assertThat(one.lookup(id)).contains(copies.getFirst()));
+        }));
     }
 
     /// Supervisors as they are for a while when a release changes the placement.
@@ -134,25 +127,23 @@ class HookTest {
         TakeOvers failing = (_, _, _) -> {
             throw new IllegalStateException("no idea");
         };
-        try (Herd herd = new Herd(2, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd, Placement.consistentHash(), failing);
-            List<Pid> before = Supervisors.start(supervisors, 20);
-            Supervisors.awaitRunning(supervisors, 20);
+        herd = new Herd(2, Worker.class);
+        List<DistributedSupervisor> supervisors = Supervisors.on(herd, Placement.consistentHash(), failing);
+        List<Pid> before = Supervisors.start(supervisors, 20);
+        Supervisors.awaitRunning(supervisors, 20);
 
-            herd.crash(1);
+        herd.crash(1);
 
-            eventually(() -> assertThat(supervisors.getFirst().children())
-                    .filteredOn(child -> child.state() == ChildState.LOST_OWNER)
-                    .isNotEmpty());
-            assertThat(supervisors
-                            .getFirst()
-                            .startOrGet(
-                                    Worker.spec(Supervisors.placedOn(herd, 0, 1).getFirst())))
-                    .isNotNull();
-            assertThat(before)
-                    .filteredOn(pid -> pid.node().equals(herd.name(0)))
-                    .isNotEmpty()
-                    .allMatch(herd::isAlive);
-        }
+        eventually(() -> assertThat(supervisors.getFirst().children())
+                .filteredOn(child -> child.state() == ChildState.LOST_OWNER)
+                .isNotEmpty());
+        assertThat(supervisors
+                        .getFirst()
+                        .startOrGet(Worker.spec(Supervisors.placedOn(herd, 0, 1).getFirst())))
+                .isNotNull();
+        assertThat(before)
+                .filteredOn(pid -> pid.node().equals(herd.name(0)))
+                .isNotEmpty()
+                .allMatch(herd::isAlive);
     }
 }

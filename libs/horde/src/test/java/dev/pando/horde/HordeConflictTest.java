@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.event.Level;
 
 /// Two processes that hold one name, on two sides of a partition or on nodes that claim it at once.
-class HordeConflictTest {
+class HordeConflictTest extends HerdFixture {
 
     private static List<HordeRegistry> start(Herd herd, ConflictPolicy policy) {
         return herd.clusters.stream()
@@ -66,89 +66,81 @@ class HordeConflictTest {
 
     @Test
     void theOtherNamesOfALoserGoWithItsEndAndThoseOfTheWinnerStay() {
-        try (Herd herd = new Herd(3)) {
-            List<HordeRegistry> registries = Names.on(herd);
-            Conflict conflict = new Conflict(herd, registries, 1, 2);
-            registries.get(0).register("winner's", conflict.older.pid, 1);
-            registries.get(1).register("loser's", conflict.newer.pid, 2);
-            Names.awaitHolder(registries, "winner's", conflict.older.pid);
-            Names.awaitHolder(registries, "loser's", conflict.newer.pid);
+        List<HordeRegistry> registries = registries(3);
+        Conflict conflict = new Conflict(herd, registries, 1, 2);
+        registries.get(0).register("winner's", conflict.older.pid, 1);
+        registries.get(1).register("loser's", conflict.newer.pid, 2);
+        Names.awaitHolder(registries, "winner's", conflict.older.pid);
+        Names.awaitHolder(registries, "loser's", conflict.newer.pid);
 
-            conflict.assertEnds(registries, conflict.older);
+        conflict.assertEnds(registries, conflict.older);
 
-            Names.awaitHolder(registries, "winner's", conflict.older.pid);
-            eventually(() -> assertThat(registries).allMatch(one -> one.count() == 2));
-            assertThat(registries.get(0).keys(conflict.older.pid)).containsExactly("x", "winner's");
-            assertThat(registries.get(1).keys(conflict.newer.pid)).isEmpty();
-            assertThat(registries.get(1).status().conflicts()).isEqualTo(1);
-            assertThat(registries.get(0).status().conflicts()).isZero();
-        }
+        Names.awaitHolder(registries, "winner's", conflict.older.pid);
+        eventually(() -> assertThat(registries).allMatch(one -> one.count() == 2));
+        assertThat(registries.get(0).keys(conflict.older.pid)).containsExactly("x", "winner's");
+        assertThat(registries.get(1).keys(conflict.newer.pid)).isEmpty();
+        assertThat(registries.get(1).status().conflicts()).isEqualTo(1);
+        assertThat(registries.get(0).status().conflicts()).isZero();
     }
 
     @Test
     void aLoserThatGoesOnIsKilled() {
-        try (Herd herd = new Herd(2)) {
-            List<HordeRegistry> registries = Names.on(herd);
-            Conflict conflict = new Conflict(herd, registries, 1, 2);
-            Names.awaitHolder(registries, "x", conflict.older.pid);
-            eventually(() -> assertThat(conflict.newer.signals()).hasSize(1));
-            assertThat(herd.isAlive(conflict.newer.pid)).isTrue();
+        List<HordeRegistry> registries = registries(2);
+        Conflict conflict = new Conflict(herd, registries, 1, 2);
+        Names.awaitHolder(registries, "x", conflict.older.pid);
+        eventually(() -> assertThat(conflict.newer.signals()).hasSize(1));
+        assertThat(herd.isAlive(conflict.newer.pid)).isTrue();
 
-            // It has 5 seconds to hand over what it has.
-            eventually(() -> assertThat(herd.isAlive(conflict.newer.pid)).isFalse());
+        // It has 5 seconds to hand over what it has.
+        eventually(() -> assertThat(herd.isAlive(conflict.newer.pid)).isFalse());
 
-            assertThat(herd.isAlive(conflict.older.pid)).isTrue();
-        }
+        assertThat(herd.isAlive(conflict.older.pid)).isTrue();
     }
 
     @Tag("thorough")
     @Test
     void aLoserThatKeepsRunningIsKilledEvenIfItsServerFails() {
-        try (Herd herd = new Herd(2)) {
-            List<HordeRegistry> registries = Names.on(herd);
-            Conflict conflict = new Conflict(herd, registries, 1, 2);
-            Names.awaitHolder(registries, "x", conflict.older.pid);
-            eventually(() -> assertThat(conflict.newer.signals()).hasSize(1));
-            assertThat(herd.isAlive(conflict.newer.pid)).isTrue();
+        List<HordeRegistry> registries = registries(2);
+        Conflict conflict = new Conflict(herd, registries, 1, 2);
+        Names.awaitHolder(registries, "x", conflict.older.pid);
+        eventually(() -> assertThat(conflict.newer.signals()).hasSize(1));
+        assertThat(herd.isAlive(conflict.newer.pid)).isTrue();
 
-            herd.node(1).exit(Names.servers(herd).get(1), ExitReason.killed());
+        herd.node(1).exit(Names.servers(herd).get(1), ExitReason.killed());
 
-            eventually(() -> assertThat(herd.isAlive(conflict.newer.pid)).isFalse());
-            assertThat(herd.isAlive(conflict.older.pid)).isTrue();
-        }
+        eventually(() -> assertThat(herd.isAlive(conflict.newer.pid)).isFalse());
+        assertThat(herd.isAlive(conflict.older.pid)).isTrue();
     }
 
     /// A killed server may finish what it is doing, and its successor is there already.
     @Test
     void whatAKilledServerStillDecidesIsNotLeftBehind() throws Exception {
-        try (Herd herd = new Herd(3)) {
-            CountDownLatch deciding = new CountDownLatch(1);
-            CountDownLatch killed = new CountDownLatch(1);
-            ConflictPolicy slow = (older, _) -> {
-                if (Self.node().equals(herd.node(1))) {
-                    // The loser is not to give the name up before node 2 has heard of both.
-                    awaitQuietly(deciding);
-                } else if (Self.node().equals(herd.node(2)) && deciding.getCount() > 0) {
-                    deciding.countDown();
-                    awaitWhateverHappens(killed);
-                }
-                return older;
-            };
-            List<HordeRegistry> registries =
-                    herd.alive().stream().map(i -> Names.inTree(herd, i, slow)).toList();
-            Conflict conflict = new Conflict(herd, registries, 1, 2);
-            assertThat(deciding.await(20, TimeUnit.SECONDS)).isTrue();
-            Names.killServer(herd, 2);
-            // Time for a successor that does not wait; one that does loses nothing by it.
-            LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
-            killed.countDown();
-            conflict.assertEnds(registries, conflict.older);
+        herd = new Herd(3);
+        CountDownLatch deciding = new CountDownLatch(1);
+        CountDownLatch killed = new CountDownLatch(1);
+        ConflictPolicy slow = (older, _) -> {
+            if (Self.node().equals(herd.node(1))) {
+                // The loser is not to give the name up before node 2 has heard of both.
+                awaitQuietly(deciding);
+            } else if (Self.node().equals(herd.node(2)) && deciding.getCount() > 0) {
+                deciding.countDown();
+                awaitWhateverHappens(killed);
+            }
+            return older;
+        };
+        List<HordeRegistry> registries =
+                herd.alive().stream().map(i -> Names.inTree(herd, i, slow)).toList();
+        Conflict conflict = new Conflict(herd, registries, 1, 2);
+        assertThat(deciding.await(20, TimeUnit.SECONDS)).isTrue();
+        Names.killServer(herd, 2);
+        // Time for a successor that does not wait; one that does loses nothing by it.
+        LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+        killed.countDown();
+        conflict.assertEnds(registries, conflict.older);
 
-            registries.get(0).unregister("x", conflict.older.pid);
+        registries.get(0).unregister("x", conflict.older.pid);
 
-            eventually(
-                    () -> assertThat(registries).allMatch(one -> one.lookup("x").isEmpty()));
-        }
+        eventually(() -> assertThat(registries).allMatch(one -> one.lookup("x").isEmpty()));
     }
 
     private static void awaitQuietly(CountDownLatch latch) {
@@ -169,27 +161,24 @@ class HordeConflictTest {
 
     @Test
     void theNewestStaysIfThatIsThePolicy() {
-        try (Herd herd = new Herd(3)) {
-            List<HordeRegistry> registries = start(herd, ConflictPolicy.keepNewest());
-            Conflict conflict = new Conflict(herd, registries, 1, 2);
+        herd = new Herd(3);
+        List<HordeRegistry> registries = start(herd, ConflictPolicy.keepNewest());
+        Conflict conflict = new Conflict(herd, registries, 1, 2);
 
-            conflict.assertEnds(registries, conflict.newer);
-        }
+        conflict.assertEnds(registries, conflict.newer);
     }
 
     @Test
     void theOldestStaysWithTheValuesOfBothIfThatIsThePolicy() {
-        try (Herd herd = new Herd(3)) {
-            List<HordeRegistry> registries = start(herd, ConflictPolicy.merging(HordeConflictTest::union));
-            Conflict conflict = new Conflict(herd, registries, List.of("a", "b"), List.of("b", "c"));
+        herd = new Herd(3);
+        List<HordeRegistry> registries = start(herd, ConflictPolicy.merging(HordeConflictTest::union));
+        Conflict conflict = new Conflict(herd, registries, List.of("a", "b"), List.of("b", "c"));
 
-            conflict.assertEnds(registries, conflict.older);
+        conflict.assertEnds(registries, conflict.older);
 
-            eventually(() -> assertThat(registries)
-                    .allMatch(one -> one.value("x")
-                            .filter(List.of("a", "b", "c")::equals)
-                            .isPresent()));
-        }
+        eventually(() -> assertThat(registries)
+                .allMatch(one ->
+                        one.value("x").filter(List.of("a", "b", "c")::equals).isPresent()));
     }
 
     private static Object union(Object one, Object other) {
@@ -276,36 +265,33 @@ class HordeConflictTest {
 
     @Test
     void ofClaimsOnThreeNodesAtOnceOneStaysAndEveryLoserIsNotifiedOnce() {
-        try (Herd herd = new Herd(3)) {
-            List<HordeRegistry> registries = Names.on(herd);
-            List<List<Holder>> rounds = new ArrayList<>();
-            List<Callers<Registration>> all = new ArrayList<>();
-            for (int round = 0; round < 40; round++) {
-                String key = "x" + round;
-                Callers<Registration> callers = new Callers<>();
-                List<Holder> holders = new ArrayList<>();
-                for (int i = 0; i < 3; i++) {
-                    HordeRegistry registry = registries.get(i);
-                    Holder holder = new Holder(herd.node(i));
-                    holders.add(holder);
-                    callers.add(() -> registry.register(key, holder.pid, "value"));
-                }
-                rounds.add(holders);
-                all.add(callers.go());
+        List<HordeRegistry> registries = registries(3);
+        List<List<Holder>> rounds = new ArrayList<>();
+        List<Callers<Registration>> all = new ArrayList<>();
+        for (int round = 0; round < 40; round++) {
+            String key = "x" + round;
+            Callers<Registration> callers = new Callers<>();
+            List<Holder> holders = new ArrayList<>();
+            for (int i = 0; i < 3; i++) {
+                HordeRegistry registry = registries.get(i);
+                Holder holder = new Holder(herd.node(i));
+                holders.add(holder);
+                callers.add(() -> registry.register(key, holder.pid, "value"));
             }
-            List<List<Registration>> results =
-                    all.stream().map(Callers::results).toList();
-            Names.settle(registries);
+            rounds.add(holders);
+            all.add(callers.go());
+        }
+        List<List<Registration>> results = all.stream().map(Callers::results).toList();
+        Names.settle(registries);
 
-            for (int round = 0; round < rounds.size(); round++) {
-                Pid winner = registries.getFirst().lookup("x" + round).orElseThrow();
-                for (int i = 0; i < 3; i++) {
-                    assertThat(registries.get(i).lookup("x" + round)).contains(winner);
-                    Holder holder = rounds.get(round).get(i);
-                    boolean lost =
-                            results.get(round).get(i) instanceof Registration.Registered && !holder.pid.equals(winner);
-                    eventually(() -> assertThat(holder.signals()).hasSize(lost ? 1 : 0));
-                }
+        for (int round = 0; round < rounds.size(); round++) {
+            Pid winner = registries.getFirst().lookup("x" + round).orElseThrow();
+            for (int i = 0; i < 3; i++) {
+                assertThat(registries.get(i).lookup("x" + round)).contains(winner);
+                Holder holder = rounds.get(round).get(i);
+                boolean lost =
+                        results.get(round).get(i) instanceof Registration.Registered && !holder.pid.equals(winner);
+                eventually(() -> assertThat(holder.signals()).hasSize(lost ? 1 : 0));
             }
         }
     }

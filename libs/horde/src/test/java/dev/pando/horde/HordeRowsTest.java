@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// | H-38 a node that joins moves nothing | [StartOrGetTest] |
 /// | H-45 a cut | [PartitionTest] |
 /// | H-52 a cut, with names | [NamedChildrenTest], [HordeFiguresTest] |
-class HordeRowsTest {
+class HordeRowsTest extends HerdFixture {
 
     private static final Duration LONG = Duration.ofSeconds(15);
 
@@ -147,20 +147,19 @@ class HordeRowsTest {
     /// H-01, 02, 05, 06, 09, 10, 12 to 15.
     @Test
     void aNodeIsAMemberOfBothUntilItLeaves() {
-        try (Herd herd = new Herd(2, Worker.class)) {
-            List<HordeRegistry> registries = new ArrayList<>(Names.on(herd));
-            List<DistributedSupervisor> supervisors = new ArrayList<>(Supervisors.on(herd));
-            awaitMembers(herd, registries, supervisors, 2);
+        herd = new Herd(2, Worker.class);
+        List<HordeRegistry> registries = new ArrayList<>(Names.on(herd));
+        List<DistributedSupervisor> supervisors = new ArrayList<>(Supervisors.on(herd));
+        awaitMembers(herd, registries, supervisors, 2);
 
-            int third = herd.join(herd.resources(), Worker.class);
-            herd.awaitAll();
-            registries.add(HordeRegistry.start(herd.clusters.get(third), "names"));
-            supervisors.add(Supervisors.on(herd, third));
-            awaitMembers(herd, registries, supervisors, 3);
+        int third = herd.join(herd.resources(), Worker.class);
+        herd.awaitAll();
+        registries.add(HordeRegistry.start(herd.clusters.get(third), "names"));
+        supervisors.add(Supervisors.on(herd, third));
+        awaitMembers(herd, registries, supervisors, 3);
 
-            herd.close(third);
-            awaitMembers(herd, registries, supervisors, 2);
-        }
+        herd.close(third);
+        awaitMembers(herd, registries, supervisors, 2);
     }
 
     private static void awaitMembers(
@@ -177,90 +176,78 @@ class HordeRowsTest {
     /// H-16.
     @Test
     void aThousandErrandsAreRunOnceEach() {
-        try (Herd herd = new Herd(3, Errand.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            Callers<Integer> callers = new Callers<>();
-            for (int caller = 0; caller < 4; caller++) {
-                int first = caller * 250;
-                callers.add(() -> {
-                    for (int i = first; i < first + 250; i++) {
-                        supervisors.get(i * 7 % 3).startOrGet(Errand.spec("e" + i), LONG);
-                    }
-                    return 250;
-                });
-            }
-
-            assertThat(callers.go().results()).containsOnly(250);
-
-            eventually(
-                    () -> assertThat(supervisors).allMatch(one -> one.children().isEmpty()));
-            assertThat(herd.census.births())
-                    .extracting(Census.Birth::id)
-                    .doesNotHaveDuplicates()
-                    .hasSize(1000);
+        List<DistributedSupervisor> supervisors = supervisors(3, Errand.class);
+        Callers<Integer> callers = new Callers<>();
+        for (int caller = 0; caller < 4; caller++) {
+            int first = caller * 250;
+            callers.add(() -> {
+                for (int i = first; i < first + 250; i++) {
+                    supervisors.get(i * 7 % 3).startOrGet(Errand.spec("e" + i), LONG);
+                }
+                return 250;
+            });
         }
+
+        assertThat(callers.go().results()).containsOnly(250);
+
+        eventually(() -> assertThat(supervisors).allMatch(one -> one.children().isEmpty()));
+        assertThat(herd.census.births())
+                .extracting(Census.Birth::id)
+                .doesNotHaveDuplicates()
+                .hasSize(1000);
     }
 
     /// H-18.
     @Test
     void theSpecOfTheSupervisorCanBeChanged() {
-        try (Herd herd = new Herd(1)) {
-            ChildSpec spec = Supervisors.on(herd).getFirst().childSpec();
+        ChildSpec spec = supervisors(1).getFirst().childSpec();
 
-            assertThat(spec.restart()).isEqualTo(Restart.PERMANENT);
-            assertThat(spec.restart(Restart.TRANSIENT).shutdown(LONG))
-                    .isEqualTo(new ChildSpec(spec.id(), spec.behaviour(), Restart.TRANSIENT, LONG, spec.name()));
-        }
+        assertThat(spec.restart()).isEqualTo(Restart.PERMANENT);
+        assertThat(spec.restart(Restart.TRANSIENT).shutdown(LONG))
+                .isEqualTo(new ChildSpec(spec.id(), spec.behaviour(), Restart.TRANSIENT, LONG, spec.name()));
     }
 
     /// H-20, inverted: Horde gives each child an id of its own, and starts two.
     @Test
     void theSameSpecTwiceIsOneChild() {
-        try (Herd herd = new Herd(3, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            Pid child = supervisors.getFirst().startOrGet(Worker.spec("x")).pid();
+        List<DistributedSupervisor> supervisors = supervisors(3, Worker.class);
+        Pid child = supervisors.getFirst().startOrGet(Worker.spec("x")).pid();
 
-            for (DistributedSupervisor supervisor : supervisors) {
-                assertThat(supervisor.startOrGet(Worker.spec("x"))).isEqualTo(new Start.AlreadyStarted(child));
-            }
-            assertThat(herd.census.births()).hasSize(1);
+        for (DistributedSupervisor supervisor : supervisors) {
+            assertThat(supervisor.startOrGet(Worker.spec("x"))).isEqualTo(new Start.AlreadyStarted(child));
         }
+        assertThat(herd.census.births()).hasSize(1);
     }
 
     /// H-21.
     @ParameterizedTest
     @ValueSource(strings = {"a/b:c", "{\"id\": 1}", "寄付-7", "😀", "\u0000"})
     void anIdIsAnyText(String id) {
-        try (Herd herd = new Herd(3, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
+        List<DistributedSupervisor> supervisors = supervisors(3, Worker.class);
 
-            Pid child = supervisors.getFirst().startOrGet(Worker.spec(id)).pid();
+        Pid child = supervisors.getFirst().startOrGet(Worker.spec(id)).pid();
 
-            eventually(
-                    () -> assertThat(supervisors).allMatch(one -> one.lookup(id).equals(Optional.of(child))));
-            assertThat(supervisors.get(1).terminate(id, LONG)).isTrue();
-        }
+        eventually(() -> assertThat(supervisors).allMatch(one -> one.lookup(id).equals(Optional.of(child))));
+        assertThat(supervisors.get(1).terminate(id, LONG)).isTrue();
     }
 
     /// H-23 to 26, and the figure of Horde's 30 equal children, all of which it starts on one node.
     @Test
     void allNodesListTheChildrenOfAllAndNoneHasThemAlone() {
-        try (Herd herd = new Herd(3, Same.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            assertThat(supervisors).allMatch(one -> one.children().isEmpty());
+        List<DistributedSupervisor> supervisors = supervisors(3, Same.class);
+        assertThat(supervisors).allMatch(one -> one.children().isEmpty());
 
-            startAlike(supervisors, 10);
+        startAlike(supervisors, 10);
 
-            Supervisors.awaitRunning(supervisors, 10);
-            assertThat(supervisors)
-                    .allSatisfy(one -> assertThat(Supervisors.ids(one)).hasSize(10));
-            assertThat(owners(supervisors.getFirst()).values()).hasSizeGreaterThan(1);
+        Supervisors.awaitRunning(supervisors, 10);
+        assertThat(supervisors)
+                .allSatisfy(one -> assertThat(Supervisors.ids(one)).hasSize(10));
+        assertThat(owners(supervisors.getFirst()).values()).hasSizeGreaterThan(1);
 
-            startAlike(supervisors, 30);
+        startAlike(supervisors, 30);
 
-            Supervisors.awaitRunning(supervisors, 30);
-            assertThat(owners(supervisors.getFirst()).values()).hasSize(3).allMatch(share -> share >= 6 && share <= 14);
-        }
+        Supervisors.awaitRunning(supervisors, 30);
+        assertThat(owners(supervisors.getFirst()).values()).hasSize(3).allMatch(share -> share >= 6 && share <= 14);
     }
 
     private static void startAlike(List<DistributedSupervisor> supervisors, int count) {
@@ -278,126 +265,112 @@ class HordeRowsTest {
     /// H-31.
     @Test
     void aTemporaryChildThatIsKilledIsForgotten() {
-        try (Herd herd = new Herd(2, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            ChildSpec spec = Worker.spec("x").restart(Restart.TEMPORARY);
+        List<DistributedSupervisor> supervisors = supervisors(2, Worker.class);
+        ChildSpec spec = Worker.spec("x").restart(Restart.TEMPORARY);
 
-            herd.node(0).exit(supervisors.getFirst().startOrGet(spec).pid(), ExitReason.killed());
+        herd.node(0).exit(supervisors.getFirst().startOrGet(spec).pid(), ExitReason.killed());
 
-            eventually(
-                    () -> assertThat(supervisors).allMatch(one -> one.children().isEmpty()));
-            assertThat(herd.census.births()).hasSize(1);
-        }
+        eventually(() -> assertThat(supervisors).allMatch(one -> one.children().isEmpty()));
+        assertThat(herd.census.births()).hasSize(1);
     }
 
     /// H-34.
     @Test
     void twoThousandChildrenAreAllCounted() {
-        try (Herd herd = new Herd(3, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
+        List<DistributedSupervisor> supervisors = supervisors(3, Worker.class);
 
-            List<Pid> children = Supervisors.start(supervisors, 2000);
+        List<Pid> children = Supervisors.start(supervisors, 2000);
 
-            Supervisors.awaitRunning(supervisors, 2000);
-            assertThat(children).doesNotHaveDuplicates().allMatch(herd::isAlive);
-            assertThat(supervisors.getFirst().statusOf(herd.name(1), LONG).running())
-                    .isEqualTo(2000);
-            assertThat(herd.census.ends()).isEmpty();
-        }
+        Supervisors.awaitRunning(supervisors, 2000);
+        assertThat(children).doesNotHaveDuplicates().allMatch(herd::isAlive);
+        assertThat(supervisors.getFirst().statusOf(herd.name(1), LONG).running())
+                .isEqualTo(2000);
+        assertThat(herd.census.ends()).isEmpty();
     }
 
     /// H-35.
     @Test
     void aChildThatDeclinesToRunIsNoneAndNotTriedAgain() {
-        try (Herd herd = new Herd(3, Idle.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            for (int i = 0; i < 6; i++) {
-                ChildSpec spec = ChildSpec.of("idle" + i, new Idle("idle" + i));
+        List<DistributedSupervisor> supervisors = supervisors(3, Idle.class);
+        for (int i = 0; i < 6; i++) {
+            ChildSpec spec = ChildSpec.of("idle" + i, new Idle("idle" + i));
 
-                failsWith(new ExitReason.Normal(), () -> supervisors.getFirst().startOrGet(spec));
-                assertThat(herd.census.tries("idle" + i)).hasSize(1);
-            }
-            eventually(
-                    () -> assertThat(supervisors).allMatch(one -> one.children().isEmpty()));
+            failsWith(new ExitReason.Normal(), () -> supervisors.getFirst().startOrGet(spec));
+            assertThat(herd.census.tries("idle" + i)).hasSize(1);
         }
+        eventually(() -> assertThat(supervisors).allMatch(one -> one.children().isEmpty()));
     }
 
     /// H-44.
     @Test
     void aChildThatFailsAfterALongStartHoldsUpNoOther() {
-        try (Herd herd = new Herd(2, Worker.class, Gate.Guarded.class, Late.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            Callers<Start> late = new Callers<>();
-            late.add(() -> supervisors.get(0).startOrGet(ChildSpec.of("late", new Late("late")), LONG));
-            Callers<Start> slow = new Callers<>();
-            slow.add(() -> supervisors.get(1).startOrGet(Gate.Guarded.spec("slow"), LONG));
-            late.go();
-            slow.go();
-            eventually(() -> assertThat(supervisors)
-                    .allSatisfy(one -> assertThat(Supervisors.ids(one)).containsExactly("late", "slow")));
+        List<DistributedSupervisor> supervisors = supervisors(2, Worker.class, Gate.Guarded.class, Late.class);
+        Callers<Start> late = new Callers<>();
+        late.add(() -> supervisors.get(0).startOrGet(ChildSpec.of("late", new Late("late")), LONG));
+        Callers<Start> slow = new Callers<>();
+        slow.add(() -> supervisors.get(1).startOrGet(Gate.Guarded.spec("slow"), LONG));
+        late.go();
+        slow.go();
+        eventually(() -> assertThat(supervisors)
+                .allSatisfy(one -> assertThat(Supervisors.ids(one)).containsExactly("late", "slow")));
 
-            assertThat(supervisors.get(0).startOrGet(Worker.spec("quick"))).isInstanceOf(Start.Started.class);
-            herd.gate.open();
+        assertThat(supervisors.get(0).startOrGet(Worker.spec("quick"))).isInstanceOf(Start.Started.class);
+        herd.gate.open();
 
-            assertThat(slow.results()).allMatch(Start.Started.class::isInstance);
-            assertThatThrownBy(late::results).hasRootCauseInstanceOf(ExitException.class);
-            eventually(() -> assertThat(supervisors)
-                    .allSatisfy(one -> assertThat(Supervisors.ids(one)).containsExactly("quick", "slow")));
-        }
+        assertThat(slow.results()).allMatch(Start.Started.class::isInstance);
+        assertThatThrownBy(late::results).hasRootCauseInstanceOf(ExitException.class);
+        eventually(() -> assertThat(supervisors)
+                .allSatisfy(one -> assertThat(Supervisors.ids(one)).containsExactly("quick", "slow")));
     }
 
     /// H-46.
     @Test
     void aThousandNamedChildrenOutliveOneSupervisor() {
-        try (Herd herd = new Herd(3, Named.class)) {
-            List<HordeRegistry> registries = Names.on(herd);
-            for (int i : herd.alive()) {
-                herd.directories.get(i).open(registries.get(i));
-            }
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            for (int i = 0; i < 1000; i++) {
-                supervisors.get(i % 3).startOrGet(Named.spec("c" + i), LONG);
-            }
-            Supervisors.awaitRunning(supervisors, 1000);
-
-            herd.node(1).stop(herd.node(1).whereis(Supervisors.SERVER).orElseThrow(), LONG);
-
-            List<DistributedSupervisor> left = List.of(supervisors.get(0), supervisors.get(2));
-            eventually(LONG.multipliedBy(2), () -> {
-                Map<String, List<Pid>> copies = herd.copies();
-                assertThat(copies).hasSize(1000);
-                assertThat(copies.values()).allMatch(pids -> pids.size() == 1);
-                assertThat(left).allMatch(one -> one.children().size() == 1000);
-                assertThat(registries).allMatch(one -> one.count() == 1000);
-                copies.forEach((id, pids) -> {
-                    assertThat(left).allMatch(one -> one.lookup(id).equals(Optional.of(pids.getFirst())));
-                    assertThat(registries).allMatch(one -> one.lookup(id).equals(Optional.of(pids.getFirst())));
-                });
-            });
+        herd = new Herd(3, Named.class);
+        List<HordeRegistry> registries = Names.on(herd);
+        for (int i : herd.alive()) {
+            herd.directories.get(i).open(registries.get(i));
         }
+        List<DistributedSupervisor> supervisors = Supervisors.on(herd);
+        for (int i = 0; i < 1000; i++) {
+            supervisors.get(i % 3).startOrGet(Named.spec("c" + i), LONG);
+        }
+        Supervisors.awaitRunning(supervisors, 1000);
+
+        herd.node(1).stop(herd.node(1).whereis(Supervisors.SERVER).orElseThrow(), LONG);
+
+        List<DistributedSupervisor> left = List.of(supervisors.get(0), supervisors.get(2));
+        eventually(LONG.multipliedBy(2), () -> {
+            Map<String, List<Pid>> copies = herd.copies();
+            assertThat(copies).hasSize(1000);
+            assertThat(copies.values()).allMatch(pids -> pids.size() == 1);
+            assertThat(left).allMatch(one -> one.children().size() == 1000);
+            assertThat(registries).allMatch(one -> one.count() == 1000);
+            copies.forEach((id, pids) -> {
+                assertThat(left).allMatch(one -> one.lookup(id).equals(Optional.of(pids.getFirst())));
+                assertThat(registries).allMatch(one -> one.lookup(id).equals(Optional.of(pids.getFirst())));
+            });
+        });
     }
 
     /// H-50, 51. A supervisor that is alone has nobody to remember its children.
     @Test
     void whatComesAfterTheSupervisorInATreeStartsItsChildrenAgain() {
-        try (Herd herd = new Herd(1, Worker.class)) {
-            DistributedSupervisor supervisor =
-                    DistributedSupervisor.of(herd.clusters.getFirst(), "workers", Placement.consistentHash());
-            herd.node(0)
-                    .start(Supervisor.of(
-                            Strategy.REST_FOR_ONE,
-                            supervisor.childSpec(),
-                            ChildSpec.of("adder", new Adder(supervisor))));
-            Pid first = supervisor.lookup("x").orElseThrow();
+        herd = new Herd(1, Worker.class);
+        DistributedSupervisor supervisor =
+                DistributedSupervisor.of(herd.clusters.getFirst(), "workers", Placement.consistentHash());
+        herd.node(0)
+                .start(Supervisor.of(
+                        Strategy.REST_FOR_ONE, supervisor.childSpec(), ChildSpec.of("adder", new Adder(supervisor))));
+        Pid first = supervisor.lookup("x").orElseThrow();
 
-            herd.node(0).exit(first, ExitReason.killed());
-            Pid second = awaitOther(supervisor, first);
-            herd.node(0).exit(herd.node(0).whereis(Supervisors.SERVER).orElseThrow(), ExitReason.killed());
-            Pid third = awaitOther(supervisor, second);
+        herd.node(0).exit(first, ExitReason.killed());
+        Pid second = awaitOther(supervisor, first);
+        herd.node(0).exit(herd.node(0).whereis(Supervisors.SERVER).orElseThrow(), ExitReason.killed());
+        Pid third = awaitOther(supervisor, second);
 
-            eventually(() -> assertThat(herd.copies("x")).containsExactly(third));
-            assertThat(supervisor.children()).hasSize(1);
-        }
+        eventually(() -> assertThat(herd.copies("x")).containsExactly(third));
+        assertThat(supervisor.children()).hasSize(1);
     }
 
     private static Pid awaitOther(DistributedSupervisor supervisor, Pid former) {
@@ -408,28 +381,26 @@ class HordeRowsTest {
     /// H-53, 54.
     @Test
     void whatTwoNodesRanAloneIsOneWhenTheyMeetAndAfterAPartitionAndALoss() {
-        try (Herd herd = new Herd(2, Worker.class)) {
-            herd.cut(List.of(0), List.of(1));
-            Names.awaitApart(herd);
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            for (DistributedSupervisor supervisor : supervisors) {
-                assertThat(supervisor.startOrGet(Worker.spec("x"))).isInstanceOf(Start.Started.class);
-            }
-            assertThat(herd.copies("x")).hasSize(2);
-
-            herd.heal();
-            Supervisors.awaitOneEach(herd, supervisors, 1);
-            herd.cut(List.of(0), List.of(1));
-            eventually(() -> assertThat(IntStream.range(0, 2)
-                            .mapToObj(i -> supervisors.get(i).lookup("x").map(Pid::node)))
-                    .containsExactly(Optional.of(herd.name(0)), Optional.of(herd.name(1))));
-            herd.heal();
-            Supervisors.awaitOneEach(herd, supervisors, 1);
-
-            herd.crash(herd.indexOf(
-                    supervisors.getFirst().lookup("x").orElseThrow().node()));
-
-            Supervisors.awaitOneEach(herd, supervisors, 1);
+        herd = new Herd(2, Worker.class);
+        herd.cut(List.of(0), List.of(1));
+        Names.awaitApart(herd);
+        List<DistributedSupervisor> supervisors = Supervisors.on(herd);
+        for (DistributedSupervisor supervisor : supervisors) {
+            assertThat(supervisor.startOrGet(Worker.spec("x"))).isInstanceOf(Start.Started.class);
         }
+        assertThat(herd.copies("x")).hasSize(2);
+
+        herd.heal();
+        Supervisors.awaitOneEach(herd, supervisors, 1);
+        herd.cut(List.of(0), List.of(1));
+        eventually(() -> assertThat(IntStream.range(0, 2)
+                        .mapToObj(i -> supervisors.get(i).lookup("x").map(Pid::node)))
+                .containsExactly(Optional.of(herd.name(0)), Optional.of(herd.name(1))));
+        herd.heal();
+        Supervisors.awaitOneEach(herd, supervisors, 1);
+
+        herd.crash(herd.indexOf(supervisors.getFirst().lookup("x").orElseThrow().node()));
+
+        Supervisors.awaitOneEach(herd, supervisors, 1);
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class PartitionTest {
+class PartitionTest extends HerdFixture {
 
     private static final int CHILDREN = 120;
 
@@ -26,207 +26,185 @@ class PartitionTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     void bothSidesRunAllChildrenAndOneCopyOfEachStays(int size) {
-        try (Herd herd = new Herd(4, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            List<Pid> before = Supervisors.start(supervisors, CHILDREN);
-            Supervisors.awaitRunning(supervisors, CHILDREN);
-            List<Integer> side = herd.alive().subList(0, size);
-            List<Integer> other = herd.alive().subList(size, 4);
+        List<DistributedSupervisor> supervisors = supervisors(4, Worker.class);
+        List<Pid> before = Supervisors.start(supervisors, CHILDREN);
+        Supervisors.awaitRunning(supervisors, CHILDREN);
+        List<Integer> side = herd.alive().subList(0, size);
+        List<Integer> other = herd.alive().subList(size, 4);
 
-            herd.cut(side, other);
-            awaitAllOn(herd, supervisors, side);
-            awaitAllOn(herd, supervisors, other);
-            assertThat(herd.census.births()).hasSize(2 * CHILDREN);
-            herd.heal();
+        herd.cut(side, other);
+        awaitAllOn(herd, supervisors, side);
+        awaitAllOn(herd, supervisors, other);
+        assertThat(herd.census.births()).hasSize(2 * CHILDREN);
+        herd.heal();
 
-            Supervisors.awaitOneEach(herd, supervisors, CHILDREN);
-            assertThat(Supervisors.pids(supervisors.getFirst(), CHILDREN))
-                    .as("the copies that were never taken over")
-                    .isEqualTo(before);
-            assertEachLoserEndedOnce(herd, before);
-            assertThat(herd.census.births()).as("nothing was started again").hasSize(2 * CHILDREN);
-        }
+        Supervisors.awaitOneEach(herd, supervisors, CHILDREN);
+        assertThat(Supervisors.pids(supervisors.getFirst(), CHILDREN))
+                .as("the copies that were never taken over")
+                .isEqualTo(before);
+        assertEachLoserEndedOnce(herd, before);
+        assertThat(herd.census.births()).as("nothing was started again").hasSize(2 * CHILDREN);
     }
 
     @Test
     void twoPartitionsInARowLeaveOneCopyOfEachToo() {
-        try (Herd herd = new Herd(4, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            List<Pid> before = Supervisors.start(supervisors, CHILDREN);
-            Supervisors.awaitRunning(supervisors, CHILDREN);
+        List<DistributedSupervisor> supervisors = supervisors(4, Worker.class);
+        List<Pid> before = Supervisors.start(supervisors, CHILDREN);
+        Supervisors.awaitRunning(supervisors, CHILDREN);
 
-            herd.cut(List.of(0, 1), List.of(2, 3));
-            awaitAllOn(herd, supervisors, List.of(0, 1));
-            awaitAllOn(herd, supervisors, List.of(2, 3));
-            herd.cut(List.of(0), List.of(1));
-            herd.cut(List.of(2), List.of(3));
-            for (int i = 0; i < 4; i++) {
-                awaitAllOn(herd, supervisors, List.of(i));
-            }
-            herd.heal();
-
-            Supervisors.awaitOneEach(herd, supervisors, CHILDREN);
-            assertThat(Supervisors.pids(supervisors.getFirst(), CHILDREN)).isEqualTo(before);
-            assertEachLoserEndedOnce(herd, before);
+        herd.cut(List.of(0, 1), List.of(2, 3));
+        awaitAllOn(herd, supervisors, List.of(0, 1));
+        awaitAllOn(herd, supervisors, List.of(2, 3));
+        herd.cut(List.of(0), List.of(1));
+        herd.cut(List.of(2), List.of(3));
+        for (int i = 0; i < 4; i++) {
+            awaitAllOn(herd, supervisors, List.of(i));
         }
+        herd.heal();
+
+        Supervisors.awaitOneEach(herd, supervisors, CHILDREN);
+        assertThat(Supervisors.pids(supervisors.getFirst(), CHILDREN)).isEqualTo(before);
+        assertEachLoserEndedOnce(herd, before);
     }
 
     /// One that took children over hears of their owner first, and gives them up. Whoever hears of that alone must
     /// not forget that there are such children – wherever the cut falls in what is told, so it is tried often.
     @RepeatedTest(20)
     void aChildThatWasGivenUpIsNotForgottenByThoseWhoHaveNotHeardOfItsOwner() {
-        try (Herd herd = new Herd(3, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            List<String> ids = Supervisors.placedOn(herd, 2, 20);
-            ids.forEach(id -> supervisors.getFirst().startOrGet(Worker.spec(id)));
-            herd.cut(List.of(2), List.of(0, 1));
-            for (int i : List.of(0, 1)) {
-                ids.forEach(id -> Supervisors.awaitRunningWithout(supervisors.get(i), id, herd.name(2)));
-            }
-
-            herd.hold(2, List.of(1));
-            herd.heal();
-            eventually(() -> assertThat(ids)
-                    .allSatisfy(id -> assertThat(supervisors.get(0).lookup(id).map(Pid::node))
-                            .isNotEqualTo(Optional.of(herd.name(0)))));
-            eventually(() -> assertThat(ids)
-                    .allSatisfy(id -> assertThat(supervisors.get(1).lookup(id).map(Pid::node))
-                            .isNotEqualTo(Optional.of(herd.name(0)))));
-            herd.cut(List.of(1), List.of(0, 2));
-
-            eventually(() -> assertThat(ids)
-                    .allSatisfy(id -> assertThat(supervisors.get(1).lookup(id).map(Pid::node))
-                            .contains(herd.name(1))));
-            herd.net.release();
+        List<DistributedSupervisor> supervisors = supervisors(3, Worker.class);
+        List<String> ids = Supervisors.placedOn(herd, 2, 20);
+        ids.forEach(id -> supervisors.getFirst().startOrGet(Worker.spec(id)));
+        herd.cut(List.of(2), List.of(0, 1));
+        for (int i : List.of(0, 1)) {
+            ids.forEach(id -> Supervisors.awaitRunningWithout(supervisors.get(i), id, herd.name(2)));
         }
+
+        herd.hold(2, List.of(1));
+        herd.heal();
+        eventually(() -> assertThat(ids)
+                .allSatisfy(id -> assertThat(supervisors.get(0).lookup(id).map(Pid::node))
+                        .isNotEqualTo(Optional.of(herd.name(0)))));
+        eventually(() -> assertThat(ids)
+                .allSatisfy(id -> assertThat(supervisors.get(1).lookup(id).map(Pid::node))
+                        .isNotEqualTo(Optional.of(herd.name(0)))));
+        herd.cut(List.of(1), List.of(0, 2));
+
+        eventually(() -> assertThat(ids)
+                .allSatisfy(id ->
+                        assertThat(supervisors.get(1).lookup(id).map(Pid::node)).contains(herd.name(1))));
+        herd.net.release();
     }
 
     @Test
     void partitionsThatComeFasterThanTheyAreNoticedLoseNothing() {
-        try (Herd herd = new Herd(4, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            List<Pid> before = Supervisors.start(supervisors, CHILDREN);
-            Supervisors.awaitRunning(supervisors, CHILDREN);
+        List<DistributedSupervisor> supervisors = supervisors(4, Worker.class);
+        List<Pid> before = Supervisors.start(supervisors, CHILDREN);
+        Supervisors.awaitRunning(supervisors, CHILDREN);
 
-            for (int i = 0; i < 10; i++) {
-                List<Integer> lone = List.of(i % 4);
-                herd.cut(lone, herd.others(i % 4));
-                if (i % 3 == 0) {
-                    awaitAllOn(herd, supervisors, lone);
-                }
-                herd.heal();
+        for (int i = 0; i < 10; i++) {
+            List<Integer> lone = List.of(i % 4);
+            herd.cut(lone, herd.others(i % 4));
+            if (i % 3 == 0) {
+                awaitAllOn(herd, supervisors, lone);
             }
-
-            Supervisors.awaitOneEach(herd, supervisors, CHILDREN);
-            assertThat(Supervisors.pids(supervisors.getFirst(), CHILDREN)).isEqualTo(before);
-            assertEachLoserEndedOnce(herd, before);
+            herd.heal();
         }
+
+        Supervisors.awaitOneEach(herd, supervisors, CHILDREN);
+        assertThat(Supervisors.pids(supervisors.getFirst(), CHILDREN)).isEqualTo(before);
+        assertEachLoserEndedOnce(herd, before);
     }
 
     @Test
     void oneLinkThatIsCutLeavesOneCopyOfEachOnceItIsHealed() {
-        try (Herd herd = new Herd(4, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            List<Pid> before = Supervisors.start(supervisors, CHILDREN);
-            Supervisors.awaitRunning(supervisors, CHILDREN);
+        List<DistributedSupervisor> supervisors = supervisors(4, Worker.class);
+        List<Pid> before = Supervisors.start(supervisors, CHILDREN);
+        Supervisors.awaitRunning(supervisors, CHILDREN);
 
-            herd.cut(List.of(0), List.of(1));
-            eventually(
-                    () -> assertThat(foundOn(supervisors.get(0), herd.name(1))).isZero());
-            eventually(
-                    () -> assertThat(foundOn(supervisors.get(1), herd.name(0))).isZero());
-            herd.heal();
+        herd.cut(List.of(0), List.of(1));
+        eventually(() -> assertThat(foundOn(supervisors.get(0), herd.name(1))).isZero());
+        eventually(() -> assertThat(foundOn(supervisors.get(1), herd.name(0))).isZero());
+        herd.heal();
 
-            Supervisors.awaitOneEach(herd, supervisors, CHILDREN);
-            assertThat(Supervisors.pids(supervisors.getFirst(), CHILDREN)).isEqualTo(before);
-            assertEachLoserEndedOnce(herd, before);
-            assertThat(herd.census.births())
-                    .as("no third copy was started")
-                    .allSatisfy(
-                            birth -> assertThat(herd.census.births(birth.id())).hasSizeLessThanOrEqualTo(2));
-        }
+        Supervisors.awaitOneEach(herd, supervisors, CHILDREN);
+        assertThat(Supervisors.pids(supervisors.getFirst(), CHILDREN)).isEqualTo(before);
+        assertEachLoserEndedOnce(herd, before);
+        assertThat(herd.census.births())
+                .as("no third copy was started")
+                .allSatisfy(birth -> assertThat(herd.census.births(birth.id())).hasSizeLessThanOrEqualTo(2));
     }
 
     @Test
     void aCopyOnTheFarSideOfACutLinkIsNotStartedAThirdTimeWhenTheFirstIsLost() {
-        try (Herd herd = new Herd(4, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            Supervisors.start(supervisors, CHILDREN);
-            Supervisors.awaitRunning(supervisors, CHILDREN);
+        List<DistributedSupervisor> supervisors = supervisors(4, Worker.class);
+        Supervisors.start(supervisors, CHILDREN);
+        Supervisors.awaitRunning(supervisors, CHILDREN);
 
-            herd.cut(List.of(0), List.of(1));
-            eventually(
-                    () -> assertThat(foundOn(supervisors.get(0), herd.name(1))).isZero());
-            herd.crash(1);
+        herd.cut(List.of(0), List.of(1));
+        eventually(() -> assertThat(foundOn(supervisors.get(0), herd.name(1))).isZero());
+        herd.crash(1);
 
-            Supervisors.awaitOneEach(herd, supervisors, CHILDREN);
-        }
+        Supervisors.awaitOneEach(herd, supervisors, CHILDREN);
     }
 
     @Test
     void ofTwoFreshStartsOfOneIdTheOlderStays() {
-        try (Herd herd = new Herd(2, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            supervisors.get(0).startOrGet(Worker.spec("first"));
-            herd.cut(List.of(0), List.of(1));
-            Supervisors.awaitAlone(herd, supervisors);
-            assertThat(supervisors.get(1).startOrGet(Worker.spec("x"))).isInstanceOf(Start.Started.class);
-            assertThat(supervisors.get(0).startOrGet(Worker.spec("x"))).isInstanceOf(Start.Started.class);
-            Pid older = herd.census.births("x").stream()
-                    .min(Comparator.comparing(Census.Birth::token))
-                    .orElseThrow()
-                    .pid();
+        List<DistributedSupervisor> supervisors = supervisors(2, Worker.class);
+        supervisors.get(0).startOrGet(Worker.spec("first"));
+        herd.cut(List.of(0), List.of(1));
+        Supervisors.awaitAlone(herd, supervisors);
+        assertThat(supervisors.get(1).startOrGet(Worker.spec("x"))).isInstanceOf(Start.Started.class);
+        assertThat(supervisors.get(0).startOrGet(Worker.spec("x"))).isInstanceOf(Start.Started.class);
+        Pid older = herd.census.births("x").stream()
+                .min(Comparator.comparing(Census.Birth::token))
+                .orElseThrow()
+                .pid();
 
-            herd.heal();
+        herd.heal();
 
-            eventually(() -> assertThat(herd.copies("x")).containsExactly(older));
-            eventually(() -> assertThat(supervisors)
-                    .allMatch(one -> one.lookup("x").filter(older::equals).isPresent()));
-            assertThat(herd.census.ends("x"))
-                    .extracting(Census.End::reason)
-                    .containsExactly(new ExitReason.NameConflict(new Payload("x"), older));
-        }
+        eventually(() -> assertThat(herd.copies("x")).containsExactly(older));
+        eventually(() -> assertThat(supervisors)
+                .allMatch(one -> one.lookup("x").filter(older::equals).isPresent()));
+        assertThat(herd.census.ends("x"))
+                .extracting(Census.End::reason)
+                .containsExactly(new ExitReason.NameConflict(new Payload("x"), older));
     }
 
     @Test
     void aChildThatWasRestartedMeanwhileStillStays() {
-        try (Herd herd = new Herd(2, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            Pid first = supervisors.get(0).startOrGet(Worker.spec("x")).pid();
-            Supervisors.awaitRunning(supervisors, 1);
-            int home = herd.indexOf(first.node());
-            herd.cut(List.of(0), List.of(1));
-            Supervisors.awaitRunningWithout(supervisors.get(1 - home), "x", first.node());
-            herd.node(home).cast(first, new Worker.Fail());
-            eventually(() ->
-                    assertThat(supervisors.get(home).lookup("x")).isPresent().isNotEqualTo(Optional.of(first)));
-            Pid second = supervisors.get(home).lookup("x").orElseThrow();
+        List<DistributedSupervisor> supervisors = supervisors(2, Worker.class);
+        Pid first = supervisors.get(0).startOrGet(Worker.spec("x")).pid();
+        Supervisors.awaitRunning(supervisors, 1);
+        int home = herd.indexOf(first.node());
+        herd.cut(List.of(0), List.of(1));
+        Supervisors.awaitRunningWithout(supervisors.get(1 - home), "x", first.node());
+        herd.node(home).cast(first, new Worker.Fail());
+        eventually(
+                () -> assertThat(supervisors.get(home).lookup("x")).isPresent().isNotEqualTo(Optional.of(first)));
+        Pid second = supervisors.get(home).lookup("x").orElseThrow();
 
-            herd.heal();
+        herd.heal();
 
-            eventually(() -> assertThat(herd.copies("x")).containsExactly(second));
-            eventually(() -> assertThat(supervisors)
-                    .allMatch(one -> one.lookup("x").filter(second::equals).isPresent()));
-        }
+        eventually(() -> assertThat(herd.copies("x")).containsExactly(second));
+        eventually(() -> assertThat(supervisors)
+                .allMatch(one -> one.lookup("x").filter(second::equals).isPresent()));
     }
 
     @Test
     void aStartThatFailsOnOneSideDoesNotEndTheChildOnTheOther() {
-        try (Herd herd = new Herd(2, Worker.class, Broken.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            supervisors.get(0).startOrGet(Worker.spec("first"));
-            herd.cut(List.of(0), List.of(1));
-            Supervisors.awaitAlone(herd, supervisors);
-            Pid healthy = supervisors.get(0).startOrGet(Worker.spec("x")).pid();
-            assertThatThrownBy(() -> supervisors.get(1).startOrGet(Broken.spec("x")))
-                    .isInstanceOf(ExitException.class);
+        List<DistributedSupervisor> supervisors = supervisors(2, Worker.class, Broken.class);
+        supervisors.get(0).startOrGet(Worker.spec("first"));
+        herd.cut(List.of(0), List.of(1));
+        Supervisors.awaitAlone(herd, supervisors);
+        Pid healthy = supervisors.get(0).startOrGet(Worker.spec("x")).pid();
+        assertThatThrownBy(() -> supervisors.get(1).startOrGet(Broken.spec("x")))
+                .isInstanceOf(ExitException.class);
 
-            herd.heal();
+        herd.heal();
 
-            eventually(() -> assertThat(supervisors)
-                    .allMatch(one -> one.lookup("x").filter(healthy::equals).isPresent()));
-            assertThat(herd.isAlive(healthy)).isTrue();
-        }
+        eventually(() -> assertThat(supervisors)
+                .allMatch(one -> one.lookup("x").filter(healthy::equals).isPresent()));
+        assertThat(herd.isAlive(healthy)).isTrue();
     }
 
     /// Waits until the nodes of one side find all children, on their side.

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Placements by load, by chance and by label; that by hash alone has a test of its own.
-class PlacementTest {
+class PlacementTest extends HerdFixture {
 
     private static final Duration SHORT = Duration.ofMillis(50);
 
@@ -84,41 +84,35 @@ class PlacementTest {
 
     @Test
     void childrenThatStartOneAfterTheOtherFillTheNodesEvenly() {
-        try (Herd herd = new Herd(3, Worker.class)) {
-            List<DistributedSupervisor> supervisors =
-                    Supervisors.on(herd, Placement.boundedLoad(0.1), (_, _, _) -> true);
+        herd = new Herd(3, Worker.class);
+        List<DistributedSupervisor> supervisors = Supervisors.on(herd, Placement.boundedLoad(0.1), (_, _, _) -> true);
 
-            Map<NodeName, Integer> shares = new HashMap<>();
-            for (int i = 0; i < 30; i++) {
-                Pid pid = supervisors
-                        .getFirst()
-                        .startOrGet(Worker.spec("child-" + i))
-                        .pid();
-                shares.merge(pid.node(), 1, Integer::sum);
-                Supervisors.awaitRunning(supervisors, i + 1);
-            }
-
-            assertThat(shares.values()).hasSize(3).allMatch(share -> share <= 11);
+        Map<NodeName, Integer> shares = new HashMap<>();
+        for (int i = 0; i < 30; i++) {
+            Pid pid =
+                    supervisors.getFirst().startOrGet(Worker.spec("child-" + i)).pid();
+            shares.merge(pid.node(), 1, Integer::sum);
+            Supervisors.awaitRunning(supervisors, i + 1);
         }
+
+        assertThat(shares.values()).hasSize(3).allMatch(share -> share <= 11);
     }
 
     @Test
     void theChildrenOfALostNodeFillTheOthersEvenly() {
-        try (Herd herd = new Herd(3, Worker.class)) {
-            List<DistributedSupervisor> supervisors =
-                    Supervisors.on(herd, Placement.boundedLoad(0.1), (_, _, _) -> true);
-            Supervisors.start(supervisors, 30);
-            Supervisors.awaitRunning(supervisors, 30);
+        herd = new Herd(3, Worker.class);
+        List<DistributedSupervisor> supervisors = Supervisors.on(herd, Placement.boundedLoad(0.1), (_, _, _) -> true);
+        Supervisors.start(supervisors, 30);
+        Supervisors.awaitRunning(supervisors, 30);
 
-            herd.crash(2);
+        herd.crash(2);
 
-            List<DistributedSupervisor> left = supervisors.subList(0, 2);
-            Supervisors.awaitRunning(left, 30);
-            for (DistributedSupervisor supervisor : left) {
-                Map<NodeName, Integer> shares = new HashMap<>();
-                supervisor.children().forEach(child -> shares.merge(child.owner(), 1, Integer::sum));
-                assertThat(shares.values()).hasSize(2).allMatch(share -> share <= 17);
-            }
+        List<DistributedSupervisor> left = supervisors.subList(0, 2);
+        Supervisors.awaitRunning(left, 30);
+        for (DistributedSupervisor supervisor : left) {
+            Map<NodeName, Integer> shares = new HashMap<>();
+            supervisor.children().forEach(child -> shares.merge(child.owner(), 1, Integer::sum));
+            assertThat(shares.values()).hasSize(2).allMatch(share -> share <= 17);
         }
     }
 
@@ -186,45 +180,38 @@ class PlacementTest {
 
     @Test
     void aChildThatIsStartedAgainIsDrawnForAgain() {
-        try (Herd herd = new Herd(3, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd, Placement.random(), (_, _, _) -> true);
-            Set<NodeName> drawn = new TreeSet<>();
+        herd = new Herd(3, Worker.class);
+        List<DistributedSupervisor> supervisors = Supervisors.on(herd, Placement.random(), (_, _, _) -> true);
+        Set<NodeName> drawn = new TreeSet<>();
 
-            for (int i = 0; i < 60 && drawn.size() < 3; i++) {
-                drawn.add(supervisors
-                        .get(i % 3)
-                        .startOrGet(Worker.spec("x"))
-                        .pid()
-                        .node());
-                assertThat(supervisors.get(i % 3).terminate("x", Supervisors.LIMIT))
-                        .isTrue();
-                eventually(() -> assertThat(supervisors)
-                        .allMatch(supervisor -> supervisor.children().isEmpty()));
-            }
-
-            assertThat(drawn).hasSize(3);
+        for (int i = 0; i < 60 && drawn.size() < 3; i++) {
+            drawn.add(supervisors.get(i % 3).startOrGet(Worker.spec("x")).pid().node());
+            assertThat(supervisors.get(i % 3).terminate("x", Supervisors.LIMIT)).isTrue();
+            eventually(() -> assertThat(supervisors)
+                    .allMatch(supervisor -> supervisor.children().isEmpty()));
         }
+
+        assertThat(drawn).hasSize(3);
     }
 
     @Test
     void allNodesDrawAlikeAlsoForTheChildrenOfALostNode() {
-        try (Herd herd = new Herd(4, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd, Placement.random(), (_, _, _) -> true);
-            Supervisors.start(supervisors, 80);
-            Supervisors.awaitRunning(supervisors, 80);
-            int lost = (int) supervisors.getFirst().children().stream()
-                    .filter(child -> child.owner().equals(herd.name(3)))
-                    .count();
+        herd = new Herd(4, Worker.class);
+        List<DistributedSupervisor> supervisors = Supervisors.on(herd, Placement.random(), (_, _, _) -> true);
+        Supervisors.start(supervisors, 80);
+        Supervisors.awaitRunning(supervisors, 80);
+        int lost = (int) supervisors.getFirst().children().stream()
+                .filter(child -> child.owner().equals(herd.name(3)))
+                .count();
 
-            herd.crash(3);
+        herd.crash(3);
 
-            Supervisors.awaitOneEach(herd, supervisors, 80);
-            assertThat(herd.census.births()).hasSize(80 + lost);
-            assertThat(Supervisors.pids(supervisors.getFirst(), 80).stream()
-                            .map(Pid::node)
-                            .distinct())
-                    .hasSize(3);
-        }
+        Supervisors.awaitOneEach(herd, supervisors, 80);
+        assertThat(herd.census.births()).hasSize(80 + lost);
+        assertThat(Supervisors.pids(supervisors.getFirst(), 80).stream()
+                        .map(Pid::node)
+                        .distinct())
+                .hasSize(3);
     }
 
     // ---- by label

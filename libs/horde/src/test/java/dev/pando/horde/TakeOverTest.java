@@ -22,24 +22,22 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.Level;
 
-class TakeOverTest {
+class TakeOverTest extends HerdFixture {
 
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     @Test
     void theChildrenOfACrashedNodeRunElsewhereOnceEach() {
-        try (Herd herd = new Herd(4, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            Supervisors.start(supervisors, 1000);
-            Supervisors.awaitRunning(supervisors, 1000);
+        List<DistributedSupervisor> supervisors = supervisors(4, Worker.class);
+        Supervisors.start(supervisors, 1000);
+        Supervisors.awaitRunning(supervisors, 1000);
 
-            herd.crash(2);
+        herd.crash(2);
 
-            Supervisors.awaitOneEach(herd, supervisors, 1000);
-            assertThat(herd.census.births())
-                    .as("only the lost ones were started again")
-                    .hasSizeLessThan(1400);
-        }
+        Supervisors.awaitOneEach(herd, supervisors, 1000);
+        assertThat(herd.census.births())
+                .as("only the lost ones were started again")
+                .hasSizeLessThan(1400);
     }
 
     @Test
@@ -78,134 +76,122 @@ class TakeOverTest {
 
     @Test
     void childrenOutliveTwoCrashesInARow() {
-        try (Herd herd = new Herd(4, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            Supervisors.start(supervisors, 300);
-            Supervisors.awaitRunning(supervisors, 300);
+        List<DistributedSupervisor> supervisors = supervisors(4, Worker.class);
+        Supervisors.start(supervisors, 300);
+        Supervisors.awaitRunning(supervisors, 300);
 
-            herd.crash(1);
-            herd.crash(3);
+        herd.crash(1);
+        herd.crash(3);
 
-            Supervisors.awaitOneEach(herd, supervisors, 300);
-        }
+        Supervisors.awaitOneEach(herd, supervisors, 300);
     }
 
     @Test
     void callsThatACrashFallsIntoEndAndAskingAgainSucceeds() {
-        try (Herd herd = new Herd(4, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            Supervisors.start(supervisors, 50);
-            Callers<Boolean> callers = new Callers<>();
-            for (int i = 0; i < 500; i++) {
-                String id = "c" + i;
-                DistributedSupervisor supervisor = supervisors.get(i % 3);
-                callers.add(() -> {
-                    try {
-                        return supervisor.startOrGet(Worker.spec(id)).pid() != null;
-                    } catch (ExitException e) {
-                        assertThat(e.reason()).isInstanceOfAny(ExitReason.Timeout.class, ExitReason.NoConnection.class);
-                        return false;
-                    }
-                });
-            }
-            callers.go();
-            eventually(() -> assertThat(herd.census.births()).hasSizeGreaterThan(150));
-
-            herd.crash(3);
-
-            callers.results();
-            Supervisors.start(supervisors.subList(0, 3), 500);
-            Supervisors.awaitOneEach(herd, supervisors, 500);
+        List<DistributedSupervisor> supervisors = supervisors(4, Worker.class);
+        Supervisors.start(supervisors, 50);
+        Callers<Boolean> callers = new Callers<>();
+        for (int i = 0; i < 500; i++) {
+            String id = "c" + i;
+            DistributedSupervisor supervisor = supervisors.get(i % 3);
+            callers.add(() -> {
+                try {
+                    return supervisor.startOrGet(Worker.spec(id)).pid() != null;
+                } catch (ExitException e) {
+                    assertThat(e.reason()).isInstanceOfAny(ExitReason.Timeout.class, ExitReason.NoConnection.class);
+                    return false;
+                }
+            });
         }
+        callers.go();
+        eventually(() -> assertThat(herd.census.births()).hasSizeGreaterThan(150));
+
+        herd.crash(3);
+
+        callers.results();
+        Supervisors.start(supervisors.subList(0, 3), 500);
+        Supervisors.awaitOneEach(herd, supervisors, 500);
     }
 
     @Test
     void aRecordThatOnlyOneSurvivorKnowsIsTakenOverByWhomPlacementNames() {
-        try (Herd herd = new Herd(4, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            Supervisors.start(supervisors, 4);
-            List<String> ids = Supervisors.placedOn(herd, 1, 12);
+        List<DistributedSupervisor> supervisors = supervisors(4, Worker.class);
+        Supervisors.start(supervisors, 4);
+        List<String> ids = Supervisors.placedOn(herd, 1, 12);
 
-            for (String id : ids) {
-                assertThat(supervisors.get(0).startOrGet(Worker.spec(id)).pid().node())
-                        .isEqualTo(herd.name(1));
-            }
-            herd.crash(1);
+        for (String id : ids) {
+            assertThat(supervisors.get(0).startOrGet(Worker.spec(id)).pid().node())
+                    .isEqualTo(herd.name(1));
+        }
+        herd.crash(1);
 
-            List<NodeName> left = herd.names(herd.alive());
-            for (String id : ids) {
-                eventually(() -> assertThat(herd.copies(id))
-                        .extracting(Pid::node)
-                        .containsExactly(Placement.consistentHash()
-                                .place(id, Supervisors.candidates(left))
-                                .orElseThrow()));
-            }
+        List<NodeName> left = herd.names(herd.alive());
+        for (String id : ids) {
+            eventually(() -> assertThat(herd.copies(id))
+                    .extracting(Pid::node)
+                    .containsExactly(Placement.consistentHash()
+                            .place(id, Supervisors.candidates(left))
+                            .orElseThrow()));
         }
     }
 
     @Test
     void aTokenGrowsWithEachTakeOver() {
-        try (Herd herd = new Herd(4, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            supervisors.getFirst().startOrGet(Worker.spec("x"));
-            for (int takeOvers = 0; takeOvers < 3; takeOvers++) {
-                int expected = takeOvers;
-                DistributedSupervisor survivor = supervisors.get(herd.alive().getLast());
-                eventually(() -> {
-                    assertThat(herd.copies("x")).hasSize(1);
-                    assertThat(survivor.lookup("x")).contains(herd.copies("x").getFirst());
-                });
-                assertThat(survivor.children()).extracting(Child::takeOvers).containsExactly(expected);
-                herd.crash(herd.indexOf(herd.copies("x").getFirst().node()));
-            }
-            eventually(() -> assertThat(herd.census.births("x")).hasSize(4));
-
-            List<Token> tokens =
-                    herd.census.births("x").stream().map(Census.Birth::token).toList();
-            assertThat(tokens).isSorted().doesNotHaveDuplicates();
+        List<DistributedSupervisor> supervisors = supervisors(4, Worker.class);
+        supervisors.getFirst().startOrGet(Worker.spec("x"));
+        for (int takeOvers = 0; takeOvers < 3; takeOvers++) {
+            int expected = takeOvers;
+            DistributedSupervisor survivor = supervisors.get(herd.alive().getLast());
+            eventually(() -> {
+                assertThat(herd.copies("x")).hasSize(1);
+                assertThat(survivor.lookup("x")).contains(herd.copies("x").getFirst());
+            });
+            assertThat(survivor.children()).extracting(Child::takeOvers).containsExactly(expected);
+            herd.crash(herd.indexOf(herd.copies("x").getFirst().node()));
         }
+        eventually(() -> assertThat(herd.census.births("x")).hasSize(4));
+
+        List<Token> tokens =
+                herd.census.births("x").stream().map(Census.Birth::token).toList();
+        assertThat(tokens).isSorted().doesNotHaveDuplicates();
     }
 
     @Test
     void aNodeThatIsClosedHandsItsChildrenOver() {
-        try (Herd herd = new Herd(3, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd);
-            Supervisors.start(supervisors, 150);
+        List<DistributedSupervisor> supervisors = supervisors(3, Worker.class);
+        Supervisors.start(supervisors, 150);
 
-            herd.close(0);
+        herd.close(0);
 
-            Supervisors.awaitOneEach(herd, supervisors, 150);
-            assertThat(herd.census.ends())
-                    .as("its children were shut down gracefully first")
-                    .allMatch(
-                            end -> end.pid().node().equals(herd.name(0)) && DistributedSupervisor.isMove(end.reason()))
-                    .hasSizeGreaterThan(20);
-        }
+        Supervisors.awaitOneEach(herd, supervisors, 150);
+        assertThat(herd.census.ends())
+                .as("its children were shut down gracefully first")
+                .allMatch(end -> end.pid().node().equals(herd.name(0)) && DistributedSupervisor.isMove(end.reason()))
+                .hasSizeGreaterThan(20);
     }
 
     @Test
     void childrenStayLostWhileTheirTakeOverIsNotAllowed() {
         AtomicBoolean allowed = new AtomicBoolean();
-        try (Herd herd = new Herd(3, Worker.class)) {
-            List<DistributedSupervisor> supervisors = Supervisors.on(herd, (_, _, _) -> allowed.get());
-            Supervisors.start(supervisors, 60);
-            Supervisors.awaitRunning(supervisors, 60);
+        herd = new Herd(3, Worker.class);
+        List<DistributedSupervisor> supervisors = Supervisors.on(herd, (_, _, _) -> allowed.get());
+        Supervisors.start(supervisors, 60);
+        Supervisors.awaitRunning(supervisors, 60);
 
-            herd.crash(1);
+        herd.crash(1);
 
-            List<String> lost = Supervisors.placedOn(herd, 1, 60);
-            eventually(() -> assertThat(supervisors.get(0).children())
-                    .filteredOn(child -> child.state() == ChildState.LOST_OWNER)
-                    .isNotEmpty()
-                    .allMatch(child -> child.owner().equals(herd.name(1)))
-                    .allMatch(child -> child.pid().isEmpty()));
-            assertThat(herd.census.births()).hasSize(60);
-            assertThat(lost).isNotEmpty();
+        List<String> lost = Supervisors.placedOn(herd, 1, 60);
+        eventually(() -> assertThat(supervisors.get(0).children())
+                .filteredOn(child -> child.state() == ChildState.LOST_OWNER)
+                .isNotEmpty()
+                .allMatch(child -> child.owner().equals(herd.name(1)))
+                .allMatch(child -> child.pid().isEmpty()));
+        assertThat(herd.census.births()).hasSize(60);
+        assertThat(lost).isNotEmpty();
 
-            allowed.set(true);
+        allowed.set(true);
 
-            Supervisors.awaitOneEach(herd, supervisors, 60);
-        }
+        Supervisors.awaitOneEach(herd, supervisors, 60);
     }
 
     @Test

@@ -18,6 +18,20 @@ import org.junit.jupiter.api.Assumptions;
 /// A database of a test's own, reached as several JVMs would: by a connection each.
 interface Database extends AutoCloseable {
 
+    enum Kind {
+        H2,
+        SQLITE,
+        POSTGRES;
+
+        Database open() throws SQLException {
+            return switch (this) {
+                case H2 -> h2();
+                case SQLITE -> sqlite();
+                case POSTGRES -> postgres();
+            };
+        }
+    }
+
     /// In auto-commit mode.
     Connection connect() throws SQLException;
 

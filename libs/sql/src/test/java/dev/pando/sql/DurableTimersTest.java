@@ -21,6 +21,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// The same on SQLite, PostgreSQL and H2.
 class DurableTimersTest {
@@ -29,40 +32,20 @@ class DurableTimersTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     @Nested
-    class OnH2 extends Promises {
-        @Override
-        Database open() throws SQLException {
-            return Database.h2();
-        }
-    }
-
-    @Nested
-    class OnSqlite extends Promises {
-        @Override
-        Database open() {
-            return Database.sqlite();
-        }
-    }
-
-    @Nested
-    class OnPostgres extends Promises {
-        @Override
-        Database open() throws SQLException {
-            return Database.postgres();
-        }
-    }
-
-    abstract static class Promises {
+    @ParameterizedClass
+    @EnumSource
+    class OnEachDatabase {
 
         private final List<AutoCloseable> opened = new ArrayList<>();
         private Database database;
         private Unsteady source;
 
-        abstract Database open() throws SQLException;
+        @Parameter
+        private Database.Kind kind;
 
         @BeforeEach
         void start() throws SQLException {
-            database = open();
+            database = kind.open();
             source = new Unsteady(database);
             SqlStateStore.migrate(source);
         }

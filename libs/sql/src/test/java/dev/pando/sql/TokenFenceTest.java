@@ -23,41 +23,20 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The same on SQLite, PostgreSQL and H2.
 class TokenFenceTest {
-
-    @Nested
-    class OnH2 extends Promises {
-        @Override
-        Database open() throws SQLException {
-            return Database.h2();
-        }
-    }
-
-    @Nested
-    class OnSqlite extends Promises {
-        @Override
-        Database open() {
-            return Database.sqlite();
-        }
-    }
-
-    @Nested
-    class OnPostgres extends Promises {
-        @Override
-        Database open() throws SQLException {
-            return Database.postgres();
-        }
-    }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a b", "a;drop table x", "1a", "a.b.c", ".a", "a.", "\"a\"", "ä"})
@@ -81,20 +60,23 @@ class TokenFenceTest {
         return new Token(stamp, NodeName.of(node), incarnation);
     }
 
+    @Nested
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-    abstract static class Promises {
+    @ParameterizedClass
+    @EnumSource
+    class OnEachDatabase {
 
         private static final TokenFence FENCE = TokenFence.in("token_fence");
         private static final Duration LIMIT = Duration.ofSeconds(60);
 
-        @AutoClose
         private Database database;
 
-        abstract Database open() throws SQLException;
+        @Parameter
+        private Database.Kind kind;
 
-        @BeforeAll
+        @BeforeParameterizedClassInvocation
         void openDatabase() throws SQLException {
-            database = open();
+            database = kind.open();
             database.run(FENCE.createTable());
             database.run("create table effect (nr " + (isSqlite() ? "integer" : "serial")
                     + " primary key, fence_key varchar(300), stamp bigint,"
@@ -102,7 +84,12 @@ class TokenFenceTest {
         }
 
         private boolean isSqlite() {
-            return this instanceof OnSqlite;
+            return kind == Database.Kind.SQLITE;
+        }
+
+        @AfterParameterizedClassInvocation
+        void closeDatabase() throws SQLException {
+            database.close();
         }
 
         @BeforeEach

@@ -9,13 +9,6 @@ final class ArchitectureTest {
 
     @TestFactory
     Stream<DynamicTest> rules() {
-        return Rules.check(
-                Rules.NO_ENGINE,
-                Rules.NO_APPLICATION,
-                Rules.NO_REFLECTION,
-                Rules.NO_CYCLES,
-                Rules.OWN_INTERNALS,
-                Rules.SLF4J_ONLY,
-                Rules.QUIET_STREAMS);
+        return Rules.checkLibraryWithout(Rules.SEAMS, Rules.STABLE_ORDER);
     }
 }

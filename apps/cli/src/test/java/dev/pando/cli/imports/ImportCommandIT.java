@@ -3,6 +3,8 @@ package dev.pando.cli.imports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.cli.node.Terminal;
+import dev.pando.tools.Command;
+import dev.pando.tools.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,14 +74,11 @@ class ImportCommandIT {
                         .collect(Collectors.joining("", "donor,amount,currency,region\n", "")));
         try (Terminal terminal = Terminal.start(folder, "import", command(rows))) {
             Path database = ledger(rows).resolve("ledger.db-wal");
-            long deadline = System.nanoTime() + LIMIT.toNanos();
-            while (terminal.process.isAlive() && (Files.notExists(database) || Files.size(database) < SOME_BYTES)) {
-                assertThat(System.nanoTime() - deadline).isNegative();
-                Thread.sleep(1);
-            }
-            new ProcessBuilder("kill", signal(), String.valueOf(terminal.process.pid()))
-                    .start()
-                    .waitFor();
+            Poll.until(
+                    "it records",
+                    LIMIT,
+                    () -> !terminal.process.isAlive() || database.toFile().length() >= SOME_BYTES);
+            Command.of("kill", signal(), terminal.process.pid()).run();
             if (terminal.exit() == 0) {
                 return false;
             }

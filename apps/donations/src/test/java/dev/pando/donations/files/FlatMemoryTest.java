@@ -6,9 +6,11 @@ import static dev.pando.donations.files.Workbooks.shared;
 import static dev.pando.donations.files.Workbooks.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pando.tools.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -74,22 +76,7 @@ class FlatMemoryTest {
     }
 
     private void assertReadInSmallHeap(Path file) throws IOException, InterruptedException {
-        Path output = folder.resolve("output");
-        Process reader = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx32m",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Reader.class.getName(),
-                        file.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertThat(reader.waitFor(9, TimeUnit.MINUTES)).isTrue();
-        } finally {
-            reader.destroyForcibly();
-        }
-        assertThat(output).content().contains("1000000 [EUR 12500000.00]");
+        Command reader = Command.java("-Xmx32m").mainClass(Reader.class, file);
+        assertThat(reader.run(Duration.ofMinutes(9)).assertSuccess()).contains("1000000 [EUR 12500000.00]");
     }
 }

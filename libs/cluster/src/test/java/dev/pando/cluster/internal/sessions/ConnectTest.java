@@ -11,7 +11,6 @@ import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.tools.Poll;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
@@ -21,9 +20,7 @@ class ConnectTest extends SessionsFixture {
 
     @Test
     void aNodeThatIsDisconnectedIsDownOnBothSidesAndStaysSoUntilItIsConnected() throws InterruptedException {
-        List<Party> both = two();
-        Party a = both.get(0);
-        Party b = both.get(1);
+        connectTwo();
         BlockingQueue<Object> atA = notices(a);
         BlockingQueue<Object> atB = notices(b);
         Pid echo = b.node().start(new Echo());
@@ -46,9 +43,7 @@ class ConnectTest extends SessionsFixture {
 
     @Test
     void aListedNodeCanBeCalledAtOnce() throws InterruptedException {
-        List<Party> both = two();
-        Party a = both.get(0);
-        Party b = both.get(1);
+        connectTwo();
         BlockingQueue<Object> atB = notices(b);
         Pid echo = b.node().start(new Echo());
         for (int round = 0; round < 200; round++) {
@@ -68,9 +63,7 @@ class ConnectTest extends SessionsFixture {
 
     @Test
     void aSubscriberGetsNoNodeUpForANodeThatWasListedBefore() throws InterruptedException {
-        List<Party> both = two();
-        Party a = both.get(0);
-        Party b = both.get(1);
+        connectTwo();
         BlockingQueue<Object> atB = notices(b);
         BlockingQueue<Object> late = new LinkedBlockingQueue<>();
         for (int round = 0; round < 200; round++) {
@@ -113,9 +106,7 @@ class ConnectTest extends SessionsFixture {
 
     @Test
     void aNodeThatLeavesSaysSoAfterAllItHasSent() throws InterruptedException {
-        List<Party> both = two();
-        Party a = both.get(0);
-        Party b = both.get(1);
+        connectTwo();
         BlockingQueue<Object> atB = new LinkedBlockingQueue<>();
         Pid ears = forwarder(b.node(), atB, () -> {});
         b.cluster().monitorNodes(ears);
@@ -139,9 +130,7 @@ class ConnectTest extends SessionsFixture {
 
     @Test
     void aNodeWhosePeerTakesNothingLeavesAllTheSame() throws InterruptedException {
-        List<Party> both = two();
-        Party a = both.get(0);
-        Party b = both.get(1);
+        connectTwo();
         a.engine().to(b.engine()).hang(true);
         a.node().send(ECHO.on(b.name()), "for nobody");
 

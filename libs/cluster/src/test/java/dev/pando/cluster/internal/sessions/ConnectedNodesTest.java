@@ -51,12 +51,12 @@ class ConnectedNodesTest extends SessionsFixture {
 
     @Test
     void nodesExchangeTheirFeatures() throws InterruptedException {
-        List<Party> both = two();
+        connectTwo();
 
         for (int i = 0; i < 2; i++) {
-            Node node = both.get(i).node();
+            Node node = List.of(a, b).get(i).node();
             assertThat(Feature.all()).allMatch(feature -> node.understands(node.name(), feature));
-            NodeName other = both.get(1 - i).name();
+            NodeName other = List.of(a, b).get(1 - i).name();
             assertThat(Feature.all()).allMatch(feature -> node.understands(other, feature));
         }
     }
@@ -93,9 +93,7 @@ class ConnectedNodesTest extends SessionsFixture {
 
     @Test
     void whatGoesThroughASessionIsCountedOnBothSides() throws InterruptedException {
-        List<Party> both = two();
-        Party a = both.get(0);
-        Party b = both.get(1);
+        connectTwo();
         BlockingQueue<Object> atB = new LinkedBlockingQueue<>();
         Pid ears = forwarder(b.node(), atB, () -> {});
         for (int i = 0; i < 10; i++) {

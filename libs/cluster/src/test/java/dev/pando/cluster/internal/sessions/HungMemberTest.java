@@ -71,9 +71,7 @@ class HungMemberTest extends SessionsFixture {
 
     @Test
     void aCallToAHungMemberEndsAtItsTimeout() throws InterruptedException {
-        List<Party> both = two();
-        Party a = both.get(0);
-        Party b = both.get(1);
+        connectTwo();
         Pid echo = b.node().start(new Echo());
         flood(a, b);
         long begun = System.nanoTime();

@@ -9,7 +9,6 @@ import dev.pando.cluster.Waits;
 import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
 import dev.pando.core.NodeName;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -19,32 +18,29 @@ class JobsTest extends SessionsFixture {
 
     @Test
     void aJobRunsOnTheNodeThatIsNamed() throws InterruptedException {
-        List<Party> both = two();
-        Cluster a = both.get(0).cluster();
+        connectTwo();
 
-        assertThat(a.call(both.get(1).name(), new Sum(1, 2), Waits.DEADLINE)).isEqualTo(1003);
-        assertThat(a.call(both.get(0).name(), new Sum(1, 2), Waits.DEADLINE)).isEqualTo(3);
+        assertThat(a.cluster().call(b.name(), new Sum(1, 2), Waits.DEADLINE)).isEqualTo(1003);
+        assertThat(a.cluster().call(a.name(), new Sum(1, 2), Waits.DEADLINE)).isEqualTo(3);
     }
 
     @Test
     void aJobThatFailsFailsItsCallerOnly() throws InterruptedException {
-        List<Party> both = two();
-        Cluster a = both.get(0).cluster();
+        connectTwo();
 
-        assertThatThrownBy(() -> a.call(both.get(1).name(), new Broken("no luck"), Waits.DEADLINE))
+        assertThatThrownBy(() -> a.cluster().call(b.name(), new Broken("no luck"), Waits.DEADLINE))
                 .isInstanceOf(ExitException.class)
                 .hasMessageContaining("no luck");
-        assertThat(a.ping(both.get(1).name(), Waits.DEADLINE)).isTrue();
+        assertThat(a.cluster().ping(b.name(), Waits.DEADLINE)).isTrue();
     }
 
     @ParameterizedTest
     @EnumSource(Odd.Kind.class)
     void aJobWithoutASerializableResultFailsAtOnce(Odd.Kind kind) throws InterruptedException {
-        List<Party> both = two();
-        Cluster a = both.get(0).cluster();
+        connectTwo();
 
-        failsWith(ExitReason.Crash.class, () -> a.call(both.get(1).name(), new Odd(kind), Waits.DEADLINE));
-        assertThat(a.ping(both.get(1).name(), Waits.DEADLINE)).isTrue();
+        failsWith(ExitReason.Crash.class, () -> a.cluster().call(b.name(), new Odd(kind), Waits.DEADLINE));
+        assertThat(a.cluster().ping(b.name(), Waits.DEADLINE)).isTrue();
     }
 
     @ParameterizedTest

@@ -72,9 +72,7 @@ class RestartedNodeTest extends SessionsFixture {
     /// Two living nodes with one name: the later start wins, and the earlier one learns that it is cut off.
     @Test
     void aSessionEndsOnBothSidesWhenALaterStartTakesItsPlace() throws InterruptedException {
-        List<Party> both = two();
-        Party a = both.get(0);
-        Party b = both.get(1);
+        connectTwo();
         BlockingQueue<Object> atB = notices(b);
         Pid echo = a.node().start(new Echo());
         BlockingQueue<Object> outcome = calling(b.node(), echo, new Echo.Ask());
@@ -91,9 +89,7 @@ class RestartedNodeTest extends SessionsFixture {
     /// Whoever is dropped and still sees the others would wait for answers that do not come.
     @Test
     void aNodeThatWasDroppedIsNotified() throws InterruptedException {
-        List<Party> both = two();
-        Party a = both.get(0);
-        Party b = both.get(1);
+        connectTwo();
         BlockingQueue<Object> atB = notices(b);
         a.engine().sees(a.engine());
 
@@ -125,9 +121,7 @@ class RestartedNodeTest extends SessionsFixture {
     /// As a machine that was stopped for so long that it was replaced.
     @Test
     void aNodeThatWasDroppedAndReplacedCloses() throws InterruptedException {
-        List<Party> both = two();
-        Party a = both.get(0);
-        Party b = both.get(1);
+        connectTwo();
         Puppet later = new Puppet("b@localhost", b.node().incarnation() + 1);
         a.engine().sees(a.engine(), later.engine);
         later.greets(a, 20);

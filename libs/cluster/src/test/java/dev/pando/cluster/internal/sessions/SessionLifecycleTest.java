@@ -39,9 +39,7 @@ class SessionLifecycleTest extends SessionsFixture {
 
     @Test
     void membersThatSeeEachOtherReachEachOthersProcesses() throws InterruptedException {
-        List<Party> both = two();
-        Party a = both.get(0);
-        Party b = both.get(1);
+        connectTwo();
         Pid echo = b.node().start(new Echo(), ECHO);
 
         assertThat(a.say(echo, "x")).isEqualTo("x0");
@@ -109,9 +107,7 @@ class SessionLifecycleTest extends SessionsFixture {
 
     @Test
     void anEndedSubscriptionGetsNoMoreNotices() throws InterruptedException {
-        List<Party> both = two();
-        Party a = both.get(0);
-        Party b = both.get(1);
+        connectTwo();
         BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
         Pid subscriber = forwarder(a.node(), heard, () -> {});
         BlockingQueue<Object> other = notices(a);
@@ -143,10 +139,10 @@ class SessionLifecycleTest extends SessionsFixture {
 
     @Test
     void onlyAProcessOfThisNodeCanSubscribe() throws InterruptedException {
-        List<Party> both = two();
-        Pid foreign = forwarder(both.get(1).node(), new LinkedBlockingQueue<>(), () -> {});
+        connectTwo();
+        Pid foreign = forwarder(b.node(), new LinkedBlockingQueue<>(), () -> {});
 
-        assertThatThrownBy(() -> both.get(0).cluster().monitorNodes(foreign))
+        assertThatThrownBy(() -> a.cluster().monitorNodes(foreign))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("b@localhost");
     }
@@ -189,9 +185,7 @@ class SessionLifecycleTest extends SessionsFixture {
 
     @Test
     void aCallEndsWithTheSessionThatOnlyTheOtherSideLost() throws InterruptedException {
-        List<Party> both = two();
-        Party a = both.get(0);
-        Party b = both.get(1);
+        connectTwo();
         Pid echo = b.node().start(new Echo());
         BlockingQueue<Object> outcome = calling(a.node(), echo, new Echo.Ask());
         Poll.until("the call is there", () -> b.node().call(echo, new Echo.Asked()) == 1);
@@ -213,9 +207,7 @@ class SessionLifecycleTest extends SessionsFixture {
 
     @Test
     void aMonitorFiresOnceWhenTheSessionEnds() throws InterruptedException {
-        List<Party> both = two();
-        Party a = both.get(0);
-        Party b = both.get(1);
+        connectTwo();
         Pid echo = b.node().start(new Echo());
         BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
         Pid watcher = forwarder(a.node(), heard, () -> {
@@ -240,9 +232,7 @@ class SessionLifecycleTest extends SessionsFixture {
 
     @Test
     void aLinkBreaksOnceOnEachSideWhenTheSessionEnds() throws InterruptedException {
-        List<Party> both = two();
-        Party a = both.get(0);
-        Party b = both.get(1);
+        connectTwo();
         BlockingQueue<Object> atB = new LinkedBlockingQueue<>();
         Pid there = forwarder(b.node(), atB, () -> {});
         Pid echo = b.node().start(new Echo());
@@ -266,9 +256,7 @@ class SessionLifecycleTest extends SessionsFixture {
 
     @Test
     void aLostFrameEndsTheSessionAndTheNextOneWorks() throws InterruptedException {
-        List<Party> both = two();
-        Party a = both.get(0);
-        Party b = both.get(1);
+        connectTwo();
         BlockingQueue<Object> atA = notices(a);
         BlockingQueue<Object> atB = notices(b);
         Pid echo = b.node().start(new Echo());
@@ -288,9 +276,7 @@ class SessionLifecycleTest extends SessionsFixture {
 
     @Test
     void aFrameThatCannotBeSentEndsTheSession() throws InterruptedException {
-        List<Party> both = two();
-        Party a = both.get(0);
-        Party b = both.get(1);
+        connectTwo();
         BlockingQueue<Object> atA = notices(a);
         Pid echo = b.node().start(new Echo());
         a.say(echo, "x");
@@ -306,9 +292,7 @@ class SessionLifecycleTest extends SessionsFixture {
 
     @Test
     void aSenderThatMeetsAnErrorEndsTheSessionAndGoesOn() throws InterruptedException {
-        List<Party> both = two();
-        Party a = both.get(0);
-        Party b = both.get(1);
+        connectTwo();
         BlockingQueue<Object> atA = notices(a);
         Pid echo = b.node().start(new Echo());
         a.say(echo, "x");
@@ -323,9 +307,7 @@ class SessionLifecycleTest extends SessionsFixture {
 
     @Test
     void signalsOfAnEarlierSessionAreNotDeliveredInALaterOne() throws InterruptedException {
-        List<Party> both = two();
-        Party a = both.get(0);
-        Party b = both.get(1);
+        connectTwo();
         BlockingQueue<Object> atB = new LinkedBlockingQueue<>();
         Pid ears = forwarder(b.node(), atB, () -> {});
         BlockingQueue<Object> noticesAtB = notices(b);

@@ -81,9 +81,8 @@ class SessionLogTest extends SessionsFixture {
 
     @Test
     void aNodeThatLeavesSaysSoOnceAndNotForEachOfTheOthers() throws Exception {
-        List<Party> both = two();
-        Party a = both.get(0);
-        BlockingQueue<Object> atB = notices(both.get(1));
+        connectTwo();
+        BlockingQueue<Object> atB = notices(b);
 
         assertThat(logged(() -> {
                     a.node().close();

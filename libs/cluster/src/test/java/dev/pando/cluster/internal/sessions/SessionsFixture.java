@@ -47,6 +47,10 @@ abstract class SessionsFixture {
     final List<Node> nodes = new ArrayList<>();
     final List<FaultyEngine> puppets = new ArrayList<>();
 
+    /// The nodes of [#connectTwo].
+    Party a;
+    Party b;
+
     /// A node that has joined through an engine.
     record Party(Node node, Cluster cluster, FaultyEngine engine) {
         NodeName name() {
@@ -167,15 +171,14 @@ abstract class SessionsFixture {
     }
 
     /// Two nodes with a session, of which all have been told who are told at all: a node is listed before that.
-    List<Party> two() throws InterruptedException {
-        Party a = join("a");
-        Party b = join("b");
+    void connectTwo() throws InterruptedException {
+        a = join("a");
+        b = join("b");
         BlockingQueue<Object> atA = notices(a);
         BlockingQueue<Object> atB = notices(b);
         FaultyEngine.meet(a.engine(), b.engine());
         assertThat(Waits.next(atA)).isEqualTo(b.up());
         assertThat(Waits.next(atB)).isEqualTo(a.up());
-        return List.of(a, b);
     }
 
     static BlockingQueue<Object> notices(Party at) throws InterruptedException {
