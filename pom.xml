@@ -90,6 +90,8 @@
       junit.jupiter.execution.parallel.enabled=true
       junit.jupiter.execution.parallel.config.strategy=fixed
       junit.jupiter.execution.parallel.config.fixed.parallelism=5
+      jqwik.database=target/jqwik-database
+      jqwik.reporting.onlyfailures=true
     </pando.junit>
     <!-- The first tier, as JUnit's tag expressions. CONTRIBUTING.md explains the tiers. -->
     <pando.excluded.tests>slow | thorough</pando.excluded.tests>

@@ -13,20 +13,18 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.SplittableRandom;
+import java.util.Random;
 import java.util.zip.GZIPOutputStream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
 import org.joda.money.Money;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Which files a restore reads, and which it refuses.
-class BackupFormatTest {
+class BackupFormatTest extends FolderFixture {
 
     /// gzip's header has a time and a system, which nothing depends on.
     private static final int GZIP_HEADER_BYTES = 10;
-
-    @TempDir
-    Path folder;
 
     /// A backup of format 1 and schema 5, uncompressed. Every later release has to restore it, so never change it.
     private static String stored() throws IOException {
@@ -83,16 +81,13 @@ class BackupFormatTest {
         }
     }
 
-    @Test
-    void aBackupWithADamagedByteIsRefused() throws IOException {
+    @Property(tries = 300, seed = "37")
+    void aBackupWithADamagedByteIsRefused(@ForAll Random random) throws IOException {
         byte[] whole = gzip(stored());
-        var random = new SplittableRandom(37);
-        for (int i = 0; i < 300; i++) {
-            byte[] damaged = whole.clone();
-            int place = random.nextInt(GZIP_HEADER_BYTES, whole.length);
-            damaged[place] = (byte) ~damaged[place];
-            assertRefused(damaged, "cannot be used");
-        }
+        byte[] damaged = whole.clone();
+        int place = random.nextInt(GZIP_HEADER_BYTES, whole.length);
+        damaged[place] = (byte) ~damaged[place];
+        assertRefused(damaged, "cannot be used");
     }
 
     @Test

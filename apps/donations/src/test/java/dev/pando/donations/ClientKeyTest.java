@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.Chars;
+import net.jqwik.api.constraints.StringLength;
 import org.junit.jupiter.api.Test;
 
 class ClientKeyTest {
@@ -21,23 +24,16 @@ class ClientKeyTest {
         assertThat(key("\"abc\"").id()).isEqualTo("api-6cc43f858fbb763301637b5af970e2a4");
     }
 
-    @Test
-    void everyKeyAndItsQuotedFormHaveTheSameIds() {
-        var random = new Random(1);
-        for (int i = 0; i < 1_000; i++) {
-            var bare = new StringBuilder("k");
-            random.ints(random.nextInt(8), 0, 6).forEach(at -> bare.append("a \"\\$1".charAt(at)));
-            String quoted = '"' + bare.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    @Property(tries = 1_000)
+    void everyKeyAndItsQuotedFormHaveTheSameIds(
+            @ForAll @Chars({'a', ' ', '"', '\\', '$', '1'}) @StringLength(max = 7) String rest) {
+        String bare = "k" + rest;
+        String quoted = '"' + bare.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
 
-            assertThat(key(quoted).clientId())
-                    .as(quoted)
-                    .isEqualTo(key(bare.toString()).clientId());
-            assertThat(Set.copyOf(Submission.Key.of(key(quoted)).ids()))
-                    .as(quoted)
-                    .hasSize(3)
-                    .isEqualTo(
-                            Set.copyOf(Submission.Key.of(key(bare.toString())).ids()));
-        }
+        assertThat(key(quoted).clientId()).isEqualTo(key(bare).clientId());
+        assertThat(Set.copyOf(Submission.Key.of(key(quoted)).ids()))
+                .hasSize(3)
+                .isEqualTo(Set.copyOf(Submission.Key.of(key(bare)).ids()));
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pando.donations.FileImport.Overlap;
 import dev.pando.donations.ImportResult.Question;
 import dev.pando.donations.files.Accounts.Tally;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -15,17 +14,20 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.lifecycle.AfterTry;
+import net.jqwik.api.lifecycle.BeforeTry;
 import org.joda.money.Money;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// No row is recorded twice, and none is dropped silently.
-class ImportRunTest {
+class ImportRunTest extends FolderFixture {
 
     private static final String UNDATED = "currency=EUR region=x";
     private static final String DATED = UNDATED + " time-column=date";
@@ -39,11 +41,13 @@ class ImportRunTest {
     private Books books;
 
     @BeforeEach
-    void start(@TempDir Path folder) {
+    @BeforeTry
+    void start() {
         books = new Books(LedgerPlace.sqlite(), folder);
     }
 
     @AfterEach
+    @AfterTry
     void end() throws SQLException {
         books.close();
     }
@@ -475,10 +479,9 @@ class ImportRunTest {
     }
 
     /// [Books#importing] checks that each result adds up to its files.
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
-    void afterAnyOverlappingImportsAndUndosTheLedgerHasWhatTheRemainingFilesHave(long seed) throws Exception {
-        var random = new Random(seed);
+    @Property(tries = 3)
+    void afterAnyOverlappingImportsAndUndosTheLedgerHasWhatTheRemainingFilesHave(@ForAll Random random)
+            throws Exception {
         List<List<String>> days = new ArrayList<>();
         for (int day = 10; day < 20; day++) {
             List<String> rows = new ArrayList<>();

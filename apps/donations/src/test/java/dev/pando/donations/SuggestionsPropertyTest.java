@@ -2,7 +2,7 @@ package dev.pando.donations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
+import dev.pando.tools.TestEffort;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.YearMonth;
@@ -16,17 +16,19 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.statistics.Statistics;
 import org.joda.money.Money;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /// Whoever accepts every suggestion, export after export, has the right books or meets a question without one.
 ///
-/// A year has standing orders, equal gifts of one day, refunds and expenses. `-Dpando.years=N` tries N seeds.
-class SuggestionsPropertyTest {
+/// A year has standing orders, equal gifts of one day, refunds and expenses.
+class SuggestionsPropertyTest extends FolderFixture {
 
-    private static final int YEARS = Integer.getInteger("pando.years", 2);
     private static final LocalDateTime START = LocalDateTime.of(2025, 1, 1, 0, 0);
     private static final DateTimeFormatter BRITISH = DateTimeFormatter.ofPattern("dd/MM/yyyy");
 
@@ -214,17 +216,15 @@ class SuggestionsPropertyTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void acceptingEverySuggestionGivesTheRightBooks(Exports exports, @TempDir Path folder) throws Exception {
-        int accepted = 0;
-        for (int seed = 1; seed <= YEARS; seed++) {
-            try (var books = new Books(LedgerPlace.sqlite(), folder)) {
-                accepted += importYear(books, exports, seed);
-            }
+    @Property
+    void acceptingEverySuggestionGivesTheRightBooks(@ForAll Exports exports, @ForAll("seeds") int seed)
+            throws Exception {
+        try (var books = new Books(LedgerPlace.sqlite(), folder)) {
+            // Suggesting nothing at all would satisfy the rule too.
+            Statistics.label(exports + " gets past its first export")
+                    .collect(importYear(books, exports, seed) > (exports == Exports.UNDATED ? 0 : 1))
+                    .coverage(years -> years.check(true).count(n -> n > 0));
         }
-        // Suggesting nothing at all would satisfy the rule too.
-        assertThat(accepted).isGreaterThan(exports == Exports.UNDATED ? 0 : YEARS);
     }
 
     /// Returns how many exports were imported. After a question without a suggestion, the treasurer downloads the
@@ -277,5 +277,10 @@ class SuggestionsPropertyTest {
 
     private static Event event(Kind kind, Money amount, Instant time) {
         return new Event(kind, "", "", "", amount.getAmountMajorInt(), LocalDateTime.ofInstant(time, ZoneOffset.UTC));
+    }
+
+    @Provide
+    Arbitrary<Integer> seeds() {
+        return Arbitraries.integers().between(1, TestEffort.of(1, 6));
     }
 }

@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.random.RandomGenerator;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// No answer is forgotten while its request may come again, and memory is bounded all the same.
 class ReplyCacheTest {
@@ -26,10 +25,9 @@ class ReplyCacheTest {
         return request;
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
-    void anAnswerIsKeptWhileItIsNeededOrRecent(long seed) {
-        RandomGenerator random = new SplittableRandom(seed);
+    /// One try, since tries would share the cache. Each run draws a new seed.
+    @Property(tries = 1)
+    void anAnswerIsKeptWhileItIsNeededOrRecent(@ForAll Random random) {
         List<Request.Repeatable> all = new ArrayList<>();
         long now = 0;
         for (int i = 0; i < 1_500; i++) {

@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.ShrinkingMode;
 
 /// A cluster to which anything may happen, against a model of who holds what. All is drawn from a seed, which a
 /// failure names; when it takes effect is not.
@@ -29,10 +29,6 @@ class NamesModelTest {
     private static final int KEYS = 8;
     private static final int STEPS = 120;
     private static final Duration LIMIT = Duration.ofSeconds(20);
-
-    static Stream<Long> seeds() {
-        return Stream.of(1L, 2L, 3L, 4L, System.nanoTime());
-    }
 
     /// What the caller of a claim knows of it.
     private static final class Claimed {
@@ -253,9 +249,8 @@ class NamesModelTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("seeds")
-    void whateverHappensAllAgreeWithTheModelAfterwards(long seed) {
+    @Property(tries = 5, shrinking = ShrinkingMode.OFF)
+    void whateverHappensAllAgreeWithTheModelAfterwards(@ForAll long seed) {
         try (World world = new World(seed)) {
             try {
                 for (int round = 0; round < 3; round++) {

@@ -10,10 +10,15 @@ import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.zone.ZoneOffsetTransition;
-import java.util.Collections;
 import java.util.List;
-import java.util.SplittableRandom;
+import java.util.Random;
 import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.statistics.Statistics;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,7 +27,6 @@ final class CronScheduleTest {
 
     private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
     private static final Instant FRIDAY = Instant.parse("2027-01-01T12:00:00Z");
-    private static final int SEEDS = 80;
 
     private static Stream<Instant> times(CronSchedule schedule, Instant after) {
         return Stream.iterate(schedule.nextAfter(after), schedule::nextAfter);
@@ -136,76 +140,81 @@ final class CronScheduleTest {
     }
 
     /// The zones change by an hour, at midnight, by half an hour, by two hours, and by a whole day.
-    @ParameterizedTest
-    @CsvSource({
-        "Europe/Berlin, 2027-01-01", "Europe/Berlin, 2027-07-01",
-        "America/Sao_Paulo, 2017-07-01", "America/Sao_Paulo, 2018-01-01",
-        "Australia/Lord_Howe, 2027-01-01", "Australia/Lord_Howe, 2027-07-01",
-        "Antarctica/Troll, 2027-01-01", "Antarctica/Troll, 2027-07-01",
-        "Pacific/Apia, 2011-12-01", "Pacific/Kwajalein, 1969-01-01"
-    })
-    void randomExpressionsHaveTheTimesOfVixieCronAroundAChangeOfTheClock(ZoneId zone, LocalDate before) {
+    @Provide
+    Arbitrary<String> clockChanges() {
+        return Arbitraries.of(
+                "Europe/Berlin, 2027-01-01", "Europe/Berlin, 2027-07-01",
+                "America/Sao_Paulo, 2017-07-01", "America/Sao_Paulo, 2018-01-01",
+                "Australia/Lord_Howe, 2027-01-01", "Australia/Lord_Howe, 2027-07-01",
+                "Antarctica/Troll, 2027-01-01", "Antarctica/Troll, 2027-07-01",
+                "Pacific/Apia, 2011-12-01", "Pacific/Kwajalein, 1969-01-01");
+    }
+
+    @Property(tries = 800, seed = "1")
+    void randomExpressionsHaveTheTimesOfVixieCronAroundAChangeOfTheClock(
+            @ForAll("clockChanges") String zoneAndDay, @ForAll Random random) {
+        ZoneId zone = ZoneId.of(zoneAndDay.split(", ", 2)[0]);
+        LocalDate before = LocalDate.parse(zoneAndDay.split(", ", 2)[1]);
         ZoneOffsetTransition change =
                 zone.getRules().nextTransition(before.atStartOfDay(UTC).toInstant());
         Instant start = change.getInstant().minus(Duration.ofHours(4));
         Instant end = change.getInstant().plus(Duration.ofHours(4));
-        int runsAtTheChange = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
-            SplittableRandom random = new SplittableRandom(seed);
-            VixieModel model = VixieModel.draw(random, change.getDateTimeBefore());
-            List<Instant> runs = model.runs(zone, start, end);
-            CronSchedule schedule;
-            try {
-                schedule = CronSchedule.of(model.expression(), zone);
-            } catch (IllegalArgumentException e) {
-                assertThat(e).hasMessageContaining("never matches");
-                assertThat(runs).as(model.expression()).isEmpty();
-                continue;
-            }
-            for (CronSchedule each : List.of(schedule, CronSchedule.ofText(schedule.text()))) {
-                assertThat(times(each, start).takeWhile(end::isAfter))
-                        .as("seed %d: %s", seed, each)
-                        .isEqualTo(runs);
-            }
-            // A timer may be set at any moment, also in the second pass of a repeated hour.
-            Instant moment = change.getInstant().plusMillis(random.nextLong(-7_200_000, 7_200_000));
-            runs.stream()
-                    .filter(moment::isBefore)
-                    .findFirst()
-                    .ifPresent(run -> assertThat(schedule.nextAfter(moment))
-                            .as("%s after %s", schedule, moment)
-                            .isEqualTo(run));
-            runsAtTheChange += Collections.frequency(runs, change.getInstant());
+        VixieModel model = VixieModel.draw(random, change.getDateTimeBefore());
+        List<Instant> runs = model.runs(zone, start, end);
+        CronSchedule schedule;
+        try {
+            schedule = CronSchedule.of(model.expression(), zone);
+        } catch (IllegalArgumentException e) {
+            assertThat(e).hasMessageContaining("never matches");
+            assertThat(runs).as(model.expression()).isEmpty();
+            return;
         }
-        assertThat(runsAtTheChange).as("the drawn jobs meet the change").isPositive();
+        for (CronSchedule each : List.of(schedule, CronSchedule.ofText(schedule.text()))) {
+            assertThat(times(each, start).takeWhile(end::isAfter))
+                    .as("%s", each)
+                    .isEqualTo(runs);
+        }
+        // A timer may be set at any moment, also in the second pass of a repeated hour.
+        Instant moment = change.getInstant().plusMillis(random.nextLong(-7_200_000, 7_200_000));
+        runs.stream()
+                .filter(moment::isBefore)
+                .findFirst()
+                .ifPresent(run -> assertThat(schedule.nextAfter(moment))
+                        .as("%s after %s", schedule, moment)
+                        .isEqualTo(run));
+        Statistics.label("a job meets the change in " + zoneAndDay)
+                .collect(runs.contains(change.getInstant()))
+                .coverage(cases -> cases.check(true).count(n -> n > 0));
     }
 
-    @Test
-    void randomTextIsAScheduleOrIsRefusedByName() {
+    @Property(tries = 2_000, seed = "1")
+    void randomTextIsAScheduleOrIsRefusedByName(@ForAll Random random) {
         List<String> pieces =
                 List.of("*", "*", "1", "5", "0", "7", "31", "2147483647", "/", "-", ",", "|", "$", "SUN", "@");
-        SplittableRandom random = new SplittableRandom(1);
-        int accepted = 0;
-        for (int i = 0; i < 2_000; i++) {
-            String[] fields = {"0", "6", "*", "*", "*"};
-            fields[random.nextInt(fields.length)] = random.ints(random.nextInt(5), 0, pieces.size())
-                    .mapToObj(pieces::get)
-                    .reduce("", String::concat);
-            String expression = String.join(" ", fields);
-            CronSchedule schedule;
-            try {
-                schedule = CronSchedule.of(expression, BERLIN);
-            } catch (IllegalArgumentException e) {
-                assertThat(e).hasMessageStartingWith("cron expression '" + expression + "'");
-                continue;
-            }
-            CronSchedule stored = CronSchedule.ofText(schedule.text());
-            assertThat(stored.text()).isEqualTo(schedule.text());
-            assertThat(stored.nextAfter(FRIDAY))
-                    .isEqualTo(schedule.nextAfter(FRIDAY))
-                    .isAfter(FRIDAY);
-            accepted++;
+        String[] fields = {"0", "6", "*", "*", "*"};
+        fields[random.nextInt(fields.length)] = random.ints(random.nextInt(5), 0, pieces.size())
+                .mapToObj(pieces::get)
+                .reduce("", String::concat);
+        String expression = String.join(" ", fields);
+        CronSchedule schedule;
+        try {
+            schedule = CronSchedule.of(expression, BERLIN);
+        } catch (IllegalArgumentException e) {
+            assertThat(e).hasMessageStartingWith("cron expression '" + expression + "'");
+            countAccepted(false);
+            return;
         }
-        assertThat(accepted).isGreaterThan(200);
+        CronSchedule stored = CronSchedule.ofText(schedule.text());
+        assertThat(stored.text()).isEqualTo(schedule.text());
+        assertThat(stored.nextAfter(FRIDAY))
+                .isEqualTo(schedule.nextAfter(FRIDAY))
+                .isAfter(FRIDAY);
+        countAccepted(true);
+    }
+
+    private static void countAccepted(boolean isAccepted) {
+        Statistics.label("accepted")
+                .collect(isAccepted)
+                .coverage(cases -> cases.check(true).count(n -> n > 200));
     }
 }

@@ -13,7 +13,9 @@ import dev.pando.testkit.Register.Written;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
+import java.util.Random;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 final class LinearizabilityTest {
@@ -145,49 +147,46 @@ final class LinearizabilityTest {
 
     /// Histories made by a register that takes each effect at a moment drawn within its operation are sound; with one
     /// answer changed to a value nobody ever wrote they are not.
-    @Test
-    void whatOneCopyAnsweredIsSoundAndALieIsNot() {
-        for (long seed = 0; seed < 300; seed++) {
-            var random = new SplittableRandom(seed);
-            history.clear();
-            record Planned(int client, Input<Integer> input, long from, long at, long to) {}
-            List<Planned> planned = new ArrayList<>();
-            for (int client = 0; client < 4; client++) {
-                long now = random.nextInt(10);
-                for (int i = 0; i < 6; i++) {
-                    long at = now + random.nextInt(10);
-                    long to = at + random.nextInt(10);
-                    int number = random.nextInt(4);
-                    Input<Integer> input = random.nextBoolean() ? read() : write(number);
-                    planned.add(new Planned(client, input, now, at, to));
-                    now = to + 1 + random.nextInt(3);
-                }
+    @Property(tries = 300, seed = "1")
+    void whatOneCopyAnsweredIsSoundAndALieIsNot(@ForAll Random random) {
+        history.clear();
+        record Planned(int client, Input<Integer> input, long from, long at, long to) {}
+        List<Planned> planned = new ArrayList<>();
+        for (int client = 0; client < 4; client++) {
+            long now = random.nextInt(10);
+            for (int i = 0; i < 6; i++) {
+                long at = now + random.nextInt(10);
+                long to = at + random.nextInt(10);
+                int number = random.nextInt(4);
+                Input<Integer> input = random.nextBoolean() ? read() : write(number);
+                planned.add(new Planned(client, input, now, at, to));
+                now = to + 1 + random.nextInt(3);
             }
-            planned.sort((one, other) -> Long.compare(one.at(), other.at()));
-            Optional<Integer> state = Optional.empty();
-            for (Planned each : planned) {
-                Output<Integer> output = each.input() instanceof Read<Integer> ? new Value<>(state) : written(true);
-                if (each.input() instanceof Write<Integer> write) {
-                    state = write.value();
-                }
-                did("c" + each.client(), each.input(), output, each.from(), each.to());
-            }
-            assertThat(verdict().violations()).as("seed %d", seed).isEmpty();
-
-            int last = history.size() - 1;
-            while (last >= 0 && !(history.get(last).input() instanceof Read<Integer>)) {
-                last--;
-            }
-            var truth = history.get(last);
-            history.set(
-                    last,
-                    new Operation<>(
-                            truth.client(),
-                            truth.input(),
-                            Optional.of(value(99)),
-                            truth.invokedNanos(),
-                            truth.returnedNanos()));
-            assertThat(verdict().isSound()).as("seed %d", seed).isFalse();
         }
+        planned.sort((one, other) -> Long.compare(one.at(), other.at()));
+        Optional<Integer> state = Optional.empty();
+        for (Planned each : planned) {
+            Output<Integer> output = each.input() instanceof Read<Integer> ? new Value<>(state) : written(true);
+            if (each.input() instanceof Write<Integer> write) {
+                state = write.value();
+            }
+            did("c" + each.client(), each.input(), output, each.from(), each.to());
+        }
+        assertThat(verdict().violations()).isEmpty();
+
+        int last = history.size() - 1;
+        while (last >= 0 && !(history.get(last).input() instanceof Read<Integer>)) {
+            last--;
+        }
+        var truth = history.get(last);
+        history.set(
+                last,
+                new Operation<>(
+                        truth.client(),
+                        truth.input(),
+                        Optional.of(value(99)),
+                        truth.invokedNanos(),
+                        truth.returnedNanos()));
+        assertThat(verdict().isSound()).isFalse();
     }
 }

@@ -2,24 +2,26 @@ package dev.pando.donations.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pando.donations.FolderFixture;
 import dev.pando.donations.files.Accounts.Tally;
+import dev.pando.tools.TestEffort;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
 import org.joda.money.Money;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /// For generated files, the accounts have each row and each cent of the file, under the right heading.
-class AccountsPropertyTest {
+class AccountsPropertyTest extends FolderFixture {
 
     private static final List<String> DONORS = List.of("Ada Li", "Wu, Ben", "Suma", "O\"Neil", "محمد", "");
 
@@ -37,16 +39,8 @@ class AccountsPropertyTest {
     /// @param cents with their sign
     private record Line(Kind kind, long cents, long refunded, List<String> cells) {}
 
-    @TempDir
-    Path folder;
-
-    static LongStream seeds() {
-        return LongStream.range(0, 150);
-    }
-
-    @ParameterizedTest
-    @MethodSource("seeds")
-    void rowsAndSumsAddUpToTheFiles(long seed) throws IOException {
+    @Property(tries = 150)
+    void rowsAndSumsAddUpToTheFiles(@ForAll("seeds") int seed) throws IOException {
         var random = new Random(seed);
         List<Line> lines = lines(random);
         String options = Readings.EUR + "time-column = date; where = status=Paid; refunded-column = back";
@@ -136,5 +130,10 @@ class AccountsPropertyTest {
                                 .collect(Collectors.joining(
                                         List.of(",", ";", "\t").get(format))))
                         .collect(Collectors.joining("\r\n")));
+    }
+
+    @Provide
+    Arbitrary<Integer> seeds() {
+        return Arbitraries.integers().between(1, TestEffort.of(40, 150));
     }
 }

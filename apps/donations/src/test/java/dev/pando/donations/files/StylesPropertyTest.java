@@ -2,8 +2,8 @@ package dev.pando.donations.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pando.donations.FolderFixture;
 import dev.pando.donations.files.FileOptions.Column;
-import dev.pando.testkit.TemporaryFolder;
 import java.nio.charset.Charset;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
@@ -24,7 +24,7 @@ import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.constraints.Size;
 
 /// Drawn tables in drawn styles: what is read is what was written, or a question.
-class StylesPropertyTest {
+class StylesPropertyTest extends FolderFixture {
 
     private static final LocalDate FIRST_DAY = LocalDate.of(2010, 1, 1);
     private static final int DAYS = 5_000;
@@ -98,16 +98,14 @@ class StylesPropertyTest {
             @ForAll("styles") Style style,
             @ForAll @Size(min = 1, max = 6) List<@LongRange(min = 1, max = 500_000_000) Long> amounts)
             throws Exception {
-        try (TemporaryFolder folder = TemporaryFolder.create("styles")) {
-            List<String> read = Tables.read(folder.path(), style.file(amounts), Tables.EUR.time(new Column("date")));
+        List<String> read = Tables.read(folder, style.file(amounts), Tables.EUR.time(new Column("date")));
 
-            assertThat(read).hasSize(amounts.size());
-            for (int i = 0; i < read.size(); i++) {
-                long cents = amounts.get(i);
-                String expected = "donor %d EUR %d.%02d x %s".formatted(i, cents / 100, cents % 100, day(cents));
-                if (!read.get(i).startsWith("doubt ")) {
-                    assertThat(read.get(i)).isEqualTo(expected);
-                }
+        assertThat(read).hasSize(amounts.size());
+        for (int i = 0; i < read.size(); i++) {
+            long cents = amounts.get(i);
+            String expected = "donor %d EUR %d.%02d x %s".formatted(i, cents / 100, cents % 100, day(cents));
+            if (!read.get(i).startsWith("doubt ")) {
+                assertThat(read.get(i)).isEqualTo(expected);
             }
         }
     }
@@ -117,9 +115,7 @@ class StylesPropertyTest {
         List<Long> amounts = IntStream.range(0, 40)
                 .mapToObj(i -> 12_345_678L * (i + 1) % 300_000_007)
                 .toList();
-        try (TemporaryFolder folder = TemporaryFolder.create("styles")) {
-            assertThat(Tables.read(folder.path(), style.file(amounts), Tables.EUR.time(new Column("date"))))
-                    .noneMatch(row -> row.startsWith("doubt "));
-        }
+        assertThat(Tables.read(folder, style.file(amounts), Tables.EUR.time(new Column("date"))))
+                .noneMatch(row -> row.startsWith("doubt "));
     }
 }

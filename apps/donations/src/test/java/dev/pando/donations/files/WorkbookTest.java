@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pando.donations.FolderFixture;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,18 +17,16 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.Stream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Workbooks, archives, and the formats that are refused.
-class WorkbookTest {
+class WorkbookTest extends FolderFixture {
 
     private static final String HEADER = row(text("donor"), text("amount"));
-
-    @TempDir
-    Path folder;
 
     @Test
     void numbersDatesAndCurrencyFormatsKeepTheirMeaning() throws IOException {
@@ -183,22 +182,20 @@ class WorkbookTest {
         assertThatIllegalArgumentException().isThrownBy(() -> book.open(EUR)).withMessageContaining("damaged");
     }
 
-    @Test
-    void aDamagedWorkbookIsRefusedOrReadUnchanged() throws IOException {
+    @Property(tries = 200, seed = "46")
+    void aDamagedWorkbookIsRefusedOrReadUnchanged(@ForAll Random random) throws IOException {
         byte[] bytes = Files.readAllBytes(new Workbooks()
                 .sheet(HEADER, row(text("Ada"), number(125, 0)))
                 .write(folder)
                 .file());
-        var random = new Random(46);
-        for (int i = 0; i < 200; i++) {
-            byte[] damaged = Arrays.copyOf(bytes, i % 10 == 0 ? 4 + random.nextInt(bytes.length - 4) : bytes.length);
-            int place = 3 + random.nextInt(damaged.length - 3);
-            damaged[place] = (byte) (damaged[place] ^ (place == 3 ? 0 : 1 << random.nextInt(8)));
-            try {
-                assertThat(Readings.of(folder, damaged).items(EUR)).containsExactly("Ada EUR 125.00");
-            } catch (IllegalArgumentException e) {
-                assertThat(e).hasMessageStartingWith("gifts");
-            }
+        byte[] damaged =
+                Arrays.copyOf(bytes, random.nextInt(10) == 0 ? 4 + random.nextInt(bytes.length - 4) : bytes.length);
+        int place = 3 + random.nextInt(damaged.length - 3);
+        damaged[place] = (byte) (damaged[place] ^ (place == 3 ? 0 : 1 << random.nextInt(8)));
+        try {
+            assertThat(Readings.of(folder, damaged).items(EUR)).containsExactly("Ada EUR 125.00");
+        } catch (IllegalArgumentException e) {
+            assertThat(e).hasMessageStartingWith("gifts");
         }
     }
 

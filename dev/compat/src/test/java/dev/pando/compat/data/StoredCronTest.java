@@ -15,12 +15,16 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.lifecycle.AfterContainer;
+import net.jqwik.api.lifecycle.BeforeContainer;
+import net.jqwik.api.statistics.Statistics;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,7 +35,6 @@ final class StoredCronTest {
     private static final int TIMES = 8;
     private static final Release TODAY = new Release(CronSchedule.class);
 
-    @AutoClose
     private static URLClassLoader loader;
 
     private static Release former;
@@ -67,6 +70,7 @@ final class StoredCronTest {
     }
 
     @BeforeAll
+    @BeforeContainer
     static void loadRelease02() throws IOException, ClassNotFoundException {
         URL jar = Path.of("src", "test", "resources", "00ae678", "lib", "pando-sql.jar")
                 .toUri()
@@ -134,38 +138,36 @@ final class StoredCronTest {
         assertThat(former.times(text)).isEqualTo(TODAY.times("Z " + expression));
     }
 
-    @Test
-    void eachReleaseReadsTheRandomExpressionsThatTheOtherOneStores() throws ReflectiveOperationException {
-        SplittableRandom random = new SplittableRandom(1);
-        int compared = 0;
-        for (int i = 0; i < 500; i++) {
-            String expression = String.join(
-                    " ",
-                    field(random, 59, "0", "7", "30", "59"),
-                    field(random, 23, "0", "6", "23"),
-                    field(random, 31, "1", "15", "28"),
-                    field(random, 12, "1", "feb", "7", "DEC"),
-                    field(random, 7, "0", "SUN", "1", "thu", "SAT", "7"));
-            Optional<String> stored = former.store(expression);
-            if (stored.isPresent()) {
-                assertThat(TODAY.times(stored.get())).as(expression).isSorted().doesNotHaveDuplicates();
-            }
-            stored = TODAY.store(expression);
-            if (stored.isPresent()) {
-                List<Instant> times = former.times(stored.get());
-                // Release 0.2 lacks the rule for a day field that begins with a star and is more than that.
-                if (!expression.matches("\\S+ \\S+ (\\*\\S+ \\S+ \\S+|\\S+ \\S+ \\*\\S+)")) {
-                    assertThat(times)
-                            .as("%s, stored as %s", expression, stored)
-                            .isEqualTo(TODAY.times("Z " + expression));
-                    compared++;
-                }
+    @Property(tries = 500, seed = "1")
+    void eachReleaseReadsTheRandomExpressionsThatTheOtherOneStores(@ForAll Random random)
+            throws ReflectiveOperationException {
+        boolean isCompared = false;
+        String expression = String.join(
+                " ",
+                field(random, 59, "0", "7", "30", "59"),
+                field(random, 23, "0", "6", "23"),
+                field(random, 31, "1", "15", "28"),
+                field(random, 12, "1", "feb", "7", "DEC"),
+                field(random, 7, "0", "SUN", "1", "thu", "SAT", "7"));
+        Optional<String> stored = former.store(expression);
+        if (stored.isPresent()) {
+            assertThat(TODAY.times(stored.get())).as(expression).isSorted().doesNotHaveDuplicates();
+        }
+        stored = TODAY.store(expression);
+        if (stored.isPresent()) {
+            List<Instant> times = former.times(stored.get());
+            // Release 0.2 lacks the rule for a day field that begins with a star and is more than that.
+            if (!expression.matches("\\S+ \\S+ (\\*\\S+ \\S+ \\S+|\\S+ \\S+ \\*\\S+)")) {
+                assertThat(times).as("%s, stored as %s", expression, stored).isEqualTo(TODAY.times("Z " + expression));
+                isCompared = true;
             }
         }
-        assertThat(compared).isGreaterThan(100);
+        Statistics.label("compared")
+                .collect(isCompared)
+                .coverage(cases -> cases.check(true).count(n -> n > 100));
     }
 
-    private static String field(SplittableRandom random, int max, String... values) {
+    private static String field(Random random, int max, String... values) {
         return Stream.generate(() -> {
                     int first = random.nextInt(values.length);
                     String range = values[first] + "-" + values[random.nextInt(first, values.length)];
@@ -180,5 +182,11 @@ final class StoredCronTest {
                 })
                 .limit(random.nextInt(4) == 0 ? 2 : 1)
                 .collect(Collectors.joining(","));
+    }
+
+    @AfterAll
+    @AfterContainer
+    static void closeRelease02() throws IOException {
+        loader.close();
     }
 }

@@ -12,6 +12,8 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -141,20 +143,17 @@ class GossipCodecTest {
         assertThat(PLAIN.decode(packet, NOW)).isEqualTo(new Refused(Kind.FOREIGN, "it is of version 2, not 1"));
     }
 
-    @ParameterizedTest
-    @MethodSource("both")
-    void noiseIsRefused(GossipCodec codec) {
-        Random random = new Random(1);
+    @Property(tries = 10_000)
+    void noiseIsRefused(@ForAll boolean isSealed, @ForAll Random random) {
+        GossipCodec codec = isSealed ? SEALED : PLAIN;
         byte[] start = codec.encode(BEAT);
-        for (int round = 0; round < 5_000; round++) {
-            byte[] noise = new byte[random.nextInt(GossipCodec.BYTES_MAX + 2)];
-            random.nextBytes(noise);
+        byte[] noise = new byte[random.nextInt(GossipCodec.BYTES_MAX + 2)];
+        random.nextBytes(noise);
 
-            assertRefused(codec.decode(noise, NOW), Kind.FOREIGN);
+        assertRefused(codec.decode(noise, NOW), Kind.FOREIGN);
 
-            System.arraycopy(start, 0, noise, 0, Math.min(HEAD_BYTES, noise.length));
-            assertThat(codec.decode(noise, NOW)).isInstanceOf(Refused.class);
-        }
+        System.arraycopy(start, 0, noise, 0, Math.min(HEAD_BYTES, noise.length));
+        assertThat(codec.decode(noise, NOW)).isInstanceOf(Refused.class);
     }
 
     @ParameterizedTest

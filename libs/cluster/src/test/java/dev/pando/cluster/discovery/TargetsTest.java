@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 final class TargetsTest {
@@ -178,39 +180,36 @@ final class TargetsTest {
 
     /// Whatever comes in whatever order: an attempt ends before the next one at the same place begins, and a place with
     /// a session is never given up.
-    @Test
-    void noOrderOfEventsBreaksIt() {
-        for (long seed = 0; seed < 500; seed++) {
-            Random random = new Random(seed);
-            Run run = new Run();
-            List<Endpoint> trying = new ArrayList<>();
-            for (int step = 0; step < 200; step++) {
-                run.pass(Duration.ofMillis(random.nextInt(2_000)));
-                List<Targets.Effect> effects = switch (random.nextInt(5)) {
-                    case 0 -> run.answer(A, B);
-                    case 1 -> run.answer(random.nextBoolean() ? A : B);
-                    case 2 -> run.answer();
-                    case 3 -> random.nextBoolean() ? run.looked(NODE_A, NODE_B) : run.looked(NODE_B);
-                    default -> {
-                        if (trying.isEmpty()) {
-                            yield List.of();
-                        }
-                        Endpoint tried = trying.remove(random.nextInt(trying.size()));
-                        yield random.nextBoolean()
-                                ? run.reached(tried, tried.equals(A) ? NODE_A : NODE_B)
-                                : run.failed(tried);
+    @Property(tries = 500)
+    void noOrderOfEventsBreaksIt(@ForAll Random random) {
+        Run run = new Run();
+        List<Endpoint> trying = new ArrayList<>();
+        for (int step = 0; step < 200; step++) {
+            run.pass(Duration.ofMillis(random.nextInt(2_000)));
+            List<Targets.Effect> effects = switch (random.nextInt(5)) {
+                case 0 -> run.answer(A, B);
+                case 1 -> run.answer(random.nextBoolean() ? A : B);
+                case 2 -> run.answer();
+                case 3 -> random.nextBoolean() ? run.looked(NODE_A, NODE_B) : run.looked(NODE_B);
+                default -> {
+                    if (trying.isEmpty()) {
+                        yield List.of();
                     }
-                };
-                for (Targets.Effect effect : effects) {
-                    switch (effect) {
-                        case Targets.Effect.Connect(Endpoint endpoint) -> {
-                            assertThat(trying).as("seed %d", seed).doesNotContain(endpoint);
-                            trying.add(endpoint);
-                        }
-                        case Targets.Effect.GiveUp(Endpoint endpoint) ->
-                            assertThat(trying).as("seed %d", seed).doesNotContain(endpoint);
-                        default -> {}
+                    Endpoint tried = trying.remove(random.nextInt(trying.size()));
+                    yield random.nextBoolean()
+                            ? run.reached(tried, tried.equals(A) ? NODE_A : NODE_B)
+                            : run.failed(tried);
+                }
+            };
+            for (Targets.Effect effect : effects) {
+                switch (effect) {
+                    case Targets.Effect.Connect(Endpoint endpoint) -> {
+                        assertThat(trying).doesNotContain(endpoint);
+                        trying.add(endpoint);
                     }
+                    case Targets.Effect.GiveUp(Endpoint endpoint) ->
+                        assertThat(trying).doesNotContain(endpoint);
+                    default -> {}
                 }
             }
         }

@@ -36,6 +36,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.DynamicTest;
@@ -288,13 +290,10 @@ final class CodecTest {
         assertThat(codec.encode(many).length).isLessThan(1000 * 14);
     }
 
-    @Test
-    void randomValuesAreSerializable() {
-        Random random = new Random(20_260_101);
-        for (int i = 0; i < 3000; i++) {
-            Object value = randomValue(random, 4);
-            assertThat(roundTrip(value)).as("value %d", i).isEqualTo(value);
-        }
+    @Property(tries = 3_000)
+    void randomValuesAreSerializable(@ForAll Random random) {
+        Object value = randomValue(random, 4);
+        assertThat(roundTrip(value)).isEqualTo(value);
     }
 
     @Test

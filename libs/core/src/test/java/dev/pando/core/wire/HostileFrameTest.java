@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -39,6 +41,8 @@ final class HostileFrameTest {
                     CodecTest.Bytes.class,
                     CodecTest.Positive.class)
             .build();
+    private final List<byte[]> frames =
+            CodecTest.samples().stream().map(codec::encode).toList();
 
     @Test
     void everyTruncationIsRefused() {
@@ -53,31 +57,19 @@ final class HostileFrameTest {
         }
     }
 
-    @TestFactory
-    Stream<DynamicTest> mutatedFramesAreReadOrRefused() {
-        return Stream.of(1L, 2L, 3L, 4L)
-                .map(seed -> DynamicTest.dynamicTest("seed " + seed, () -> {
-                    Random random = new Random(seed);
-                    List<byte[]> frames =
-                            CodecTest.samples().stream().map(codec::encode).toList();
-                    for (int i = 0; i < 8000; i++) {
-                        byte[] frame = frames.get(random.nextInt(frames.size()));
-                        readOrRefuse(mutated(frame, frames, random));
-                    }
-                }));
+    @Property(tries = 32_000)
+    void mutatedFramesAreReadOrRefused(@ForAll Random random) {
+        readOrRefuse(mutated(frames.get(random.nextInt(frames.size())), frames, random));
     }
 
-    @Test
-    void randomBytesAreReadOrRefused() {
-        Random random = new Random(5);
-        for (int i = 0; i < 20_000; i++) {
-            byte[] frame = new byte[random.nextInt(60)];
-            random.nextBytes(frame);
-            if (frame.length > 0) {
-                frame[0] = (byte) random.nextInt(Tag.ID + 2);
-            }
-            readOrRefuse(frame);
+    @Property(tries = 20_000)
+    void randomBytesAreReadOrRefused(@ForAll Random random) {
+        byte[] frame = new byte[random.nextInt(60)];
+        random.nextBytes(frame);
+        if (frame.length > 0) {
+            frame[0] = (byte) random.nextInt(Tag.ID + 2);
         }
+        readOrRefuse(frame);
     }
 
     private static byte[] mutated(byte[] frame, List<byte[]> others, Random random) {

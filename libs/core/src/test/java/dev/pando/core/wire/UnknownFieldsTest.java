@@ -17,6 +17,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.statistics.Statistics;
 import org.junit.jupiter.api.Test;
 
 /// An older build changes a state that a newer one stored with more fields.
@@ -199,38 +205,38 @@ final class UnknownFieldsTest {
             Map<String, NewItem> map) {}
 
     /// The oracle: each item has an id of its own, and the newer build must find the same gift and points under it.
-    @Test
-    void randomChangesByAnOlderBuildNeitherLoseNorMixUpUnknownFields() {
+    @Property(tries = 5_000)
+    void randomChangesByAnOlderBuildNeitherLoseNorMixUpUnknownFields(@ForAll("seeds") int seed) {
+        Random random = new Random(seed);
         Build<Shop> old = new Build<>() {};
         Build<NewShop> next = new Build<>() {};
         int refused = 0;
-        for (int seed = 0; seed < TestEffort.of(200, 5_000); seed++) {
-            Random random = new Random(seed);
-            Map<String, NewItem> originals = new LinkedHashMap<>();
-            NewShop first = randomShop(random, originals);
-            byte[] stored = next.encode(first);
-            Shop shop = old.read(stored);
-            for (int step = 0; step < 30; step++) {
-                String where = "seed " + seed + ", step " + step;
-                boolean ambiguous = random.nextInt(5) == 0;
-                Shop changed = change(shop, random, "new" + step, ambiguous);
-                try {
-                    stored = old.write(changed);
-                    shop = changed;
-                } catch (WireException e) {
-                    assertThat(ambiguous).as("%s: %s", where, e).isTrue();
-                    refused++;
-                }
-                assertThat(next.read(stored)).as(where).isEqualTo(expected(shop, first.takings(), originals));
-                assertThat(old.decode(stored)).as(where).isEqualTo(shop);
-                if (random.nextInt(6) == 0) {
-                    shop = old.read(stored);
-                    stored = old.write(shop);
-                }
-                assertThat(old.write(shop)).as(where).isEqualTo(old.write(shop));
+        Map<String, NewItem> originals = new LinkedHashMap<>();
+        NewShop first = randomShop(random, originals);
+        byte[] stored = next.encode(first);
+        Shop shop = old.read(stored);
+        for (int step = 0; step < 30; step++) {
+            String where = "step " + step;
+            boolean ambiguous = random.nextInt(5) == 0;
+            Shop changed = change(shop, random, "new" + step, ambiguous);
+            try {
+                stored = old.write(changed);
+                shop = changed;
+            } catch (WireException e) {
+                assertThat(ambiguous).as("%s: %s", where, e).isTrue();
+                refused++;
             }
+            assertThat(next.read(stored)).as(where).isEqualTo(expected(shop, first.takings(), originals));
+            assertThat(old.decode(stored)).as(where).isEqualTo(shop);
+            if (random.nextInt(6) == 0) {
+                shop = old.read(stored);
+                stored = old.write(shop);
+            }
+            assertThat(old.write(shop)).as(where).isEqualTo(old.write(shop));
         }
-        assertThat(refused).isPositive();
+        Statistics.label("a change is refused")
+                .collect(refused > 0)
+                .coverage(cases -> cases.check(true).count(n -> n > 0));
     }
 
     private static NewShop randomShop(Random random, Map<String, NewItem> originals) {
@@ -299,5 +305,10 @@ final class UnknownFieldsTest {
                 shop.spare().map(whole),
                 shop.list().stream().map(whole).toList(),
                 map);
+    }
+
+    @Provide
+    Arbitrary<Integer> seeds() {
+        return Arbitraries.integers().between(1, TestEffort.of(200, 5_000));
     }
 }

@@ -3,7 +3,6 @@ package dev.pando.core.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pando.tools.TestEffort;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -13,6 +12,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 /// Numbers that change their type, and fields that become optional.
@@ -73,33 +74,28 @@ final class WideningTest {
 
     private record Kind(Build<? extends Number> build, Function<BigInteger, Number> nearest) {}
 
-    @Test
-    void aRandomIntegerIsReadAsAnotherTypeExactlyIfThatTypeHoldsIt() {
-        List<Kind> kinds = List.of(
-                new Kind(new Build<Byte>() {}, BigInteger::byteValue),
-                new Kind(new Build<Short>() {}, BigInteger::shortValue),
-                new Kind(new Build<Integer>() {}, BigInteger::intValue),
-                new Kind(new Build<Long>() {}, BigInteger::longValue),
-                new Kind(new Build<Float>() {}, BigInteger::floatValue),
-                new Kind(new Build<Double>() {}, BigInteger::doubleValue),
-                new Kind(new Build<BigInteger>() {}, whole -> whole));
-        for (int seed = 0; seed < TestEffort.of(3_000, 100_000); seed++) {
-            Random random = new Random(seed * 7919L);
-            BigInteger near = random.nextBoolean()
-                    ? new BigInteger(random.nextInt(70), random)
-                    : BigInteger.TWO.pow(random.nextInt(70)).add(BigInteger.valueOf(random.nextInt(3) - 1));
-            Number written = kinds.get(random.nextInt(kinds.size()))
-                    .nearest()
-                    .apply(random.nextBoolean() ? near : near.negate());
-            Kind reader = kinds.get(random.nextInt(kinds.size()));
-            Number expected = reader.nearest().apply(exact(written));
-            if (exact(expected).equals(exact(written))) {
-                assertThat(reader.build().read(PLAIN.encode(written)))
-                        .as("seed %d", seed)
-                        .isEqualTo(expected);
-            } else {
-                assertInexact(reader.build(), written);
-            }
+    private final List<Kind> kinds = List.of(
+            new Kind(new Build<Byte>() {}, BigInteger::byteValue),
+            new Kind(new Build<Short>() {}, BigInteger::shortValue),
+            new Kind(new Build<Integer>() {}, BigInteger::intValue),
+            new Kind(new Build<Long>() {}, BigInteger::longValue),
+            new Kind(new Build<Float>() {}, BigInteger::floatValue),
+            new Kind(new Build<Double>() {}, BigInteger::doubleValue),
+            new Kind(new Build<BigInteger>() {}, whole -> whole));
+
+    @Property(tries = 10_000)
+    void aRandomIntegerIsReadAsAnotherTypeExactlyIfThatTypeHoldsIt(@ForAll Random random) {
+        BigInteger near = random.nextBoolean()
+                ? new BigInteger(random.nextInt(70), random)
+                : BigInteger.TWO.pow(random.nextInt(70)).add(BigInteger.valueOf(random.nextInt(3) - 1));
+        Number written =
+                kinds.get(random.nextInt(kinds.size())).nearest().apply(random.nextBoolean() ? near : near.negate());
+        Kind reader = kinds.get(random.nextInt(kinds.size()));
+        Number expected = reader.nearest().apply(exact(written));
+        if (exact(expected).equals(exact(written))) {
+            assertThat(reader.build().read(PLAIN.encode(written))).isEqualTo(expected);
+        } else {
+            assertInexact(reader.build(), written);
         }
     }
 

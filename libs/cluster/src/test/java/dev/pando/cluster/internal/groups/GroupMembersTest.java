@@ -8,9 +8,11 @@ import dev.pando.core.Pid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class GroupMembersTest {
@@ -50,9 +52,8 @@ class GroupMembersTest {
         }
     }
 
-    @Test
-    void addingReplacingAndRemovingNodesAgreesWithASortedMap() {
-        SplittableRandom random = new SplittableRandom(1);
+    @Property(tries = 2)
+    void addingReplacingAndRemovingNodesAgreesWithASortedMap(@ForAll Random random) {
         Map<NodeName, List<Pid>> model = new TreeMap<>();
         GroupMembers members = GroupMembers.none(1);
 

@@ -10,13 +10,13 @@ import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeMembersTest {
 
@@ -37,11 +37,9 @@ class NodeMembersTest {
     }
 
     /// Against a sorted map, with serials that lie close, far apart, and at the ends of their range.
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void itHoldsWhatASortedMapOfCountsWould(long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
-        long spread = seed % 2 == 0 ? 40 : Long.MAX_VALUE;
+    @Property(tries = 8)
+    void itHoldsWhatASortedMapOfCountsWould(@ForAll boolean areClose, @ForAll Random random) {
+        long spread = areClose ? 40 : Long.MAX_VALUE;
         List<Long> serials = random.longs(30, 0, spread).boxed().collect(Collectors.toCollection(ArrayList::new));
         serials.addAll(List.of(0L, 1L, Long.MAX_VALUE, Long.MAX_VALUE - 1));
         Map<Pid, Integer> model = new TreeMap<>(Comparator.comparingLong(Pid::serial));

@@ -15,7 +15,9 @@ import dev.pando.cluster.internal.sessions.HandshakeModel.Side;
 import dev.pando.core.spi.Transport.Peer;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
+import java.util.Random;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class HandshakeTest {
@@ -437,35 +439,26 @@ class HandshakeTest {
     }
 
     /// The engine's contract: frames are lost only when a view changes on one of the sides.
-    @Test
-    void sessionsSurviveAnyOrderOfViewsAndLossesAtViewChanges() {
-        for (long seed = 0; seed < SEEDS; seed++) {
-            run(seed, false);
-        }
+    @Property(tries = SEEDS)
+    void sessionsSurviveAnyOrderOfViewsAndLossesAtViewChanges(@ForAll Random random) {
+        run(random, false);
     }
 
     /// More than the engine's contract allows: any frame may be lost at any time.
-    @Test
-    void sessionsSurviveAnyLoss() {
-        for (long seed = 0; seed < SEEDS; seed++) {
-            run(seed, true);
-        }
+    @Property(tries = SEEDS)
+    void sessionsSurviveAnyLoss(@ForAll Random random) {
+        run(random, true);
     }
 
-    private static void run(long seed, boolean lossy) {
-        SplittableRandom random = new SplittableRandom(seed);
+    private static void run(Random random, boolean lossy) {
         HandshakeModel model = new HandshakeModel(random.nextInt(3) * 40L);
-        try {
-            for (int step = 0; step < STEPS; step++) {
-                step(model, random, lossy);
-            }
-            model.quiesceAndTalk();
-        } catch (AssertionError | RuntimeException e) {
-            throw new AssertionError("seed " + seed + (lossy ? ", lossy: " : ": ") + e.getMessage(), e);
+        for (int step = 0; step < STEPS; step++) {
+            step(model, random, lossy);
         }
+        model.quiesceAndTalk();
     }
 
-    private static void step(HandshakeModel model, SplittableRandom random, boolean lossy) {
+    private static void step(HandshakeModel model, Random random, boolean lossy) {
         Side side = random.nextBoolean() ? model.a : model.b;
         switch (random.nextInt(lossy ? 19 : 18)) {
             case 0, 1, 2, 3, 4, 5 -> side.receive();
