@@ -94,25 +94,15 @@ class TlsIT {
 
     @Test
     void aNodeWithoutTlsIsNotSeen() {
-        List<Party> parties = two();
-
-        Party plain = local.join(local.config(2), "plain");
-
-        assertThat(plain.cluster().nodes()).isEmpty();
-        Poll.until(
-                "its connections are counted",
-                () -> parties.getFirst().cluster().refused(Refusal.TLS) > 0);
-        assertThat(parties.getFirst().cluster().nodes())
-                .containsExactly(parties.get(1).name());
-        assertTalking(parties);
+        assertNotSeen(two(), local.join(local.config(2), "plain"));
     }
 
     @Test
     void aNodeOfAnotherCaIsNotSeen() {
-        List<Party> parties = two();
+        assertNotSeen(two(), local.join(local.config(2).tls(foreign.pem()), "outsider"));
+    }
 
-        Party outsider = local.join(local.config(2).tls(foreign.pem()), "outsider");
-
+    private void assertNotSeen(List<Party> parties, Party outsider) {
         assertThat(outsider.cluster().nodes()).isEmpty();
         Poll.until(
                 "its connections are counted",

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pando.core.wire.Codec;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireException;
+import dev.pando.tools.Failures;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -222,14 +223,12 @@ final class DistributionTest {
     void theCrashOfTheServerEndsTheCall() {
         Pid desk = beta.start(new Desk());
 
-        assertThatThrownBy(() -> alpha.call(desk, new Desk.Fail("out of ink")))
-                .isInstanceOfSatisfying(
-                        ExitException.class,
-                        exit -> assertThat(exit.reason()).isInstanceOfSatisfying(ExitReason.Crash.class, crash -> {
-                            assertThat(crash.type()).isEqualTo("java.lang.IllegalStateException");
-                            assertThat(crash.message()).isEqualTo("out of ink");
-                            assertThat(crash.stack()).contains("DistributionTest");
-                        }));
+        assertThat(Failures.reason(() -> alpha.call(desk, new Desk.Fail("out of ink"))))
+                .isInstanceOfSatisfying(ExitReason.Crash.class, crash -> {
+                    assertThat(crash.type()).isEqualTo("java.lang.IllegalStateException");
+                    assertThat(crash.message()).isEqualTo("out of ink");
+                    assertThat(crash.stack()).contains("DistributionTest");
+                });
     }
 
     @Test
@@ -503,8 +502,7 @@ final class DistributionTest {
                     CompletableFuture<ExitReason> call = inBackground(() -> alpha.call(desk, new Desk.Hold(), LIMIT));
                     untilCalled(1);
 
-                    Steps.run(alpha, () -> {
-                        Self.trapExits(true);
+                    Steps.runTrappingExits(alpha, () -> {
                         Self.link(desk);
                         Ref monitor = Self.monitor(desk);
                         assertThat(Self.call(desk, new Desk.Echo("linked"))).isEqualTo("linked");
@@ -693,8 +691,7 @@ final class DistributionTest {
 
     @Test
     void aLinkCrossesNodesInBothDirections() {
-        Steps.run(alpha, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(alpha, () -> {
             Pid there = beta.spawn(DistributionTest::obey);
             Self.link(there);
             Self.send(there, FAILED);
@@ -731,8 +728,7 @@ final class DistributionTest {
     void aLinkToNobodyElsewhereIsNoProcess() {
         Pid gone = ended(beta);
 
-        Steps.run(alpha, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(alpha, () -> {
             Self.link(gone);
 
             assertThat(Steps.next(Exit.class)).isEqualTo(new Exit(gone, new ExitReason.NoProcess(gone.toString())));
@@ -741,8 +737,7 @@ final class DistributionTest {
 
     @Test
     void aLinkThatFallsBetweenTwoSessionsIsOnNeitherSide() {
-        Steps.run(alpha, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(alpha, () -> {
             Pid there = beta.spawn(DistributionTest::obey);
             network.blinkBeforeNextSend(alpha, beta);
 
@@ -772,8 +767,7 @@ final class DistributionTest {
 
     @Test
     void aPartitionIsOneExitPerLinkOnBothSides() {
-        Steps.run(alpha, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(alpha, () -> {
             Pid self = Self.pid();
             BlockingQueue<Exit> exits = new LinkedBlockingQueue<>();
             Pid there = beta.spawn(() -> {
@@ -824,8 +818,7 @@ final class DistributionTest {
 
     @Test
     void noExitArrivesAfterUnlink() {
-        Steps.run(alpha, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(alpha, () -> {
             for (int i = 0; i < 200; i++) {
                 Pid there = beta.spawn(DistributionTest::obey);
                 Self.link(there);
@@ -876,8 +869,7 @@ final class DistributionTest {
 
     @Test
     void killedThroughALinkCanBeTrappedElsewhere() {
-        Steps.run(alpha, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(alpha, () -> {
             Pid there = beta.spawn(DistributionTest::obey);
             Self.link(there);
 
@@ -902,8 +894,7 @@ final class DistributionTest {
 
     @Test
     void messagesAndExitSignalsOfOneSenderStayInOrder() {
-        Steps.run(alpha, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(alpha, () -> {
             Pid self = Self.pid();
             beta.spawn(() -> IntStream.range(0, 200).forEach(number -> {
                 Self.send(self, number);

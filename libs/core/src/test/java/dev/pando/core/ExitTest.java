@@ -111,8 +111,7 @@ final class ExitTest {
 
     @Test
     void anExitSignalIsAMessageForAProcessThatTraps() {
-        Steps.run(node, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(node, () -> {
             Pid self = Self.pid();
             Pid other = Self.spawn(() -> {
                 Self.exit(self, ExitReason.normal());
@@ -126,8 +125,7 @@ final class ExitTest {
 
     @Test
     void messagesAndExitSignalsOfOneSenderStayInOrder() {
-        Steps.run(node, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(node, () -> {
             Pid self = Self.pid();
             Pid sender = Self.spawn(() -> {
                 for (int i = 0; i < 200; i++) {
@@ -459,8 +457,7 @@ final class ExitTest {
         node.send(target, "end");
         Steps.await(ending);
 
-        Steps.run(node, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(node, () -> {
             Ref monitor = Self.monitor(target);
             Self.link(target);
             assertThat(Self.receive(Signal.class, SHORT_WAIT)).isEmpty();

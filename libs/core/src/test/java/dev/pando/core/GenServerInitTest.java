@@ -178,8 +178,7 @@ final class GenServerInitTest {
 
     @Test
     void launchReportsAFailedInitThroughTheLink() {
-        Steps.run(node, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(node, () -> {
             Pid server = Self.launch(new Stillborn(Optional.of(ExitReason.shutdown())));
 
             assertThat(Steps.next(Signal.class)).isEqualTo(new Exit(server, ExitReason.shutdown()));

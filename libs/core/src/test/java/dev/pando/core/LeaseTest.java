@@ -3,6 +3,7 @@ package dev.pando.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pando.tools.Failures;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -68,10 +69,8 @@ class LeaseTest {
         valid.set(false);
 
         // One that was still looking for more has ended by itself.
-        assertThatThrownBy(() -> node.call(worker, new Worker.Ping(), LIMIT))
-                .isInstanceOfSatisfying(
-                        ExitException.class,
-                        e -> assertThat(e.reason()).isIn(over, new ExitReason.NoProcess(worker.toString())));
+        assertThat(Failures.reason(() -> node.call(worker, new Worker.Ping(), LIMIT)))
+                .isIn(over, new ExitReason.NoProcess(worker.toString()));
         assertThat(handled).isFalse();
     }
 

@@ -74,8 +74,7 @@ final class LinkTest {
 
     @Test
     void aProcessThatTrapsGetsEveryReasonAsAMessage() {
-        Steps.run(node, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(node, () -> {
             Pid normal = Self.spawnLink(() -> {});
             assertThat(Steps.next(Exit.class)).isEqualTo(new Exit(normal, ExitReason.normal()));
 
@@ -97,8 +96,7 @@ final class LinkTest {
 
     @Test
     void killedThroughALinkCanBeTrapped() {
-        Steps.run(node, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(node, () -> {
             Pid linked = Self.spawnLink(LinkTest::obey);
 
             Self.exit(linked, ExitReason.killed());
@@ -109,9 +107,7 @@ final class LinkTest {
 
     @Test
     void aProcessThatExitsWithKilledByItselfIsNoKillToItsLinks() {
-        Steps.run(node, () -> {
-            Self.trapExits(true);
-
+        Steps.runTrappingExits(node, () -> {
             Pid linked = Self.spawnLink(() -> Self.exit(ExitReason.killed()));
 
             assertThat(Steps.next(Exit.class)).isEqualTo(new Exit(linked, ExitReason.killed()));
@@ -134,8 +130,7 @@ final class LinkTest {
 
     @Test
     void linkingTwiceIsLinkingOnce() {
-        Steps.run(node, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(node, () -> {
             Pid linked = Self.spawnLink(LinkTest::obey);
             Self.link(linked);
             Self.link(linked);
@@ -149,8 +144,7 @@ final class LinkTest {
 
     @Test
     void oneUnlinkUndoesManyLinks() {
-        Steps.run(node, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(node, () -> {
             Pid linked = Self.spawnLink(LinkTest::obey);
             Self.link(linked);
             Self.unlink(linked);
@@ -165,8 +159,7 @@ final class LinkTest {
 
     @Test
     void eitherSideMayUnlink() {
-        Steps.run(node, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(node, () -> {
             Pid self = Self.pid();
             Pid linked = Self.spawnLink(() -> {
                 Self.unlink(self);
@@ -196,8 +189,7 @@ final class LinkTest {
 
     @Test
     void aLinkToAnEndedProcessIsNoProcess() {
-        Steps.run(node, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(node, () -> {
             Pid gone = Self.spawn(() -> {});
             Steps.end(gone);
 
@@ -223,8 +215,7 @@ final class LinkTest {
 
     @Test
     void aLinkToANodeOutOfReachIsNoConnection() {
-        Steps.run(node, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(node, () -> {
             Pid elsewhere = new Pid(NodeName.of("beta"), 1, 1);
 
             Self.link(elsewhere);
@@ -236,8 +227,7 @@ final class LinkTest {
 
     @Test
     void aMessageArrivesBeforeTheExitOfItsSender() {
-        Steps.run(node, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(node, () -> {
             Pid self = Self.pid();
             for (int i = 0; i < 200; i++) {
                 Self.spawnLink(() -> Self.send(self, "last words"));
@@ -249,8 +239,7 @@ final class LinkTest {
 
     @Test
     void aProcessIsLinkedBeforeItRuns() {
-        Steps.run(node, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(node, () -> {
             for (int i = 0; i < 200; i++) {
                 Pid linked = Self.spawnLink(() -> Self.exit(FAILED));
                 assertThat(Steps.next(Exit.class)).isEqualTo(new Exit(linked, FAILED));
@@ -262,8 +251,7 @@ final class LinkTest {
 
     @Test
     void noExitArrivesAfterUnlink() {
-        Steps.run(node, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(node, () -> {
             for (int i = 0; i < TestEffort.rounds(3000); i++) {
                 AtomicBoolean go = new AtomicBoolean();
                 CompletableFuture<Thread> ending = new CompletableFuture<>();
@@ -286,8 +274,7 @@ final class LinkTest {
 
     @Test
     void aRaceOfLinkKillAndExitGivesOneExit() {
-        Steps.run(node, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(node, () -> {
             for (int i = 0; i < TestEffort.rounds(2000); i++) {
                 Pid target = Self.spawn(() -> Self.receive(String.class));
                 Pid killer = Self.spawn(() -> Self.exit(target, ExitReason.killed()));
@@ -305,8 +292,7 @@ final class LinkTest {
 
     @Test
     void aProcessKilledWhileItLinksLeavesNoHalfLink() {
-        Steps.run(node, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(node, () -> {
             Pid self = Self.pid();
             LocalProcess process = Optional.ofNullable(node.here(self)).orElseThrow();
             for (int i = 0; i < TestEffort.rounds(3000); i++) {

@@ -4,6 +4,7 @@ import static dev.pando.tools.Failures.failsWith;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pando.tools.Failures;
 import dev.pando.tools.Logs;
 import java.time.Duration;
 import java.util.List;
@@ -235,14 +236,10 @@ final class MailboxBoundTest {
     void aCallFromAnotherNodeIsRefusedAtOnce() {
         fill();
 
-        assertThatThrownBy(() -> other.call(pid, new Bounded.Count()))
+        assertThat(Failures.reason(() -> other.call(pid, new Bounded.Count())))
                 .isInstanceOfSatisfying(
-                        ExitException.class,
-                        e -> assertThat(e.reason())
-                                .isInstanceOfSatisfying(
-                                        ExitReason.Overloaded.class,
-                                        overloaded -> assertThat(overloaded.mailboxMax())
-                                                .isEqualTo(MAX)));
+                        ExitReason.Overloaded.class,
+                        overloaded -> assertThat(overloaded.mailboxMax()).isEqualTo(MAX));
         assertThat(node.servedCalls()).isZero();
     }
 

@@ -175,8 +175,7 @@ final class RemoteStartTest {
 
     @Test
     void aLinkIsThereOnBothSides() {
-        Steps.run(alpha, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(alpha, () -> {
             Pid guest = Self.spawnLink(beta.name(), new Guest());
             assertThat(info(beta, guest).parent()).contains(Self.pid());
 
@@ -211,8 +210,7 @@ final class RemoteStartTest {
 
     @Test
     void aLinkReportsTheReasonHoweverSoonTheEnd() {
-        Steps.run(alpha, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(alpha, () -> {
             for (int i = 0; i < 200; i++) {
                 Pid flash = Self.spawnLink(beta.name(), new Flash());
 
@@ -232,8 +230,7 @@ final class RemoteStartTest {
 
     @Test
     void whatFailsToStartIsTheCallersToKnowAndLeavesNothingBehind() {
-        Steps.run(alpha, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(alpha, () -> {
             assertThatThrownBy(() -> Self.spawnLink(beta.name(), new Failing("no paper")))
                     .isInstanceOf(ExitException.class)
                     .hasMessageContaining("no paper");
@@ -329,8 +326,7 @@ final class RemoteStartTest {
 
     @Test
     void aStartWhoseSessionEndsIsGivenUpOnBothSides() {
-        Steps.run(alpha, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(alpha, () -> {
             Task<Pid> start = Task.async(() -> {
                 Self.trapExits(true);
                 return Self.spawnLink(beta.name(), new Slow());
@@ -359,8 +355,7 @@ final class RemoteStartTest {
 
     @Test
     void aLinkMadeAtTheStartEndsWithTheSessionOnBothSides() {
-        Steps.run(alpha, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(alpha, () -> {
             Pid guest = Self.spawnLink(beta.name(), new Guest());
             network.cut(alpha, beta);
 

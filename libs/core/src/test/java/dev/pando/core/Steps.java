@@ -29,6 +29,13 @@ final class Steps {
         });
     }
 
+    static void runTrappingExits(Node node, ProcessBody steps) {
+        run(node, () -> {
+            Self.trapExits(true);
+            steps.run();
+        });
+    }
+
     /// As `run`, with a value.
     static <T> T get(Node node, Callable<T> steps) {
         CompletableFuture<T> outcome = new CompletableFuture<>();

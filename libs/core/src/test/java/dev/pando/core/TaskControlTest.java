@@ -57,9 +57,7 @@ final class TaskControlTest {
 
     @Test
     void pollGivesAFailureAsAValueAndLeavesNoExit() {
-        Steps.run(node, () -> {
-            Self.trapExits(true);
-
+        Steps.runTrappingExits(node, () -> {
             assertThat(failing().poll(LIMIT)).contains(new Outcome.Failed<>(FAILED));
             assertEmptyMailbox();
         });
@@ -104,8 +102,7 @@ final class TaskControlTest {
 
     @Test
     void awaitAllKeepsTheOrderOfTheTasks() {
-        Steps.run(node, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(node, () -> {
             List<Task<Integer>> tasks =
                     IntStream.range(0, 1000).mapToObj(i -> Task.async(() -> i)).toList();
 
@@ -120,8 +117,7 @@ final class TaskControlTest {
 
     @Test
     void awaitAllFailsAtTheFirstFailureAndKillsTheOthers() {
-        Steps.run(node, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(node, () -> {
             Task<String> slow = waiting();
 
             assertThat(Failures.reason(() -> Task.awaitAll(List.of(slow, failing()), Node.FOREVER)))
@@ -145,8 +141,7 @@ final class TaskControlTest {
 
     @Test
     void pollAllReportsEachTaskAndKillsNone() {
-        Steps.run(node, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(node, () -> {
             List<Task<String>> tasks = List.of(waiting(), Task.async(() -> "done"), failing());
             tasks.subList(1, 3).forEach(task -> Steps.end(task.pid()));
 

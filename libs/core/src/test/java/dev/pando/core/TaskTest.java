@@ -55,8 +55,7 @@ final class TaskTest {
     void theReasonOfAFailedTaskIsThrown() {
         ExitReason reason = ExitReason.Other.of("failed");
 
-        Steps.run(node, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(node, () -> {
             Task<String> task = Task.async(() -> {
                 throw Self.exit(reason);
             });
@@ -168,8 +167,7 @@ final class TaskTest {
         CountDownLatch late = new CountDownLatch(1);
         Pid supervisor = node.start(DynamicSupervisor.of());
 
-        Steps.run(node, () -> {
-            Self.trapExits(true);
+        Steps.runTrappingExits(node, () -> {
             List<CompletableFuture<Thread>> threads = List.of(new CompletableFuture<>(), new CompletableFuture<>());
             List<Task<String>> tasks = List.of(
                     Task.async(() -> lateResult(threads.getFirst(), late)),

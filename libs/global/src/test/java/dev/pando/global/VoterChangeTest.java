@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// What is promised when voters are added and removed while others are lost.
-class VoterChangeTest {
+class VoterChangeTest extends CouncilFixture {
 
     private static final Duration LIMIT = Council.LIMIT;
 
@@ -60,39 +60,38 @@ class VoterChangeTest {
     })
     void aChangeNeedsAMajorityOfThoseWhoVoteAfterwards(int voters, int lost, Change change, boolean isMade) {
         int client = 7;
-        try (Council council = new Council(1, client, voters - 1 + voters % 2)) {
-            if (voters % 2 == 0) {
-                council.on(client, () -> council.registry(client).addVoter(NodeName.of("n" + voters), LIMIT));
-            }
-            assertThat(grants(council, client, "before")).isTrue();
-            int leader = council.leader();
-            List<NodeName> others = new ArrayList<>();
-            for (int i = 1; i <= voters; i++) {
-                if (i != leader) {
-                    others.add(NodeName.of("n" + i));
-                }
-            }
-            List<NodeName> gone = others.subList(0, lost);
-            gone.forEach(one -> council.nodes.crash(one.name()));
-            NodeName voter = switch (change) {
-                case ADD_ANOTHER -> NodeName.of("n6");
-                case REMOVE_A_LIVING_ONE -> others.getLast();
-                case REMOVE_THE_LEADER -> NodeName.of("n" + leader);
-                case REMOVE_A_LOST_ONE -> gone.getFirst();
-            };
-
-            if (isMade) {
-                List<NodeName> left = council.on(client, () -> change(council, client, change, voter));
-                assertThat(left).hasSize(change == Change.ADD_ANOTHER ? voters + 1 : voters - 1);
-            } else {
-                ExitReason refused = council.refused(client, () -> change(council, client, change, voter));
-                assertThat(refused.toString())
-                        .contains(voter + " is not ")
-                        .contains(gone.stream().map(NodeName::toString).toList());
-            }
-            assertThat(grants(council, client, "after")).isTrue();
-            assertThat(grants(council, client, "once more")).isTrue();
+        council = new Council(1, client, voters - 1 + voters % 2);
+        if (voters % 2 == 0) {
+            council.on(client, () -> council.registry(client).addVoter(NodeName.of("n" + voters), LIMIT));
         }
+        assertThat(grants(council, client, "before")).isTrue();
+        int leader = council.leader();
+        List<NodeName> others = new ArrayList<>();
+        for (int i = 1; i <= voters; i++) {
+            if (i != leader) {
+                others.add(NodeName.of("n" + i));
+            }
+        }
+        List<NodeName> gone = others.subList(0, lost);
+        gone.forEach(one -> council.nodes.crash(one.name()));
+        NodeName voter = switch (change) {
+            case ADD_ANOTHER -> NodeName.of("n6");
+            case REMOVE_A_LIVING_ONE -> others.getLast();
+            case REMOVE_THE_LEADER -> NodeName.of("n" + leader);
+            case REMOVE_A_LOST_ONE -> gone.getFirst();
+        };
+
+        if (isMade) {
+            List<NodeName> left = council.on(client, () -> change(council, client, change, voter));
+            assertThat(left).hasSize(change == Change.ADD_ANOTHER ? voters + 1 : voters - 1);
+        } else {
+            ExitReason refused = council.refused(client, () -> change(council, client, change, voter));
+            assertThat(refused.toString())
+                    .contains(voter + " is not ")
+                    .contains(gone.stream().map(NodeName::toString).toList());
+        }
+        assertThat(grants(council, client, "after")).isTrue();
+        assertThat(grants(council, client, "once more")).isTrue();
     }
 
     private static List<NodeName> change(Council council, int on, Change change, NodeName voter) {
@@ -105,53 +104,51 @@ class VoterChangeTest {
     @CsvSource({"3, 2", "5, 3", "5, 4"})
     void anOperatorGivesUpLostVotersWhenNoMajorityIsLeft(int voters, int lost) {
         int client = 6;
-        try (Council council = new Council(1, client, voters)) {
-            Pid holder = council.holder(client);
-            Token before = ((Registered)
-                            council.on(client, () -> council.registry(client).register("key", holder, 1)))
-                    .token();
-            List<NodeName> gone = Stream.iterate(1, i -> i + 1)
-                    .limit(lost)
-                    .map(i -> NodeName.of("n" + i))
-                    .toList();
-            gone.forEach(one -> council.nodes.crash(one.name()));
-            GlobalOperator operator = operator(council, client);
+        council = new Council(1, client, voters);
+        Pid holder = council.holder(client);
+        Token before =
+                ((Registered) council.on(client, () -> council.registry(client).register("key", holder, 1))).token();
+        List<NodeName> gone = Stream.iterate(1, i -> i + 1)
+                .limit(lost)
+                .map(i -> NodeName.of("n" + i))
+                .toList();
+        gone.forEach(one -> council.nodes.crash(one.name()));
+        GlobalOperator operator = operator(council, client);
 
-            council.nodes.runFor(Duration.ofSeconds(2));
-            assertThat(council.refused(client, () -> operator.forceRemoveVoters(gone, LIMIT)))
-                    .asString()
-                    .contains("holders of names may live on; try again in ");
-            council.nodes.runFor(Council.LEASE.multipliedBy(2));
-            assertThat(council.lives(holder)).isFalse();
-            assertThat(council.refused(client, () -> operator.forceRemoveVoters(gone.subList(1, lost), LIMIT)))
-                    .asString()
-                    .contains("n1@localhost does not answer");
+        council.nodes.runFor(Duration.ofSeconds(2));
+        assertThat(council.refused(client, () -> operator.forceRemoveVoters(gone, LIMIT)))
+                .asString()
+                .contains("holders of names may live on; try again in ");
+        council.nodes.runFor(Council.LEASE.multipliedBy(2));
+        assertThat(council.lives(holder)).isFalse();
+        assertThat(council.refused(client, () -> operator.forceRemoveVoters(gone.subList(1, lost), LIMIT)))
+                .asString()
+                .contains("n1@localhost does not answer");
 
-            List<NodeName> left = council.on(client, () -> operator.forceRemoveVoters(gone, LIMIT));
-            assertThat(left).hasSize(voters - lost).doesNotContainAnyElementsOf(gone);
-            Pid next = council.holder(client);
-            Token after = ((Registered)
-                            council.on(client, () -> council.registry(client).register("key", next, 1, LIMIT)))
-                    .token();
-            assertThat(after).isGreaterThan(before);
+        List<NodeName> left = council.on(client, () -> operator.forceRemoveVoters(gone, LIMIT));
+        assertThat(left).hasSize(voters - lost).doesNotContainAnyElementsOf(gone);
+        Pid next = council.holder(client);
+        Token after = ((Registered)
+                        council.on(client, () -> council.registry(client).register("key", next, 1, LIMIT)))
+                .token();
+        assertThat(after).isGreaterThan(before);
 
-            // Those who were given up come back with their logs, and would be a majority.
-            gone.forEach(one -> council.nodes.restart(one.name()));
-            council.until(council.nodes::isWhole, LIMIT);
-            for (int i = 1; i <= client; i++) {
-                int node = i;
-                council.until(() -> council.knows(node, "key", Optional.of(next)), LIMIT);
-                Pid other = council.holder(i);
-                assertThat(council.on(i, () -> council.registry(node).register("key", other, 1)))
-                        .isEqualTo(new Taken(next));
-                assertThat(council.registry(i).status().voters()).hasSameElementsAs(left);
-            }
-            for (NodeName one : gone) {
-                assertThat(isRetired(council, one)).isTrue();
-            }
-            assertThat(council.on(client, () -> council.registry(client).addVoter(gone.getFirst(), LIMIT)))
-                    .hasSize(voters - lost + 1);
+        // Those who were given up come back with their logs, and would be a majority.
+        gone.forEach(one -> council.nodes.restart(one.name()));
+        council.until(council.nodes::isWhole, LIMIT);
+        for (int i = 1; i <= client; i++) {
+            int node = i;
+            council.until(() -> council.knows(node, "key", Optional.of(next)), LIMIT);
+            Pid other = council.holder(i);
+            assertThat(council.on(i, () -> council.registry(node).register("key", other, 1)))
+                    .isEqualTo(new Taken(next));
+            assertThat(council.registry(i).status().voters()).hasSameElementsAs(left);
         }
+        for (NodeName one : gone) {
+            assertThat(isRetired(council, one)).isTrue();
+        }
+        assertThat(council.on(client, () -> council.registry(client).addVoter(gone.getFirst(), LIMIT)))
+                .hasSize(voters - lost + 1);
     }
 
     /// Whether it has heard that it was taken out.
@@ -167,19 +164,18 @@ class VoterChangeTest {
 
     @Test
     void nobodyIsGivenUpWhoAnswers() {
-        try (Council council = Council.of(3)) {
-            council.leader();
-            GlobalOperator operator = operator(council, 1);
+        council = Council.of(3);
+        council.leader();
+        GlobalOperator operator = operator(council, 1);
 
-            assertThat(council.refused(1, () -> operator.forceRemoveVoters(List.of(NodeName.of("n2")), LIMIT)))
-                    .asString()
-                    .contains("n2@localhost is there, and not lost");
-            assertThat(council.refused(1, () -> operator.forceRemoveVoters(List.of(NodeName.of("n9")), LIMIT)))
-                    .asString()
-                    .contains("n9@localhost is no voter of names");
-            assertThat(council.refused(1, () -> operator.forceRemoveVoters(List.of(), LIMIT)))
-                    .asString()
-                    .contains("holders of names may live on");
-        }
+        assertThat(council.refused(1, () -> operator.forceRemoveVoters(List.of(NodeName.of("n2")), LIMIT)))
+                .asString()
+                .contains("n2@localhost is there, and not lost");
+        assertThat(council.refused(1, () -> operator.forceRemoveVoters(List.of(NodeName.of("n9")), LIMIT)))
+                .asString()
+                .contains("n9@localhost is no voter of names");
+        assertThat(council.refused(1, () -> operator.forceRemoveVoters(List.of(), LIMIT)))
+                .asString()
+                .contains("holders of names may live on");
     }
 }

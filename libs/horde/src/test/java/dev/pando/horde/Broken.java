@@ -3,13 +3,10 @@ package dev.pando.horde;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
-import dev.pando.core.GenServer;
 import dev.pando.core.Self;
-import dev.pando.core.Step;
-import java.util.List;
 
 /// A child whose `init` fails with a reason of its own.
-record Broken(String id) implements GenServer<Worker.Message, Census> {
+record Broken(String id) implements WorkerVariant {
 
     static ChildSpec spec(String id) {
         return ChildSpec.of(id, new Broken(id));
@@ -20,18 +17,8 @@ record Broken(String id) implements GenServer<Worker.Message, Census> {
     }
 
     @Override
-    public List<Class<?>> resources() {
-        return List.of(Census.class);
-    }
-
-    @Override
     public Census init() {
         Self.resource(Census.class).tried(id, Self.node().name());
         throw new ExitException(reason(id));
-    }
-
-    @Override
-    public Step<Census> handle(Worker.Message message, Census census) {
-        return Step.noReply(census);
     }
 }

@@ -48,15 +48,10 @@ class HordeRowsTest extends HerdFixture {
     private static final Duration LONG = Duration.ofSeconds(15);
 
     /// Ends by itself, and well.
-    record Errand(String id) implements GenServer<Worker.Message, Census> {
+    record Errand(String id) implements WorkerVariant {
 
         static ChildSpec spec(String id) {
             return ChildSpec.of(id, new Errand(id)).restart(Restart.TRANSIENT);
-        }
-
-        @Override
-        public List<Class<?>> resources() {
-            return List.of(Census.class);
         }
 
         @Override
@@ -64,20 +59,10 @@ class HordeRowsTest extends HerdFixture {
             Self.cast(Self.pid(), new Worker.Finish());
             return new Worker(id).init();
         }
-
-        @Override
-        public Step<Census> handle(Worker.Message message, Census census) {
-            return new Worker(id).handle(message, census);
-        }
     }
 
     /// Has nothing to do and says so in its `init`: what is `:ignore` elsewhere.
-    record Idle(String id) implements GenServer<Worker.Message, Census> {
-
-        @Override
-        public List<Class<?>> resources() {
-            return List.of(Census.class);
-        }
+    record Idle(String id) implements WorkerVariant {
 
         @Override
         public Census init() {
@@ -92,7 +77,7 @@ class HordeRowsTest extends HerdFixture {
     }
 
     /// Fails after a long start.
-    record Late(String id) implements GenServer<Worker.Message, Census> {
+    record Late(String id) implements WorkerVariant {
 
         @Override
         public List<Class<?>> resources() {

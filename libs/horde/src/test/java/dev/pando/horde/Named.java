@@ -3,16 +3,14 @@ package dev.pando.horde;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
-import dev.pando.core.GenServer;
 import dev.pando.core.Registration;
 import dev.pando.core.Registry;
 import dev.pando.core.Self;
-import dev.pando.core.Step;
 import java.util.List;
 import java.util.Optional;
 
 /// A child that takes a name in a registry of its node, and does not trap exits.
-record Named(String id) implements GenServer<Worker.Message, Census> {
+record Named(String id) implements WorkerVariant {
 
     /// A node's registry; a resource that is filled once there is one.
     static final class Directory {
@@ -41,10 +39,5 @@ record Named(String id) implements GenServer<Worker.Message, Census> {
         }
         census.born(id, Self.pid(), Self.token(id));
         return census;
-    }
-
-    @Override
-    public Step<Census> handle(Worker.Message message, Census census) {
-        return new Worker(id).handle(message, census);
     }
 }

@@ -35,6 +35,14 @@ class QuorumSupervisorTest extends HerdFixture {
         return supervisors;
     }
 
+    private List<DistributedSupervisor> threeWithChildren() {
+        herd = new Herd(3, Worker.class);
+        List<DistributedSupervisor> supervisors = on(herd);
+        Supervisors.start(supervisors, CHILDREN);
+        Supervisors.awaitRunning(supervisors, CHILDREN);
+        return supervisors;
+    }
+
     private static void awaitSuspended(Herd herd, List<DistributedSupervisor> supervisors, int i) {
         eventually(() -> {
             assertThat(supervisors
@@ -85,10 +93,7 @@ class QuorumSupervisorTest extends HerdFixture {
 
     @Test
     void aPartitionedNodeStopsItsChildrenAndRestartsThemAfterTheHeal() {
-        herd = new Herd(3, Worker.class);
-        List<DistributedSupervisor> supervisors = on(herd);
-        Supervisors.start(supervisors, CHILDREN);
-        Supervisors.awaitRunning(supervisors, CHILDREN);
+        List<DistributedSupervisor> supervisors = threeWithChildren();
         List<String> own = idsOn(supervisors.get(2), herd.name(2));
 
         herd.cut(List.of(2), List.of(0, 1));
@@ -117,10 +122,7 @@ class QuorumSupervisorTest extends HerdFixture {
 
     @Test
     void threeNodesThatAreAllAloneStopAllAndGoOnTogether() {
-        herd = new Herd(3, Worker.class);
-        List<DistributedSupervisor> supervisors = on(herd);
-        Supervisors.start(supervisors, CHILDREN);
-        Supervisors.awaitRunning(supervisors, CHILDREN);
+        List<DistributedSupervisor> supervisors = threeWithChildren();
         List<String> first = idsOn(supervisors.get(0), herd.name(0));
 
         herd.cut(List.of(0), List.of(1, 2));
@@ -138,10 +140,7 @@ class QuorumSupervisorTest extends HerdFixture {
     /// Not one restart of these counts as a failure, of which a child may have three in five seconds.
     @Test
     void manyPartitionsEndNoChild() {
-        herd = new Herd(3, Worker.class);
-        List<DistributedSupervisor> supervisors = on(herd);
-        Supervisors.start(supervisors, CHILDREN);
-        Supervisors.awaitRunning(supervisors, CHILDREN);
+        List<DistributedSupervisor> supervisors = threeWithChildren();
 
         for (int i = 0; i < 12; i++) {
             herd.cut(List.of(i % 3), herd.others(i % 3));
@@ -196,10 +195,7 @@ class QuorumSupervisorTest extends HerdFixture {
 
     @Test
     void theChildrenOfANodeThatLeavesGracefullyAreTakenOverAtOnce() {
-        herd = new Herd(3, Worker.class);
-        List<DistributedSupervisor> supervisors = on(herd);
-        Supervisors.start(supervisors, CHILDREN);
-        Supervisors.awaitRunning(supervisors, CHILDREN);
+        List<DistributedSupervisor> supervisors = threeWithChildren();
 
         herd.close(2);
 

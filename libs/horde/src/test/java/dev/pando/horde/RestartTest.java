@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
-import dev.pando.core.GenServer;
 import dev.pando.core.Pid;
 import dev.pando.core.Restart;
 import dev.pando.core.Self;
@@ -73,12 +72,7 @@ class RestartTest extends HerdFixture {
     }
 
     /// Has nothing to do when it is started again.
-    record Errand(String id) implements GenServer<Worker.Message, Census> {
-
-        @Override
-        public List<Class<?>> resources() {
-            return List.of(Census.class);
-        }
+    record Errand(String id) implements WorkerVariant {
 
         @Override
         public Census init() {

@@ -10,33 +10,14 @@ import dev.pando.testkit.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.AbstractThrowableAssert;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// What is said when there is no answer: what was asked, where, and what to do.
-final class FailuresTest {
-
-    @AutoClose
-    private static final ApiServer server = ApiServer.http();
-
-    @TempDir
-    private Path folder;
-
-    @AutoClose
-    private Seats seats;
-
-    @BeforeEach
-    void open() throws IOException {
-        server.reset();
-        seats = new Seats(folder);
-    }
+final class FailuresTest extends ApiServerFixture {
 
     private AbstractThrowableAssert<?, ?> failed(Kubernetes strategy) {
         return assertThatThrownBy(() -> seats.found(strategy))

@@ -14,32 +14,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pando.cluster.discovery.Discovery;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.mockwebserver.http.RecordedRequest;
-import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Which pods are found, and how they are addressed.
-final class KubernetesTest {
-
-    @AutoClose
-    private static final ApiServer server = ApiServer.http();
-
-    @TempDir
-    private Path folder;
-
-    @AutoClose
-    private Seats seats;
-
-    @BeforeEach
-    void open() throws IOException {
-        server.reset();
-        seats = new Seats(folder);
-    }
+final class KubernetesTest extends ApiServerFixture {
 
     private Kubernetes strategy() {
         return seats.strategy(server);

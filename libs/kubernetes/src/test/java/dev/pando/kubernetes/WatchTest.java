@@ -8,30 +8,10 @@ import static dev.pando.kubernetes.Kubernetes.IpLookupMode.PODS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.cluster.discovery.Discovery;
-import java.io.IOException;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// What the API server tells without being asked.
-final class WatchTest {
-
-    @AutoClose
-    private static final ApiServer server = ApiServer.http();
-
-    @TempDir
-    private Path folder;
-
-    @AutoClose
-    private Seats seats;
-
-    @BeforeEach
-    void open() throws IOException {
-        server.reset();
-        seats = new Seats(folder);
-    }
+final class WatchTest extends ApiServerFixture {
 
     /// A discovery of pods that has found one, and watches.
     private Discovery watching() throws Exception {

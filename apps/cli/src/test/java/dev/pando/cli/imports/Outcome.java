@@ -1,13 +1,11 @@
 package dev.pando.cli.imports;
 
+import dev.pando.cli.Invocation;
 import dev.pando.cli.Json;
-import dev.pando.cli.Main;
 import dev.pando.cli.ledger.OpenLedger;
 import dev.pando.donations.Ledger;
 import dev.pando.donations.LedgerServer;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
@@ -17,13 +15,9 @@ import java.util.Optional;
 record Outcome(int exit, String out, String err) {
 
     static Outcome of(Object... arguments) {
-        var out = new StringWriter();
-        var err = new StringWriter();
-        int exit = Main.commandLine()
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err))
-                .execute(Arrays.stream(arguments).map(Object::toString).toArray(String[]::new));
-        return new Outcome(exit, out.toString(), err.toString());
+        Invocation result =
+                Invocation.pando(Arrays.stream(arguments).map(Object::toString).toArray(String[]::new));
+        return new Outcome(result.exit(), result.out(), result.err());
     }
 
     Map<?, ?> json() throws IOException {

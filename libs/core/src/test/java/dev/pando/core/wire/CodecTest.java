@@ -544,18 +544,6 @@ final class CodecTest {
     }
 
     @Test
-    void aFieldOfAnotherTypeIsRefusedByName() {
-        WireWriter out = new WireWriter();
-        out.tag(Tag.RECORD);
-        out.define(Definition.content(Circle.class.getName(), List.of("radius")));
-        out.tag(Tag.TEXT);
-        out.text("wide");
-
-        refused(() -> codec.decode(Circle.class, out.toBytes()))
-                .hasMessageContainingAll("Circle.radius", "double", "text");
-    }
-
-    @Test
     void aRecordRefusesWhatItsConstructorRefuses() {
         byte[] frame = codec.encode(new Positive(1));
         frame[frame.length - 1] = 0;

@@ -646,9 +646,9 @@ class JGroupsEngineIT {
     // ---- outsiders
 
     /// What an outsider would have run.
-    private static final class Bomb implements Serializable {
+    static final class Bomb implements Serializable {
         private static final long serialVersionUID = 1;
-        private static final AtomicInteger EXPLODED = new AtomicInteger();
+        static final AtomicInteger EXPLODED = new AtomicInteger();
 
         private void readObject(ObjectInputStream in) throws IOException, ClassNotFoundException {
             in.defaultReadObject();

@@ -12,6 +12,7 @@ import dev.pando.cluster.JGroupsCookieToken;
 import dev.pando.cluster.LocalCluster;
 import dev.pando.cluster.LocalCluster.Party;
 import dev.pando.cluster.Waits;
+import dev.pando.cluster.internal.jgroups.JGroupsEngineIT.Bomb;
 import dev.pando.cluster.internal.sessions.SessionFrame;
 import dev.pando.cluster.internal.sessions.Signals;
 import dev.pando.cluster.spi.Engine;
@@ -30,10 +31,8 @@ import dev.pando.tools.Poll;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
-import java.io.Serializable;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -413,17 +412,6 @@ class WireAttackIT {
     private static Message gms(byte type, Address member) {
         return signed(new EmptyMessage())
                 .putHeader(ClassConfigurator.getProtocolId(GMS.class), new GMS.GmsHeader(type, member));
-    }
-
-    /// What an outsider would have run.
-    private static final class Bomb implements Serializable {
-        private static final long serialVersionUID = 1;
-        private static final AtomicInteger EXPLODED = new AtomicInteger();
-
-        private void readObject(ObjectInputStream in) throws IOException, ClassNotFoundException {
-            in.defaultReadObject();
-            EXPLODED.incrementAndGet();
-        }
     }
 
     @Test

@@ -1,0 +1,16 @@
+package dev.pando.global;
+
+import org.junit.jupiter.api.AfterEach;
+
+/// Ends the [Council] that a test has started.
+abstract class CouncilFixture {
+
+    Council council;
+
+    @AfterEach
+    void closeCouncil() {
+        if (council != null) {
+            council.close();
+        }
+    }
+}
