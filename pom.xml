@@ -820,7 +820,7 @@
         </property>
       </activation>
       <properties>
-        <pando.excluded.tests>!slow | thorough</pando.excluded.tests>
+        <pando.excluded.tests>!(slow | both-tiers) | thorough</pando.excluded.tests>
         <pando.excluded.its>quick | thorough</pando.excluded.its>
       </properties>
     </profile>

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pando.donations.ImportRecord.State;
 import dev.pando.donations.TotalsQuery.By;
+import dev.pando.tools.Tiers;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -27,17 +28,19 @@ import java.util.stream.Stream;
 import org.joda.money.Money;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Refunds, periods, the history of imports and undo: the same on SQLite, PostgreSQL and H2.
 @Timeout(120)
+@Tag(Tiers.BOTH)
 @ParameterizedClass
-@EnumSource(names = {"H2_OVER_TCP", "SQLITE", "POSTGRES"})
+@MethodSource("dev.pando.donations.LedgerPlace#kindsOfTier")
 class BooksContractTest {
 
     private static final String OPTIONS = "currency=EUR region=x time-column=date";

@@ -23,11 +23,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Two nodes, of which one loses its connection to the ledger, but not to the other node.
 @Timeout(120)
+@Tag("slow")
 class CutOffNodeTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

@@ -25,10 +25,12 @@ import org.joda.money.Money;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /// Pages of a ledger in which few donations fit most filters. The same on H2 and on PostgreSQL.
+@Tag("slow")
 class DonationPagesTest {
 
     private static final int MANY = 1_000;

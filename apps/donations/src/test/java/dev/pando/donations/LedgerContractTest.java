@@ -11,6 +11,7 @@ import dev.pando.donations.Recording.Duplicate;
 import dev.pando.donations.Recording.Recorded;
 import dev.pando.donations.Recording.Refused;
 import dev.pando.tools.Jdbc;
+import dev.pando.tools.Tiers;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,10 +32,11 @@ import org.joda.money.Money;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// The same on SQLite, on H2 in this process, on H2 over TCP, and on PostgreSQL.
 class LedgerContractTest {
@@ -43,8 +45,9 @@ class LedgerContractTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @Nested
+    @Tag(Tiers.BOTH)
     @ParameterizedClass
-    @EnumSource
+    @MethodSource("dev.pando.donations.LedgerPlace#kindsOfTier")
     class OnEachDatabase {
 
         private LedgerPlace place;

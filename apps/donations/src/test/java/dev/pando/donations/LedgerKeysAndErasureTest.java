@@ -9,6 +9,7 @@ import dev.pando.donations.Recording.Recorded;
 import dev.pando.donations.files.DonationFile;
 import dev.pando.donations.files.FileOptions;
 import dev.pando.donations.internal.imports.RowIds;
+import dev.pando.tools.Tiers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,15 +27,17 @@ import java.util.concurrent.Future;
 import org.joda.money.Money;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Idempotency keys of clients, and erasures: the same on each database.
+@Tag(Tiers.BOTH)
 @ParameterizedClass
-@EnumSource(names = {"H2_OVER_TCP", "SQLITE", "POSTGRES"})
+@MethodSource("dev.pando.donations.LedgerPlace#kindsOfTier")
 class LedgerKeysAndErasureTest {
 
     private static final String GRACE = "Grace Hopper,25.00,EUR,eu\n";

@@ -2,11 +2,18 @@ package dev.pando.donations;
 
 import dev.pando.postgres.PostgresServer;
 import dev.pando.postgres.SharedPostgres;
+import dev.pando.testkit.TemporaryFolder;
 import dev.pando.tools.Jdbc;
+import dev.pando.tools.Tiers;
 import dev.pando.tools.Tools;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.Set;
 import java.util.UUID;
 
 /// A database of a test's own, for an empty ledger.
@@ -50,10 +57,27 @@ public interface LedgerPlace extends AutoCloseable {
         return of(config, keptOpen::close);
     }
 
-    /// SQLite in a temporary folder.
+    /// SQLite in a temporary folder. A copy of one empty ledger, since a migration takes longer than most tests.
     static LedgerPlace sqlite() {
-        LedgerServer server = LedgerServer.temporary();
-        return of(server.config(), server::close);
+        final class Empty {
+            static final byte[] FILE = migratedFile();
+        }
+        try {
+            TemporaryFolder folder = TemporaryFolder.create("ledger");
+            Path file = Files.write(folder.path().resolve(LedgerServer.SQLITE_FILE), Empty.FILE);
+            return of(LedgerConfig.of("jdbc:sqlite:" + file.toUri(), "", ""), folder::close);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static byte[] migratedFile() {
+        try (TemporaryFolder folder = TemporaryFolder.create("ledger")) {
+            LedgerServer.at(folder.path()).close();
+            return Files.readAllBytes(folder.path().resolve(LedgerServer.SQLITE_FILE));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// H2 over TCP.
@@ -84,5 +108,9 @@ public interface LedgerPlace extends AutoCloseable {
 
     interface Closing {
         void close() throws SQLException;
+    }
+
+    static Set<Kind> kindsOfTier() {
+        return Tiers.startingWith(Kind.SQLITE);
     }
 }

@@ -27,6 +27,7 @@ import org.assertj.core.util.Throwables;
 import org.joda.money.Money;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -277,6 +278,7 @@ class LedgerTest {
     }
 
     @Test
+    @Tag("slow")
     void brokenConnectionIsAnErrorAndRecovers() throws IOException {
         int port =
                 URI.create(server.config().url().substring("jdbc:h2:".length())).getPort();
@@ -305,6 +307,7 @@ class LedgerTest {
     }
 
     @Test
+    @Tag("slow")
     void ledgerOutOfReachCannotBeOpened() {
         LedgerConfig config = LedgerConfig.of("jdbc:h2:tcp://127.0.0.1:1/ledger", "ada", "secret");
 

@@ -19,6 +19,7 @@ import dev.pando.horde.SupervisorOptions;
 import dev.pando.testkit.SimulatedNodes;
 import dev.pando.testkit.Simulation;
 import dev.pando.testkit.TestCluster.Member;
+import dev.pando.tools.TestEffort;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -166,7 +167,7 @@ class WorkersTest {
     @ParameterizedTest
     @EnumSource
     void eachDonationHasOneWorkerAfterAPartition(Binding binding) {
-        for (int seed = 1; seed <= 3; seed++) {
+        for (int seed = 1; seed <= TestEffort.of(1, 3); seed++) {
             try (SimulatedNodes<Workers> nodes = busy(binding, seed)) {
                 nodes.partition(List.of("n" + (1 + seed % 3)));
                 nodes.runFor(LEASE.multipliedBy(3));
@@ -181,7 +182,7 @@ class WorkersTest {
     @ParameterizedTest
     @EnumSource
     void eachDonationHasOneWorkerAfterAllNodesWereAlone(Binding binding) {
-        for (int seed = 1; seed <= 3; seed++) {
+        for (int seed = 1; seed <= TestEffort.of(1, 3); seed++) {
             try (SimulatedNodes<Workers> nodes = busy(binding, seed)) {
                 nodes.partition(List.of("n1"));
                 nodes.partition(List.of("n2"));

@@ -84,6 +84,7 @@ class HordeConflictTest extends HerdFixture {
     }
 
     @Test
+    @Tag("slow")
     void aLoserThatGoesOnIsKilled() {
         List<HordeRegistry> registries = registries(2);
         Conflict conflict = new Conflict(herd, registries, 1, 2);

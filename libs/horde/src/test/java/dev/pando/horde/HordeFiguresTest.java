@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 
 /// Figures that Horde was measured by, in simulated time. Its own are in the comments.
 class HordeFiguresTest implements Setup<HordeFiguresTest.Horde> {
@@ -127,6 +128,7 @@ class HordeFiguresTest implements Setup<HordeFiguresTest.Horde> {
 
     /// 20 idle nodes of Horde say about 5,000 things a second to each other.
     @SimulatedCluster(nodes = 20, seeds = 1)
+    @Tag("slow")
     void twentyIdleNodesSayFewerThanAHundredThingsASecond(SimulatedNodes<Horde> nodes) {
         start(nodes, 10 * CHILDREN);
         nodes.runFor(Duration.ofSeconds(30));

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// Supervisors with a quorum. The margin is so long that no child is taken over for its sake; what happens when it is
 /// over is tested in simulated time.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class QuorumSupervisorTest extends HerdFixture {
 
     private static final int CHILDREN = 30;

@@ -9,6 +9,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.Start;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TerminateTest extends HerdFixture {
@@ -96,6 +97,7 @@ class TerminateTest extends HerdFixture {
     }
 
     @Test
+    @Tag("slow")
     void aChildThatIsStillStartingCanBeTerminated() {
         List<DistributedSupervisor> supervisors = supervisors(2, Gate.Guarded.class);
         Callers<Start> callers = new Callers<>();

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +59,7 @@ class WitnessTest extends HerdFixture {
     }
 
     @Test
+    @Tag("slow")
     void theNextPeerIsAskedWhenOneHangs() {
         List<DistributedSupervisor> supervisors = supervisors(3, Worker.class);
         herd.hold(1, List.of(2));

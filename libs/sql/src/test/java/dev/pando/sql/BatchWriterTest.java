@@ -11,6 +11,7 @@ import dev.pando.sql.WriteException.Reason;
 import dev.pando.tools.Jdbc;
 import dev.pando.tools.Logs;
 import dev.pando.tools.Poll;
+import dev.pando.tools.Tiers;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,16 +23,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.event.Level;
 
 /// The same on SQLite, PostgreSQL and H2.
+@Tag(Tiers.BOTH)
 @ParameterizedClass
-@EnumSource
+@MethodSource("dev.pando.sql.Database#kindsOfTier")
 class BatchWriterTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

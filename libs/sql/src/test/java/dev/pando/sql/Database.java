@@ -3,6 +3,7 @@ package dev.pando.sql;
 import dev.pando.postgres.PostgresServer;
 import dev.pando.postgres.SharedPostgres;
 import dev.pando.tools.Jdbc;
+import dev.pando.tools.Tiers;
 import dev.pando.tools.Tools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Assumptions;
 
@@ -126,5 +128,9 @@ interface Database extends AutoCloseable {
                 // It goes with the server.
             }
         };
+    }
+
+    static Set<Kind> kindsOfTier() {
+        return Tiers.startingWith(Kind.SQLITE);
     }
 }

@@ -209,6 +209,7 @@ final class DatabaseClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void theStrategyConnectsNodesThatHaveTheirOwnCookie() throws IOException, SQLException {
         Cookie cookie = Cookie.random();
         Cluster alpha = withStrategy("alpha", cookie);

@@ -23,6 +23,7 @@ import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
@@ -47,6 +48,7 @@ final class PostgresSchemaTest {
     }
 
     @Test
+    @Tag("slow")
     void aUserWithoutDdlRightsLearnsWhatIsMissingAndWorksAfterThePrintedSql() throws SQLException {
         DataSource application = source(user, "public");
         var entities = new Migration(Scripts.ENTITIES);

@@ -36,6 +36,7 @@ import dev.pando.sql.Vault.Fail;
 import dev.pando.sql.Vault.Label;
 import dev.pando.sql.Vault.Leave;
 import dev.pando.tools.Poll;
+import dev.pando.tools.Tiers;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -53,15 +54,18 @@ import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// What a durable server promises, on SQLite, PostgreSQL and H2.
+@Tag(Tiers.BOTH)
 @ParameterizedClass
-@EnumSource
+@MethodSource("dev.pando.sql.Database#kindsOfTier")
 class SqlStateStoreTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

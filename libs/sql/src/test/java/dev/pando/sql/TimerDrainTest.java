@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// One node drains a backlog from PostgreSQL, without a connection pool. The planner's statistics say that the table
 /// is empty. The tests count connections, statements and rows; they print the rate and assert no time.
+@Tag("slow")
 class TimerDrainTest {
 
     private static final Duration LIMIT = Duration.ofMinutes(10);

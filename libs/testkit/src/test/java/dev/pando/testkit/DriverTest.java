@@ -42,6 +42,7 @@ final class DriverTest {
 
     /// As when another simulation of this JVM logs, and its thread is without a processor meanwhile.
     @Test
+    @Tag("slow")
     void aLockThatIsNotOfTheSimulationIsWaitedFor() throws InterruptedException {
         for (Driver driver : new Driver[] {new BatonDriver(), new ExecutorDriver()}) {
             Simulation simulation = new Simulation(1, false, driver);

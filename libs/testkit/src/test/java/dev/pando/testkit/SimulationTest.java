@@ -31,6 +31,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class SimulationTest {
@@ -509,6 +510,7 @@ final class SimulationTest {
     // ---- nothing stays
 
     @Test
+    @Tag("slow")
     void manyRunsLeaveNoThreadAndNoMemory() {
         for (long seed = 0; seed < 200; seed++) {
             chat(seed);

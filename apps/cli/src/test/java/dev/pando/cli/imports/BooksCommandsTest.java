@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ class BooksCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void throughAService() throws IOException {
         try (RunningService service = new RunningService(Tokens.none())) {
             keepBooks(List.of("--to", service.url()), List.of("--service", service.url()));

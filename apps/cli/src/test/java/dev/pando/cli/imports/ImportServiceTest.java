@@ -31,12 +31,14 @@ import java.util.Queue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Importing through a service is the same as importing into a ledger.
 @Timeout(60)
+@Tag("slow")
 class ImportServiceTest {
 
     private static final String ADMIN = "a".repeat(32);

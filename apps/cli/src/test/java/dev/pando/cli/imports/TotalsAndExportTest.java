@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ class TotalsAndExportTest {
     }
 
     @Test
+    @Tag("slow")
     void aServiceGivesTheSameTotalsAndExportAsItsLedger() throws IOException {
         int count = DonationQuery.LIMIT_MAX + 1;
         Path ledger = folder.resolve("ledger");

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,6 +108,7 @@ final class WatchCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void whoIsNotAnsweredIsToldWhatToDo() throws Exception {
         String place = "127.0.0.1:" + PORT;
         assertThat(pando("status", place))

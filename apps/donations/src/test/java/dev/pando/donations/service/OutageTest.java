@@ -14,11 +14,13 @@ import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// What clients see while the ledger is unavailable, or the node stops.
 @Timeout(60)
+@Tag("slow")
 class OutageTest {
 
     private static final ServiceLimits LIMITS = ServiceLimits.standard().request(Duration.ofSeconds(1));

@@ -19,12 +19,14 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Bad input is never a server error. Valid requests are mutated by a seed, and sent to a service on PostgreSQL, which
 /// refuses more texts than the other databases.
 @Timeout(600)
+@Tag("slow")
 class RequestFuzzTest {
 
     private static final long SEED = Long.getLong("pando.seed", 1);

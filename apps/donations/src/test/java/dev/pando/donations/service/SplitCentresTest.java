@@ -31,6 +31,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// What clients see of centres with journals, whose link to a ledger in PostgreSQL fails.
 @Timeout(60)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class SplitCentresTest {
 
     private static final String OTHER = TestService.json("amount", "\"99.00\"");

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// The entities, answers, timers, messages and action that release 0.3 has stored. The program that wrote them also
 /// checks them. It is a resource, because its class names are part of the data.
-@Tag("quick")
 @Execution(ExecutionMode.CONCURRENT)
 final class StoredEntitiesIT {
 
@@ -26,6 +25,7 @@ final class StoredEntitiesIT {
     private Path folder;
 
     @Test
+    @Tag("quick")
     void openWholeOnSqlite() throws Exception {
         Path data = StoredData.copy("514a3a83/entities", folder.resolve("entities"));
 
@@ -33,6 +33,7 @@ final class StoredEntitiesIT {
     }
 
     @Test
+    @Tag("quick")
     void openWholeOnPostgres() throws Exception {
         String url = StoredData.restore("514a3a83/entities.postgresql.sql");
 

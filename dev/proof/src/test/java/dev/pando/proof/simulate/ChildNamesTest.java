@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Plain, stateful and durable children keep their names, wherever the supervisor starts them next. Each exits with
 /// `Normal` if its name is taken, which would end it for good.
+@Tag("slow")
 class ChildNamesTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

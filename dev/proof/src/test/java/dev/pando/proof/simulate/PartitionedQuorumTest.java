@@ -11,10 +11,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Children with a quorum through partitions of given shapes, each in many orders of what happens. At no time does
 /// one of them run twice.
+@Tag("slow")
 class PartitionedQuorumTest {
 
     private static final int SEEDS = TestEffort.of(2, 10);

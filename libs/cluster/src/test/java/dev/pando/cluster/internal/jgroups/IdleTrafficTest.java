@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What members tell each other when nothing happens, and that they still find out all they have to.
+@Tag("slow")
 final class IdleTrafficTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -13,6 +13,7 @@ import dev.pando.tools.Poll;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// `connect` and `disconnect` between nodes of one group.
@@ -129,6 +130,7 @@ class ConnectTest extends SessionsFixture {
     }
 
     @Test
+    @Tag("slow")
     void aNodeWhosePeerTakesNothingLeavesAllTheSame() throws InterruptedException {
         connectTwo();
         a.engine().to(b.engine()).hang(true);

@@ -143,6 +143,7 @@ final class PoolReserveTest {
     }
 
     @Test
+    @Tag("slow")
     void theSizeOfAnUnknownPoolIsProbed() {
         pool.setMaximumPoolSize(3);
         assertThat(Pool.Probed.of(HOST, pool).capacity(0)).isEqualTo(3);
