@@ -40,7 +40,7 @@ groups:
           description: "`pando status` names it. Restart it before another one fails."
 
       - alert: PandoHealthWarning
-        expr: pando_health_problem{severity="warning", check!~"members|entities[.](dead-letters|lateness)"} == 1
+        expr: pando_health_problem{severity="warning", check!~"members|ledger|journal|abandoned-journal|conflicts|undo|entities[.](dead-letters|lateness)"} == 1
         for: 30s
         labels:
           severity: warning

@@ -21,7 +21,7 @@ public final class Tls {
     /// From PEM files, as OpenSSL, cert-manager and most CAs write them.
     ///
     /// @param certificate the node's certificate, and those between it and the CA if there are any
-    /// @param key its private key in PKCS#8 (`BEGIN PRIVATE KEY`), not encrypted
+    /// @param key its private key in PKCS#8, PKCS#1 (RSA) or SEC1 (EC), not encrypted
     /// @param ca the certificates of the trusted CAs
     /// @throws IllegalStateException when a file cannot be read, does not hold what it should or has expired, and
     ///     when they do not fit together; the message names the file and says what to do

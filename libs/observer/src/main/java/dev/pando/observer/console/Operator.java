@@ -245,9 +245,10 @@ final class Operator {
         Pid pid = child.pid()
                 .orElseThrow(() -> new Problem(Problem.CONFLICT, "child " + id + " does not run: " + child.state()));
         String what = "child " + id + " of " + supervisor.name() + " on " + child.owner();
-        return new Action(supervisor.name(), new Outcome(what + " is killed, and started again", 1), () -> {
+        String then = "; its supervisor starts it again unless it is temporary";
+        return new Action(supervisor.name(), new Outcome(what + " is killed" + then, 1), () -> {
             node.exit(pid, ExitReason.killed());
-            return new Outcome(what + " was killed, and is started again", 1);
+            return new Outcome(what + " was killed" + then, 1);
         });
     }
 
