@@ -447,6 +447,17 @@ public abstract class EntityStoreContract {
         assertThat(claim(ANN, 9, 2)).hasSize(1);
     }
 
+    /// As an action, it would go to nodes that do not know its class, and take its queue with it.
+    @Test
+    void aRetriedDeadLetterIsStillAJob() {
+        change(A).job("1").commit();
+        ClaimedJob job = claim(ANN, 9, 9).getFirst();
+        run(ANN, fail(job, dead(job.item().number())));
+
+        assertThat(store.retryDeadLetter(job.item().number())).isTrue();
+        assertThat(store.jobs(NOW, 0).queues()).singleElement().matches(JobSurvey.Queue::isJob);
+    }
+
     @Test
     void aPeekFindsAMessageOnlyIfNothingMayComeBeforeIt() {
         change(B).job("1").timer("t", NOW.plusSeconds(1), "t").commit();

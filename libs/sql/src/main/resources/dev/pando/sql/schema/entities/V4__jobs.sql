@@ -6,7 +6,9 @@ alter table pando_entity_item
     add column if not exists queue text collate "C" default '',
     -- The holder that runs it, and the token of that claim.
     add column if not exists holder bigint,
-    add column if not exists claim bigint;
+    add column if not exists claim bigint,
+    -- Set by a job's failure. A dead letter has lost the job's status, which its retry must give back.
+    add column if not exists was_job boolean;
 
 -- The classes of jobs and actions that a holder knows, separated by slashes.
 alter table pando_entity_lease add column if not exists queues text;
@@ -134,6 +136,7 @@ begin
     loop
         update pando_entity_item
         set status = case when failure.until is null then 3 /* dead */ else status end,
+            was_job = was_job or status = 4 /* job */,
             dead_since = case when failure.until is null then in_now end,
             wake_at = failure.until, attempts = failure.attempts, error = failure.error,
             holder = case when failure.keeps_claim then holder end,

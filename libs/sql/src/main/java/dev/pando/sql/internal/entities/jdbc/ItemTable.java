@@ -187,7 +187,8 @@ record ItemTable(Statements sql, int cluster) {
 
     boolean retryDeadLetter(long number) throws SQLException {
         String retry = """
-            update pando_entity_item set status = {READY}, dead_since = null, attempts = 0, holder = null
+            update pando_entity_item
+            set status = case when was_job then {JOB} else {READY} end, dead_since = null, attempts = 0, holder = null
             where nr = ? and cluster + 0 = ? and status + 0 = {DEAD}
             """;
         return sql.update(retry, number, cluster) == 1;

@@ -182,7 +182,8 @@ record JobTable(Statements sql, int cluster) {
         String update = """
             update pando_entity_item
             set status = case when ? then {DEAD} else status end, dead_since = ?, wake_at = ?, attempts = ?,
-                error = ?, holder = case when ? then holder end, claim = case when ? then claim end
+                error = ?, holder = case when ? then holder end, claim = case when ? then claim end,
+                was_job = (was_job or status = {JOB})
             where nr = ? and claim = ? and status <> {DEAD}
             """;
         boolean dead = failure.retryAt().isEmpty();
