@@ -206,6 +206,26 @@ final class JobsTest extends RuntimeFixture {
         assertOutcome("report");
     }
 
+    @Test
+    void aClaimThatHasExpiredBeforeItsAnswerArrivesStartsNoRun() {
+        startWith(options -> options.concurrency(1));
+        attemptsTake(Duration.ofSeconds(15));
+        interceptor = (batch, transaction) -> {
+            var results = transaction.apply(batch);
+            if (batch.stream().anyMatch(Operation.Claim.class::isInstance)) {
+                interceptor = Interceptor.NONE;
+                cluster.database().disconnect(Self.node().name().name(), Duration.ofSeconds(13));
+                Self.sleep(Duration.ofSeconds(22));
+            }
+            return results;
+        };
+        cluster.runOn("n1", pando -> pando.send(ADA, Journal.append("a", new Charge("c"))));
+        await(() -> world.runs("c") > 0);
+
+        assertOutcome("c by run 1");
+        assertThat(mostRunning).isOne();
+    }
+
     record Refund() implements Job<Journal.Append> {
         @Override
         public Journal.Append run(String id) {

@@ -235,7 +235,7 @@ final class JobRun implements ProcessBody {
             throw new Interrupted("its node has shut down while it ran");
         }
         if ((code.isJob() || options.concurrency().isPresent())
-                && context.database().lease().mayHaveEnded(LEASE_OVERRUN_MAX, now)) {
+                && (places.mayHaveExpired(job) || context.database().lease().mayHaveEnded(LEASE_OVERRUN_MAX, now))) {
             throw new Interrupted("its node has lost the database while it ran");
         }
     }

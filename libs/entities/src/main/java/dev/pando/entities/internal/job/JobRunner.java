@@ -40,6 +40,11 @@ record JobRunner(Jobs jobs) implements GenServer<JobsAvailable, JobRunner.State>
 
     static final Duration SURVEY_INTERVAL = Duration.ofSeconds(1);
 
+    /// Shorter than the time from [JobRun#LEASE_OVERRUN_MAX] to the expiry of a claim.
+    private static final Duration LEASE_CHECK_INTERVAL = Duration.ofSeconds(1);
+
+    private record LeaseCheckDue() implements Notice {}
+
     private record SurveyDue() implements Notice {}
 
     private record Surveyed(JobSurvey survey) implements Notice {}
@@ -52,6 +57,7 @@ record JobRunner(Jobs jobs) implements GenServer<JobsAvailable, JobRunner.State>
         var places = new Places(
                 environment().settings().jobs(), environment().random().nextLong(Long.MAX_VALUE / 2));
         jobs.started(Self.pid(), places);
+        checkLease(places);
         startSurvey();
         return new State(places, new Orphans(database().lease().holder().id(), places), new LinkedHashMap<>());
     }
@@ -73,6 +79,7 @@ record JobRunner(Jobs jobs) implements GenServer<JobsAvailable, JobRunner.State>
             case Committer.Failed _ -> state.places().claimed(List.of());
             case Exit exit ->
                 Optional.ofNullable(state.runs().remove(exit.from())).ifPresent(state.places()::ended);
+            case LeaseCheckDue _ -> checkLease(state.places());
             case SurveyDue _ -> startSurvey();
             case Surveyed(JobSurvey survey) -> surveyed(survey, state);
             case Down _ -> {
@@ -86,6 +93,16 @@ record JobRunner(Jobs jobs) implements GenServer<JobsAvailable, JobRunner.State>
     private Step<State> claim(State state) {
         jobs.nextClaim(state.places()).ifPresent(database()::submit);
         return Step.noReply(state);
+    }
+
+    /// A run that still waits for an answer of the database cannot watch the lease itself.
+    private void checkLease(Places places) {
+        if (database()
+                .lease()
+                .mayHaveEnded(JobRun.LEASE_OVERRUN_MAX, environment().nanos())) {
+            places.leaseLapsed();
+        }
+        var _ = Self.sendAfter(LEASE_CHECK_INTERVAL, new LeaseCheckDue());
     }
 
     private void startSurvey() {

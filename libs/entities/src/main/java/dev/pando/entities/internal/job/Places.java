@@ -39,6 +39,7 @@ final class Places {
     private final Set<Attempt> running = new HashSet<>();
     private final long firstToken;
     private long nextToken;
+    private long firstValidToken;
     private Optional<Operation.Claim> open = Optional.empty();
     private OptionalLong closedNanos = OptionalLong.empty();
 
@@ -111,6 +112,15 @@ final class Places {
 
     synchronized boolean hasIssued(JobSurvey.Claim claim) {
         return claim.token() >= firstToken && claim.token() < nextToken;
+    }
+
+    /// Notes that other nodes may take all claims so far. A later renewal of the lease does not bring those back.
+    synchronized void leaseLapsed() {
+        firstValidToken = nextToken;
+    }
+
+    synchronized boolean mayHaveExpired(ClaimedJob job) {
+        return job.claim() < firstValidToken;
     }
 
     synchronized boolean isIdle() {
