@@ -17,7 +17,6 @@ import dev.pando.sql.internal.entities.Peek;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Row;
 import dev.pando.sql.internal.entities.Write;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +26,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +60,7 @@ public final class MemoryEntityStore implements EntityStore {
     private final Map<AnswerKey, Changes.Answer> answers = new HashMap<>();
     private final Map<Holder, Long> counters = new HashMap<>();
     private final List<Write> writes = new ArrayList<>();
-    private final IdentityHashMap<Connection, List<Inboxes.Entry>> uncommitted = new IdentityHashMap<>();
+    private final Map<Connection, List<Inboxes.Entry>> uncommitted = new HashMap<>();
     private Predicate<Write> refused = _ -> false;
     private int shardCount;
     private long epoch = Checkpoint.NO_EPOCH;
@@ -363,14 +361,9 @@ public final class MemoryEntityStore implements EntityStore {
 
     // ---- for checkers
 
-    /// Begins a transaction of the application. Its connection serves only as the argument of an outbox and of [#end].
-    public synchronized Connection begin() {
-        var connection = (Connection) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {Connection.class}, (_, method, _) -> {
-                    throw new UnsupportedOperationException("a simulated connection has no " + method.getName());
-                });
+    /// Begins a transaction of the application. Its connection serves only as a key, for an outbox and for [#end].
+    public synchronized void begin(Connection connection) {
         uncommitted.put(connection, new ArrayList<>());
-        return connection;
     }
 
     /// Commits a transaction of [#begin], or rolls it back.

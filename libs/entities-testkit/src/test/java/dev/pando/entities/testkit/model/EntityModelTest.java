@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -23,6 +24,23 @@ final class EntityModelTest {
         return Simulation.seeds(TestEffort.rounds(500)).map(seed -> seed + first - 1);
     }
 
+    @Test
+    void aStalledOutcomeMakesTwoRunsOfAJobReturnDifferentResults() {
+        var shape = Script.Shape.NUMBER;
+        var outcome = new Script(2, shape, Script.Change.MIX, List.of(), Script.Ending.RETURNS, false);
+        var start = new Script(
+                1, shape, Script.Change.KEEP, List.of(new Script.Start(outcome, false)), Script.Ending.RETURNS, false);
+        var request = new Phase.Request(Phase.Method.CALL, start, "");
+        try (var cluster = new ModelCluster(1, new SplittableRandom(1), List.of(shape))) {
+            cluster.run(new Phase(List.of(List.of(request)), Phase.Fault.STALLED_OUTCOME, 0, false));
+
+            assertThat(cluster.outcomes().get(outcome))
+                    .extracting(returned -> returned.next(0))
+                    .hasSize(2)
+                    .containsOnlyOnce(cluster.observe().states().get(shape));
+        }
+    }
+
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void theRuntimeAgreesWithTheModel(long seed) {
@@ -33,7 +51,7 @@ final class EntityModelTest {
             for (Phase phase : generator.phases()) {
                 List<List<String>> answers = cluster.run(phase);
                 Observation observed = cluster.observe();
-                Set<Model> allowed = new Orders(phase, answers).endsFrom(models);
+                Set<Model> allowed = new Orders(phase, answers, cluster.outcomes()).endsFrom(models);
                 List<Model> before = models;
 
                 models = allowed.stream()
@@ -47,6 +65,7 @@ final class EntityModelTest {
                                 "before: " + before.getFirst(),
                                 "phase: " + phase,
                                 "answers: " + answers,
+                                "outcomes of jobs: " + cluster.outcomes().values(),
                                 "observed: " + observed,
                                 "allowed with these answers: "
                                         + allowed.stream()

@@ -59,6 +59,8 @@ final class Generator {
                         Fault.LOST_PACKETS,
                         Fault.SLOW_DATABASE,
                         Fault.LOCKED_TABLE,
+                        Fault.STALLED_OUTCOME,
+                        Fault.STALLED_OUTCOME,
                         Fault.CLOCK_AHEAD,
                         Fault.CLOCK_BEHIND,
                         Fault.RESTORE));
@@ -113,7 +115,7 @@ final class Generator {
 
     private Script.Op op(Shape owner, int depth) {
         String timer = oneOf(List.of("x", "y"));
-        return switch (random.nextInt(19)) {
+        return switch (random.nextInt(22)) {
             case 0, 1, 2, 3 -> new Script.Send(script(oneOf(durable), depth));
             case 4, 5 -> new Script.SetTimer(timer, oneOf(DELAY_HOURS), script(owner, depth));
             case 6, 7, 8 -> new Script.SetStateTimeout(oneOf(DELAY_HOURS), script(owner, depth));
@@ -122,6 +124,7 @@ final class Generator {
             case 11 -> new Script.AfterCommit(++lastId, oneIn(2));
             case 12 -> new Script.Perform(++lastId, owner, oneIn(3));
             case 13 -> new Script.Delete();
+            case 14, 15, 16 -> new Script.Start(script(owner, depth), oneIn(4));
             default -> new Script.Write(++lastId, !oneIn(3), oneIn(5));
         };
     }

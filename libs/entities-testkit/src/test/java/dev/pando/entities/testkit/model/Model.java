@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /// Each step changes a [#copy].
 ///
 /// @param states of the entities that exist
-/// @param items the stored messages, timers and failed actions of each entity, in the order of their commits
+/// @param items the stored messages, timers, jobs and failed actions of each entity, in the order of their commits
 /// @param answers by entity and idempotency key
 /// @param written the ids of each entity's committed writes, in their order
 /// @param outside the ids of the actions, publications and `afterCommit` code of committed requests
@@ -36,6 +36,7 @@ record Model(
     static final String FAILED = "FAILED";
     static final String REJECTED = "REJECTED";
     static final String STATE_TIMEOUT = "state timeout";
+    private static final String JOB = "job";
     private static final int IDEMPOTENCY_HOURS = 24;
 
     /// @param name the sender of a message, or the name of a timer
@@ -120,6 +121,8 @@ record Model(
                 case Script.SetTimer(String name, int hours, Script message) -> set(name, hours, message);
                 case Script.SetStateTimeout(int hours, Script message) -> set(STATE_TIMEOUT, hours, message);
                 case Script.CancelTimer(String name) -> cancel(entity, name);
+                case Script.Start(Script outcome, boolean _) ->
+                    itemsOf(entity).add(new Item(ACTION, JOB, hour, outcome, false));
                 case Script.Perform(int id, Shape _, boolean fails)
                 when fails -> itemsOf(entity).add(new Item(ACTION, String.valueOf(id), hour, script, true));
                 case Script.Perform _, Script.Publish _, Script.AfterCommit _ -> outside.add(op);
@@ -192,6 +195,20 @@ record Model(
                                 message -> firstBySender.containsKey(message.name()) && message.hour() < timer.hour()))
                 .ifPresent(available::add);
         return available;
+    }
+
+    List<Item> jobs(Shape entity) {
+        return itemsOf(entity).stream()
+                .filter(item -> item.type() == ACTION && !item.dead())
+                .toList();
+    }
+
+    /// A job ends at any time with exactly one outcome, which waits for no message and holds back none.
+    void finish(Shape entity, Item job, Script outcome) {
+        List<Item> inbox = itemsOf(entity);
+        var message = new Item(MESSAGE, JOB, job.hour(), outcome, false);
+        inbox.set(inbox.indexOf(job), message);
+        deliver(entity, message);
     }
 
     /// An item is handled exactly once, or becomes a dead letter.

@@ -8,6 +8,7 @@ import dev.pando.Outbox;
 import dev.pando.Pando;
 import dev.pando.core.Node;
 import dev.pando.core.Self;
+import dev.pando.core.StateStoreException;
 import dev.pando.entities.internal.transition.Changeset;
 import dev.pando.entities.testkit.SimulatedEntities;
 import dev.pando.entities.testkit.SqlWrite;
@@ -19,12 +20,14 @@ import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.testkit.Simulation;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +49,9 @@ final class ModelCluster implements AutoCloseable {
     private static final Duration SLOW_ROUND_TRIP = Duration.ofMillis(1200);
     private static final Duration LOCK_TIME = Duration.ofSeconds(3);
 
+    /// Longer than a claim outlives its node's lease.
+    private static final Duration STALL_TIME = Duration.ofSeconds(14);
+
     /// Longer than the poller looks back in an ordinary pass.
     private static final Duration LATE_COMMIT_DELAY = Duration.ofSeconds(6);
 
@@ -55,13 +61,14 @@ final class ModelCluster implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration TOMBSTONE_RETENTION = Duration.ofDays(1);
 
-    private final Script.Outside outside = new Script.Outside(new TreeSet<>(), new ArrayList<>());
+    private final Script.Outside outside = new Script.Outside(new TreeSet<>(), new ArrayList<>(), new HashMap<>());
     private final SimulatedEntities cluster;
     private final RandomGenerator random;
     private final List<Shape> shapes;
     private MemoryEntityStore backup;
     private Duration databaseLatency = Duration.ZERO;
     private Duration skipped = Duration.ZERO;
+    private boolean stallsNextOutcome;
     private long lockedUntilNanos = Long.MIN_VALUE;
 
     ModelCluster(long seed, RandomGenerator random, List<Shape> shapes) {
@@ -77,6 +84,7 @@ final class ModelCluster implements AutoCloseable {
                     @Override
                     public List<Result> execute(
                             List<Operation> batch, Function<List<Operation>, List<Result>> transaction) {
+                        stallOutcome(batch);
                         return Operation.Writes.among(batch).isPresent() && nanos() < lockedUntilNanos
                                 ? Collections.nCopies(batch.size(), new Result.Locked())
                                 : transaction.apply(batch);
@@ -91,11 +99,28 @@ final class ModelCluster implements AutoCloseable {
                         .cacheBytes(cacheBytes)
                         .idleTimeout(Duration.ofSeconds(2))
                         .attempts(3)
+                        .job(Script.Start.class, options -> options.concurrency(2))
                         .callTimeout(DEADLINE)
                         .handlerTimeout(Puppet.SLOW.multipliedBy(2)),
                 types);
         this.backup = cluster.tables().backup();
         cluster.refuseWrites(write -> write.parameters().contains(true));
+    }
+
+    private void stallOutcome(List<Operation> batch) {
+        if (stallsNextOutcome
+                && batch.stream()
+                        .anyMatch(one -> one instanceof Operation.Finish finish
+                                && finish.outcome().isPresent())) {
+            stallsNextOutcome = false;
+            cluster.database().disconnect(Self.node().name().name(), STALL_TIME);
+            throw new StateStoreException("the connection is lost", true, null);
+        }
+    }
+
+    /// Those of the last phase, see [Script.Outside].
+    Map<Script, List<Script>> outcomes() {
+        return outside.outcomes();
     }
 
     private long nanos() {
@@ -111,6 +136,8 @@ final class ModelCluster implements AutoCloseable {
     List<List<String>> run(Phase phase) {
         outside.performed().clear();
         outside.announced().clear();
+        outside.outcomes().clear();
+        stallsNextOutcome = phase.fault() == Phase.Fault.STALLED_OUTCOME;
         backup = cluster.tables().backup();
         setDatabaseClock(phase.fault().skewHours());
         if (phase.fault() == Phase.Fault.LOST_PACKETS) {
@@ -166,7 +193,7 @@ final class ModelCluster implements AutoCloseable {
             cluster.runFor(Duration.ofMillis(random.nextLong(1, random.nextBoolean() ? 40 : 1500)));
         }
         switch (phase.fault()) {
-            case NONE, CLOCK_AHEAD, CLOCK_BEHIND, RESTORE -> {}
+            case NONE, CLOCK_AHEAD, CLOCK_BEHIND, RESTORE, STALLED_OUTCOME -> {}
             case SLOW_DATABASE -> databaseLatency = SLOW_ROUND_TRIP;
             case LOCKED_TABLE -> lockedUntilNanos = nanos() + LOCK_TIME.toNanos();
             case CRASH -> cluster.nodes().crash(victim);
@@ -191,7 +218,12 @@ final class ModelCluster implements AutoCloseable {
     }
 
     private Connection sendInTransaction(Pando pando, Script script) {
-        Connection transaction = cluster.tables().begin();
+        var identity = new Object();
+        var transaction = (Connection) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Connection.class},
+                (_, method, arguments) -> method.invoke(identity, arguments));
+        cluster.tables().begin(transaction);
         Outbox outbox = pando.outbox(transaction);
         script.messages().forEach(message -> outbox.<Puppet<?>>send(Puppet.of(message.owner()), message));
         return transaction;
@@ -229,6 +261,10 @@ final class ModelCluster implements AutoCloseable {
     }
 
     private void recover(Phase.Fault fault, String victim) {
+        if (fault == Phase.Fault.STALLED_OUTCOME && !stallsNextOutcome) {
+            cluster.runFor(STALL_TIME);
+        }
+        stallsNextOutcome = false;
         databaseLatency = Duration.ZERO;
         setDatabaseClock(0);
         if (fault.movesShards()) {
@@ -287,6 +323,8 @@ final class ModelCluster implements AutoCloseable {
                     return switch (node.decode(item.payload())) {
                         case Script script -> Observation.describe(script.owner(), type, script.id(), isDead);
                         case Script.Perform action -> Observation.describe(action.owner(), type, action.id(), isDead);
+                        case Script.Start(Script outcome, boolean _) ->
+                            Observation.describe(outcome.owner(), type, outcome.id(), isDead);
                         case Object other -> throw new IllegalStateException(other.toString());
                     };
                 })

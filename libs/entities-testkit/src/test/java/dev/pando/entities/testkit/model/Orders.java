@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// Runs one phase on the [Model], in every order that the manual allows and that gives the observed answers.
@@ -19,12 +20,15 @@ final class Orders {
     private record Answered(int client, Request request, String answer) {}
 
     private final Phase phase;
+    private final Map<Script, List<Script>> outcomes;
     private final List<Answered> requests = new ArrayList<>();
     private final Set<Position> visited = new HashSet<>();
     private final Set<Model> ends = new LinkedHashSet<>();
 
     /// @param answers for each client, in the order of its requests
-    Orders(Phase phase, List<List<String>> answers) {
+    /// @param outcomes see [Script.Outside]
+    Orders(Phase phase, List<List<String>> answers, Map<Script, List<Script>> outcomes) {
+        this.outcomes = outcomes;
         this.phase = phase;
         for (int client = 0; client < answers.size(); client++) {
             for (int i = 0; i < answers.get(client).size(); i++) {
@@ -45,7 +49,7 @@ final class Orders {
                 model.discardDeadLetters();
             }
             visit(new Position(model, 0, false));
-            if (phase.fault().movesShards()) {
+            if (phase.fault().movesShards() || phase.fault() == Phase.Fault.STALLED_OUTCOME) {
                 Model moved = model.copy(0);
                 moved.moveInMemoryEntity();
                 visit(new Position(moved, 0, false));
@@ -72,6 +76,14 @@ final class Orders {
             visit(new Position(at.model().copy(phase.skippedHours()), at.done(), true));
         }
         for (Script.Shape entity : Script.Shape.values()) {
+            for (Model.Item job : at.model().jobs(entity)) {
+                isEnd = false;
+                for (Script outcome : outcomes.getOrDefault(job.script(), List.of())) {
+                    Model next = at.model().copy(0);
+                    next.finish(entity, job, outcome);
+                    visit(new Position(next, at.done(), at.skipped()));
+                }
+            }
             for (Model.Item item : at.model().available(entity)) {
                 isEnd = false;
                 Model next = at.model().copy(0);

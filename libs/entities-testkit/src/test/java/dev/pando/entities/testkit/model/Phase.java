@@ -22,6 +22,8 @@ record Phase(List<List<Request>> clients, Fault fault, int skippedHours, boolean
         SLOW_DATABASE,
         /// All writes meet a lock for some seconds.
         LOCKED_TABLE,
+        /// The first node that stores a job's outcome loses the database, for so long that another node runs the job.
+        STALLED_OUTCOME,
         /// The database's clock is [#WRONG_HOURS] ahead of all nodes, which is the same as all nodes being behind.
         CLOCK_AHEAD,
         CLOCK_BEHIND,

@@ -84,6 +84,7 @@ sealed interface Puppet<S> extends Entity<Script, S> {
                         Puppet.<RuntimeException>throwUndeclared(new IOException("afterCommit fails"));
                     }
                 });
+            case Script.Start job -> effects().start(job);
             case Script.Perform action -> effects().perform(action);
             case Script.Write(int id, boolean shared, boolean refused) ->
                 effects()

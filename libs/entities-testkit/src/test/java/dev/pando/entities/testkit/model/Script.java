@@ -2,9 +2,12 @@ package dev.pando.entities.testkit.model;
 
 import dev.pando.Action;
 import dev.pando.Ask;
+import dev.pando.Job;
 import dev.pando.core.Self;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -80,10 +83,42 @@ record Script(int id, Shape owner, Change change, List<Op> ops, Ending ending, b
         }
     }
 
+    /// A job whose runs all return different outcomes: the script, each time under another id.
+    record Start(Script outcome, boolean fails) implements Op, Job<Script> {
+
+        /// Above the id of each generated script, and coprime to each number of states.
+        private static final int ID_STEP = 10_001;
+
+        @Override
+        public Script run(String jobId) throws IOException {
+            if (outcome.slow()) {
+                Self.sleep(Puppet.SLOW);
+            }
+            if (fails) {
+                throw new IOException("job " + outcome.id() + " fails");
+            }
+            return nextOutcome();
+        }
+
+        @Override
+        public Script failed(String error) {
+            return nextOutcome();
+        }
+
+        private Script nextOutcome() {
+            List<Script> returned =
+                    Self.resource(Outside.class).outcomes().computeIfAbsent(outcome, _ -> new ArrayList<>());
+            int id = outcome.id() + ID_STEP * returned.size();
+            returned.add(new Script(id, outcome.owner(), outcome.change(), outcome.ops(), outcome.ending(), false));
+            return returned.getLast();
+        }
+    }
+
     /// What has left the entities, by the ids of the effects.
     ///
     /// @param announced publications and `afterCommit` code
-    record Outside(Set<Integer> performed, List<Integer> announced) {}
+    /// @param outcomes all that the runs of each job have returned
+    record Outside(Set<Integer> performed, List<Integer> announced, Map<Script, List<Script>> outcomes) {}
 
     static Script read(Shape owner) {
         return new Script(0, owner, Change.KEEP, List.of(), Ending.RETURNS, false);
