@@ -81,7 +81,7 @@ public final class Rules {
             .and(notWithin("dev\\.pando\\.core\\.internal\\.(Mailbox|ProducerEnd|ReplySlot)"))
             .and(notWithin("dev\\.pando\\.core\\.spi\\.JdkThreads"))
             // Read the ids and the nested types of entities.
-            .and(notWithin("dev\\.pando\\.entities\\.internal\\.base\\.(EntityId|Kind)"))
+            .and(notWithin("dev\\.pando\\.entities\\.internal\\.base\\.(EntityId|Kind|JobClasses)"))
             .and(notWithin("dev\\.pando\\.testkit\\.SimulatedClusterExtension"))
             // JDBC's interfaces have up to 200 methods.
             .and(notWithin("dev\\.pando\\.sql\\.internal\\.jdbc\\.Proxies"))
