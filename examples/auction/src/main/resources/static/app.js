@@ -63,6 +63,7 @@ function status({ status, deadline, offers }) {
     CHARGING: "awaiting payment",
     SOLD: `sold to ${offers[0]?.bidder}`,
     UNSOLD: "not sold",
+    IN_DOUBT: "payment unconfirmed",
   }[status];
 }
 

@@ -11,6 +11,10 @@ record Account(String user) implements Entity<Account.Request, Long> {
 
     record Deposit(long cents) implements Request, Ask<Account, Long> {}
 
+    /// Answers whether the balance covered the amount.
+    record Transfer(String to, long cents) implements Request, Ask<Account, Boolean> {}
+
+    /// Only an earlier version sends this message. Keep such a type while the database may still hold one.
     record Charge(String auction, String seller, long cents) implements Request, Ask<Account, Void> {}
 
     record Get() implements Request, Ask<Account, Long> {}
@@ -32,20 +36,21 @@ record Account(String user) implements Entity<Account.Request, Long> {
                 long raised = publish(Math.addExact(balance, deposit.cents()));
                 yield Step.reply(deposit, raised, raised);
             }
-            case Charge charge -> Step.reply(charge, pay(charge, balance));
+            case Transfer transfer when transfer.cents() > balance -> Step.reply(transfer, false, balance);
+            case Transfer transfer -> Step.reply(transfer, true, pay(transfer.to(), transfer.cents(), balance));
+            case Charge charge -> {
+                boolean covered = charge.cents() <= balance;
+                effects().send(new Auction(charge.auction()), new Auction.Charged(covered));
+                yield Step.reply(charge, covered ? pay(charge.seller(), charge.cents(), balance) : balance);
+            }
             case Get get -> Step.reply(get, balance, balance);
         };
     }
 
-    /// Insufficient funds are no exception: Pando would retry the charge, and the auction would wait for it.
-    private long pay(Charge charge, long balance) {
-        boolean covered = charge.cents() <= balance;
-        effects().send(new Auction(charge.auction()), new Auction.Charged(covered));
-        if (!covered) {
-            return balance;
-        }
-        effects().send(new Account(charge.seller()), new Deposit(charge.cents()));
-        return publish(balance - charge.cents());
+    /// The debit commits with the message, which the receiver handles exactly once.
+    private long pay(String to, long cents, long balance) {
+        effects().send(new Account(to), new Deposit(cents));
+        return publish(balance - cents);
     }
 
     private long publish(long balance) {

@@ -4,6 +4,8 @@ import com.example.auction.Lot.Offer;
 import com.example.auction.Lot.Status;
 import dev.pando.Ask;
 import dev.pando.Entity;
+import dev.pando.Job;
+import dev.pando.core.Self;
 import dev.pando.core.Step;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,7 +15,7 @@ import java.util.List;
 
 /// Takes bids until its deadline, and then sells to the highest bidder who can pay.
 ///
-/// It handles one request at a time. The new state commits together with its timers, messages and table row.
+/// It handles one request at a time. The new state commits together with its timers, jobs, messages and table row.
 record Auction(String id) implements Entity<Auction.Request, Lot> {
 
     /// The topic on which all auctions publish their changes.
@@ -29,7 +31,10 @@ record Auction(String id) implements Entity<Auction.Request, Lot> {
 
     record Get() implements Request, Ask<Auction, Lot> {}
 
+    /// The outcome of a [Payment]. An operator settles a payment in doubt by passing it to `callOnce`.
     record Charged(boolean paid) implements Request, Ask<Auction, Void> {}
+
+    record InDoubt() implements Request {}
 
     record Reindex() implements Request, Ask<Auction, Void> {}
 
@@ -43,6 +48,20 @@ record Auction(String id) implements Entity<Auction.Request, Lot> {
     record Accepted(Lot lot) implements Outcome {}
 
     record Refused(String reason) implements Outcome {}
+
+    /// Runs after the commit, and again after an exception or a crash. The auction handles exactly one outcome.
+    record Payment(String buyer, String seller, long cents) implements Job<Request> {
+
+        @Override
+        public Request run(String id) {
+            return new Charged(Self.resource(PaymentProvider.class).pay(id, buyer, seller, cents));
+        }
+
+        @Override
+        public Request failed(String error) {
+            return new InDoubt();
+        }
+    }
 
     @Override
     public Lot init() {
@@ -61,6 +80,8 @@ record Auction(String id) implements Entity<Auction.Request, Lot> {
             }
             case Close _ -> Step.noReply(charge(lot));
             case Charged charged -> Step.reply(charged, charged.paid() ? sell(lot) : charge(lot.withoutHighestOffer()));
+            // The buyer may have paid, so neither charge the next bidder nor remove the lot.
+            case InDoubt _ -> Step.noReply(publish(lot.with(Status.IN_DOUBT)));
             case Remove _ -> {
                 effects().delete();
                 yield Step.noReply(publish(lot.with(Status.ABSENT)));
@@ -93,13 +114,12 @@ record Auction(String id) implements Entity<Auction.Request, Lot> {
         return Step.reply(bid, new Accepted(raised), raised);
     }
 
-    /// The account handles the message exactly once, and answers with [Charged].
     private Lot charge(Lot lot) {
         if (lot.offers().isEmpty()) {
             return finish(lot.with(Status.UNSOLD));
         }
         Offer highest = lot.offers().getFirst();
-        effects().send(new Account(highest.bidder()), new Account.Charge(id, lot.seller(), highest.cents()));
+        effects().start(new Payment(highest.bidder(), lot.seller(), highest.cents()));
         return publish(lot.with(Status.CHARGING));
     }
 

@@ -27,7 +27,8 @@ record Lot(
         OPEN,
         CHARGING,
         SOLD,
-        UNSOLD
+        UNSOLD,
+        IN_DOUBT
     }
 
     record Offer(String bidder, long cents) {}

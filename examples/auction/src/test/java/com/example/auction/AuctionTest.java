@@ -40,8 +40,35 @@ class AuctionTest {
         auction.advance(DURATION);
 
         assertThat(auction.call(new Auction.Bid("bob", 900))).isInstanceOf(Auction.Refused.class);
-        assertThat(auction.messages())
-                .containsExactly(new EntityTester.Message(new Account("ada"), new Account.Charge("clock", "sam", 500)));
+        assertThat(auction.jobs()).containsExactly(new Auction.Payment("ada", "sam", 500));
+    }
+
+    @Test
+    void aDeclinedPaymentPassesTheLotToTheNextBidder() {
+        auction.call(new Auction.Bid("ada", 500));
+        auction.call(new Auction.Bid("bob", 900));
+        auction.advance(DURATION);
+
+        auction.complete(new Auction.Payment("bob", "sam", 900), new Auction.Charged(false));
+        auction.complete(new Auction.Payment("ada", "sam", 500), new Auction.Charged(true));
+
+        assertThat(auction.state().status()).isEqualTo(Status.SOLD);
+        assertThat(auction.state().offers()).containsExactly(new Offer("ada", 500));
+    }
+
+    @Test
+    void aPaymentInDoubtChargesNobodyElseAndWaitsForAnOperator() {
+        auction.call(new Auction.Bid("ada", 500));
+        auction.call(new Auction.Bid("bob", 900));
+        auction.advance(DURATION);
+
+        auction.fail(new Auction.Payment("bob", "sam", 900), "timeout");
+        auction.advance(Auction.RETENTION);
+        assertThat(auction.state().status()).isEqualTo(Status.IN_DOUBT);
+        assertThat(auction.jobs()).isEmpty();
+
+        auction.call(new Auction.Charged(true));
+        assertThat(auction.state().status()).isEqualTo(Status.SOLD);
     }
 
     @Test
