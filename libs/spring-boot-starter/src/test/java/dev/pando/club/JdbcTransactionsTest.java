@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pando.Outbox;
 import dev.pando.Pando;
+import dev.pando.SqlWork;
 import dev.pando.spring.test.AutoConfigurePandoDatabase;
 import dev.pando.spring.test.PandoTest;
 import dev.pando.tools.Poll;
@@ -80,6 +81,23 @@ final class JdbcTransactionsTest {
 
         Poll.untilEqual("the notes", notes, () -> journal.notes(pando));
         assertThat(TransactionSynchronizationManager.getResourceMap()).isEmpty();
+    }
+
+    @Test
+    void aWriteReportsToItsEntityThroughAnOutboxOnlyIfItCommits() {
+        SqlWork bean = _ -> send("bean");
+        SqlWork plain = connection -> Pando.current().outbox(connection).send(journal, new Journal.Note("plain"));
+        SqlWork refused = _ -> {
+            throw new IllegalStateException("refused");
+        };
+
+        assertThatThrownBy(() -> journal.write(pando, bean, plain, refused)).hasMessageContaining("refused");
+        journal.write(pando, bean, plain);
+
+        Poll.untilEqual(
+                "the notes",
+                List.of("bean", "plain", "written"),
+                () -> journal.notes(pando).stream().sorted().toList());
     }
 
     @Test
