@@ -3,12 +3,14 @@ package dev.pando.proof.simulate;
 import dev.pando.Action;
 import dev.pando.Ask;
 import dev.pando.Entity;
+import dev.pando.Job;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 
 /// The entity of [SimulatedBank]. Its state lists all that it has handled, so that a lost, repeated or reordered
@@ -28,6 +30,8 @@ record BankAccount(String id) implements Entity<BankAccount.Request, BankAccount
         CANCEL,
         /// Performs a [Receipt].
         RECEIPT,
+        /// Starts a [Charge].
+        CHARGE,
         /// Adds a transfer, and then throws.
         THROW
     }
@@ -44,7 +48,8 @@ record BankAccount(String id) implements Entity<BankAccount.Request, BankAccount
             List<Transfer> sent,
             List<Transfer> received,
             List<Integer> scheduled,
-            List<Integer> strayTimers) {}
+            List<Integer> strayTimers,
+            List<Charged> outcomes) {}
 
     sealed interface Request {}
 
@@ -72,9 +77,34 @@ record BankAccount(String id) implements Entity<BankAccount.Request, BankAccount
         }
     }
 
+    /// The outcome of a [Charge].
+    ///
+    /// @param result differs for each run that returns
+    record Charged(int number, int result) implements Request {}
+
+    /// A resource that counts, for each order, the results that its [Charge] has returned.
+    record Provider(Map<Integer, Integer> results) {
+        Charged nextResult(int number) {
+            return new Charged(number, results.merge(number, 1, Integer::sum));
+        }
+    }
+
+    record Charge(int number, Duration time) implements Job<Charged> {
+        @Override
+        public Charged run(String id) {
+            Self.sleep(time);
+            return Self.resource(Provider.class).nextResult(number);
+        }
+
+        @Override
+        public Charged failed(String error) {
+            return Self.resource(Provider.class).nextResult(number);
+        }
+    }
+
     @Override
     public Book init() {
-        return new Book(OPENING_BALANCE, List.of(), List.of(), List.of(), List.of(), List.of());
+        return new Book(OPENING_BALANCE, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
     }
 
     @Override
@@ -93,6 +123,10 @@ record BankAccount(String id) implements Entity<BankAccount.Request, BankAccount
                 draft.balance += credit.transfer().cents();
                 draft.received.add(credit.transfer());
                 yield Step.reply(credit, draft.book());
+            }
+            case Charged outcome -> {
+                draft.outcomes.add(outcome);
+                yield Step.noReply(draft.book());
             }
             case Due(Transfer transfer) -> {
                 if (draft.scheduled.remove(Integer.valueOf(transfer.number()))) {
@@ -118,6 +152,7 @@ record BankAccount(String id) implements Entity<BankAccount.Request, BankAccount
                 }
             }
             case RECEIPT -> effects().perform(new Receipt(order.number()));
+            case CHARGE -> effects().start(new Charge(order.number(), order.delay()));
             case THROW -> {
                 send(order.transfer(), draft);
                 throw new IllegalArgumentException("order " + order.number() + " is invalid");
@@ -140,6 +175,7 @@ record BankAccount(String id) implements Entity<BankAccount.Request, BankAccount
         final List<Transfer> received;
         final List<Integer> scheduled;
         final List<Integer> strayTimers;
+        final List<Charged> outcomes;
 
         Draft(Book book) {
             balance = book.balance();
@@ -148,10 +184,11 @@ record BankAccount(String id) implements Entity<BankAccount.Request, BankAccount
             received = new ArrayList<>(book.received());
             scheduled = new ArrayList<>(book.scheduled());
             strayTimers = new ArrayList<>(book.strayTimers());
+            outcomes = new ArrayList<>(book.outcomes());
         }
 
         Book book() {
-            return new Book(balance, orders, sent, received, scheduled, strayTimers);
+            return new Book(balance, orders, sent, received, scheduled, strayTimers, outcomes);
         }
     }
 }

@@ -40,6 +40,7 @@ final class BankAudit {
             clients.oneWay().forEach((node, sent) -> checkOneWay(account, sent, lives.test(node)));
         });
         checkReceipts(clients.orders(), receipts);
+        clients.orders().forEach(this::checkOutcomes);
         return new Verdict(violations);
     }
 
@@ -87,6 +88,20 @@ final class BankAudit {
             if ((ids.size() != expected && !mayHaveLostRuns) || !ids.stream().allMatch(taken::add)) {
                 violations.add(order + " needs " + expected + " receipt with a unique id, but has " + ids);
             }
+        }
+    }
+
+    /// The job of a stored order has exactly one outcome, also after a restore.
+    private void checkOutcomes(Order order) {
+        Book book = book(order.transfer().from());
+        int expected = order.way() == Way.CHARGE && book.orders().contains(order.number()) ? 1 : 0;
+        List<Integer> results = book.outcomes().stream()
+                .filter(outcome -> outcome.number() == order.number())
+                .map(BankAccount.Charged::result)
+                .toList();
+        if (results.size() != expected) {
+            violations.add("order " + order.number() + " needs " + expected + " outcome of a job, but got the results "
+                    + results);
         }
     }
 

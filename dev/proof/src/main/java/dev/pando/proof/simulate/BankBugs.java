@@ -9,6 +9,8 @@ import dev.pando.entities.testkit.internal.Interceptor;
 import dev.pando.proof.simulate.SimulationSuite.Bug;
 import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Checkpoint;
+import dev.pando.sql.internal.entities.ClaimedJob;
+import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Operation.Check;
 import dev.pando.sql.internal.entities.Operation.Commit;
@@ -31,6 +33,9 @@ final class BankBugs implements Interceptor {
     /// The latest fencing token of each shard.
     private final Map<Integer, Long> tokens = new HashMap<>();
 
+    /// By the id of a job, the claim of the last run that has finished it.
+    private final Map<String, Long> finishers = new HashMap<>();
+
     BankBugs(Trial trial) {
         this.trial = trial;
     }
@@ -51,6 +56,9 @@ final class BankBugs implements Interceptor {
             if (first.get(i) instanceof Operation.Acquire(int shard, long _)
                     && results.get(i) instanceof Result.Acquired acquired) {
                 tokens.merge(shard, acquired.token(), Math::max);
+            }
+            if (trial.has(Bug.SECOND_OUTCOME) && first.get(i) instanceof Operation.Finish finish) {
+                secondOutcome(finish).ifPresent(second::add);
             }
         }
         if (!second.isEmpty() && results.getFirst() instanceof Result.Done) {
@@ -92,16 +100,30 @@ final class BankBugs implements Interceptor {
             when trial.has(Bug.UNNOTICED_RESTORE) -> new Operation.Verify(new Checkpoint(confirmed.epoch(), 0), number);
             case Commit commit
             when trial.has(Bug.SEND_AFTER_COMMIT) -> {
-                second.add(only(commit, List.of(), commit.changes().messages()));
+                second.add(only(
+                        commit.key(),
+                        commit.token(),
+                        List.of(),
+                        commit.changes().messages()));
                 yield with(commit, commit.changes().settled(), List.of());
             }
             case Commit commit
             when trial.has(Bug.CONSUME_AFTER_COMMIT) -> {
-                second.add(only(commit, commit.changes().settled(), List.of()));
+                second.add(only(commit.key(), commit.token(), commit.changes().settled(), List.of()));
                 yield with(commit, List.of(), commit.changes().messages());
             }
             default -> operation;
         };
+    }
+
+    private Optional<Commit> secondOutcome(Operation.Finish finish) {
+        ClaimedJob job = finish.job();
+        Long former = finishers.put(job.item().name(), job.claim());
+        long token = tokens.getOrDefault(job.entity().shard(), 0L);
+        return finish.outcome()
+                .filter(_ -> former != null && former != job.claim())
+                .map(outcome ->
+                        only(job.entity(), token, List.of(), List.of(new Changes.Message(job.entity(), outcome))));
     }
 
     private Result unfenced(Operation fenced, Function<List<Operation>, List<Result>> transaction) {
@@ -111,17 +133,17 @@ final class BankBugs implements Interceptor {
             when trial.has(Bug.UNFENCED_WRITES) -> {
                 long latest = tokens.getOrDefault(commit.shard(), commit.token());
                 yield transaction
-                        .apply(List.of(new Commit(commit.key(), latest, commit.changes())))
+                        .apply(List.of(new Commit(commit.key(), latest, commit.changes(), commit.peeks())))
                         .getFirst();
             }
             default -> new Result.Fenced();
         };
     }
 
-    private static Commit only(Commit commit, List<Settlement> settled, List<Changes.Message> messages) {
+    private static Commit only(Key entity, long token, List<Settlement> settled, List<Changes.Message> messages) {
         return new Commit(
-                commit.key(),
-                commit.token(),
+                entity,
+                token,
                 new Changes(Optional.empty(), settled, false, List.of(), List.of(), messages, List.of(), List.of()));
     }
 
@@ -138,6 +160,7 @@ final class BankBugs implements Interceptor {
                         all.timers(),
                         messages,
                         all.actions(),
-                        all.answers()));
+                        all.answers()),
+                commit.peeks());
     }
 }

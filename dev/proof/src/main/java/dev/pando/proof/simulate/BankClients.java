@@ -35,6 +35,7 @@ final class BankClients {
             Way.SCHEDULE,
             Way.CANCEL,
             Way.RECEIPT,
+            Way.CHARGE,
             Way.THROW);
 
     private final BankHistory history;

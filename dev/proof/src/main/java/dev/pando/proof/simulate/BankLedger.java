@@ -40,8 +40,8 @@ final class BankLedger {
     long sum() {
         long sum = books().values().stream().mapToLong(Book::balance).sum();
         for (Item item : tables.items()) {
-            if (item.type() == Item.Type.MESSAGE) {
-                sum += ((Credit) decode(item.payload())).transfer().cents();
+            if (item.type() == Item.Type.MESSAGE && decode(item.payload()) instanceof Credit credit) {
+                sum += credit.transfer().cents();
             }
         }
         return sum;

@@ -5,6 +5,8 @@ import dev.pando.Pando;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.ProcessBody;
 import dev.pando.core.Restart;
+import dev.pando.core.Self;
+import dev.pando.core.StateStoreException;
 import dev.pando.entities.testkit.SimulatedEntities;
 import dev.pando.entities.testkit.internal.Interceptor;
 import dev.pando.entities.testkit.internal.MemoryEntityStore;
@@ -35,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// Entities with their defaults but few shards: accounts that transfer money through the outbox, at once or by timers.
 /// Handlers throw, nodes crash, pause, join and shut down, clocks jump, the network partitions, and the database
 /// hangs, is slow, disconnects a node, loses the answers to commits, or commits late. In some runs a backup is
-/// restored, one clock is wrong by days, or the nodes reach only the database.
+/// restored, one clock is wrong by days, the nodes reach only the database, or two runs of a job return results.
 ///
 /// Safety: after each commit the accounts and the undelivered transfers have the same sum, and in the end the books
 /// pass a [BankAudit]. Liveness: after the faults all calls end, all inboxes drain, and each node reaches each account.
@@ -57,17 +59,22 @@ final class SimulatedBank {
     /// Longer than the retention of idempotency keys.
     private static final Duration WRONG_CLOCK = Duration.ofDays(2);
 
+    /// Longer than the claim of a job outlives its node's lease.
+    private static final Duration STALL_TIME = Duration.ofSeconds(14);
+
     private final Trial trial;
     private final BankBugs bugs;
     private final SlowDatabase slowDatabase;
     private final BankHistory history;
     private final BankClients clients;
     private final Map<Integer, Set<String>> receipts = new HashMap<>();
+    private final BankAccount.Provider provider = new BankAccount.Provider(new HashMap<>());
     private final List<String> wrongSums = new ArrayList<>();
 
     /// Null while the first nodes boot.
     private @Nullable BankLedger ledger;
 
+    private Runnable beforeOutcome = () -> {};
     private int ordersBeforeRestore;
     private boolean clockWasWrong;
 
@@ -97,6 +104,7 @@ final class SimulatedBank {
         ledger = stored;
         scheduleRareFaults(bank);
         injectFaults(nodes);
+        beforeOutcome = () -> {};
         clients.stop();
         nodes.require(new Verdict(wrongSums));
         if (clockWasWrong) {
@@ -116,6 +124,7 @@ final class SimulatedBank {
                 receipts.computeIfAbsent(number, _ -> new TreeSet<>()).add(id));
         return builder.shards(SHARDS)
                 .resource(printer)
+                .resource(provider)
                 .child(pando -> ChildSpec.of("client", (ProcessBody) () -> clients.run(pando))
                         .restart(Restart.TEMPORARY));
     }
@@ -130,6 +139,11 @@ final class SimulatedBank {
 
         @Override
         public List<Result> execute(List<Operation> operations, Function<List<Operation>, List<Result>> transaction) {
+            if (operations.stream()
+                    .anyMatch(one -> one instanceof Operation.Finish finish
+                            && finish.outcome().isPresent())) {
+                beforeOutcome.run();
+            }
             return bugs.execute(operations, batch -> {
                 List<Result> results = transaction.apply(batch);
                 if (ledger != null
@@ -190,6 +204,16 @@ final class SimulatedBank {
                             () -> trial.simulation().ahead(machine, Duration.ZERO));
             clockWasWrong = true;
         }
+        if (random.nextInt(3) == 0) {
+            beforeOutcome = () -> stallOutcome(bank);
+        }
+    }
+
+    /// The calling node keeps a job's result while another node runs that job again.
+    private void stallOutcome(SimulatedEntities bank) {
+        beforeOutcome = () -> {};
+        bank.database().disconnect(Self.node().name().name(), STALL_TIME);
+        throw new StateStoreException("the connection is lost", true, null);
     }
 
     /// Takes a backup now. Each node reads all accounts right after its restore, before it renews its lease.

@@ -74,6 +74,8 @@ enum SimulationSuite {
         UNNOTICED_RESTORE(ENTITIES),
         /// Calls through the database whose attempts lose the id of their request, so that a retry counts as new.
         RELAY_WITHOUT_IDS(ENTITIES),
+        /// A store that also delivers the result of a job that another run has finished.
+        SECOND_OUTCOME(ENTITIES),
         /// A placement that keeps children in their region, but no scope.
         NO_SCOPE(REGIONS),
         /// Nodes that all have the same zone label, so that a witness may be lost with the owner.

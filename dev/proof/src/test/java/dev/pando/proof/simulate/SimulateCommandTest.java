@@ -147,7 +147,8 @@ final class SimulateCommandTest {
         "SEND_AFTER_COMMIT, add up to",
         "CONSUME_AFTER_COMMIT, add up to",
         "UNNOTICED_RESTORE, not linearizable|add up to",
-        "RELAY_WITHOUT_IDS, not linearizable|twice|one-way"
+        "RELAY_WITHOUT_IDS, not linearizable|twice|one-way",
+        "SECOND_OUTCOME, 'got the results .(1, 2|2, 1)'"
     })
     void theEntitiesSuiteFindsAnInjectedBug(SimulationSuite.Bug bug, String finding) {
         Run run = simulate("--seeds", "100", "--inject", bug.name());
