@@ -6,6 +6,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
 import dev.pando.Ask;
 import dev.pando.Entity;
+import dev.pando.Job;
 import dev.pando.Pando;
 import dev.pando.core.Step;
 import dev.pando.postgres.PgBouncer;
@@ -144,8 +145,21 @@ final class DatabaseSetUpsIT {
 
         record Add(long amount) implements Request, Ask<Counter, Long> {}
 
-        /// Adds 1 to another counter so many times, and to this one by a timer.
+        /// Adds 1 to another counter so many times, and to this one by a timer and by a job.
         record Spread(Counter other, int times) implements Request, Ask<Counter, Void> {}
+
+        /// Fails twice, so that it is claimed, retried and finished.
+        record Fetch() implements Job<Add> {
+            @Override
+            public Add run(String id) {
+                throw new IllegalStateException("the service is unavailable");
+            }
+
+            @Override
+            public Add failed(String error) {
+                return new Add(1);
+            }
+        }
 
         @Override
         public Long init() {
@@ -159,13 +173,14 @@ final class DatabaseSetUpsIT {
                 case Spread spread -> {
                     IntStream.range(0, spread.times()).forEach(_ -> effects().send(spread.other(), new Add(1)));
                     effects().setTimer("once", Duration.ofMillis(1), new Add(1));
+                    effects().start(new Fetch());
                     yield Step.reply(spread, sum);
                 }
             };
         }
     }
 
-    private static final Counter ADA = new Counter("Ada's \\ İ");
+    private static final Counter ADA = new Counter("Ada's \\ İ\t");
     private static final Counter BEN = new Counter("ben");
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
@@ -204,7 +219,7 @@ final class DatabaseSetUpsIT {
         assertThat(first.callOnce("key", ADA, new Counter.Add(5))).isEqualTo(5);
         first.call(ADA, new Counter.Spread(BEN, MESSAGES));
         awaitSum(first, BEN, MESSAGES);
-        awaitSum(first, ADA, 6);
+        awaitSum(first, ADA, 7);
         if (setUp.reserves) {
             callWhileHoldingThePool(first, pool);
         }
@@ -249,13 +264,15 @@ final class DatabaseSetUpsIT {
         }
     }
 
-    private static void awaitSum(Pando pando, Counter counter, long sum) throws InterruptedException {
-        Poll.until("all messages arrive", Duration.ofMinutes(5), () -> pando.call(counter, new Counter.Add(0)) >= sum);
-        assertThat(pando.call(counter, new Counter.Add(0))).isEqualTo(sum);
+    private static void awaitSum(Pando pando, Counter counter, long sum) {
+        assertThat(pando.await(counter, new Counter.Add(0), found -> found >= sum, Duration.ofMinutes(4)))
+                .contains(sum);
     }
 
     private Pando start(SetUp setUp, HikariDataSource pool) {
-        Pando.Builder builder = Pando.builder(Counter.class).shards(8);
+        Pando.Builder builder = Pando.builder(Counter.class)
+                .shards(8)
+                .job(Counter.Fetch.class, options -> options.attempts(2).concurrency(1));
         setUp.builder.accept(builder);
         Pando pando = builder.start(setUp.wrapper.apply(pool));
         opened.addFirst(pando);
