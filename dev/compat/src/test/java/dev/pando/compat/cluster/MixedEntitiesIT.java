@@ -6,18 +6,26 @@ import dev.pando.Pando;
 import dev.pando.compat.Waits;
 import dev.pando.postgres.PostgresServer;
 import dev.pando.postgres.SharedPostgres;
+import dev.pando.tools.Jdbc;
 import dev.pando.tools.LoggedProgram;
 import dev.pando.tools.Tools;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A JVM of release 0.3 and this one, which is of today's build, serve the entities of one PostgreSQL database.
 class MixedEntitiesIT {
+
+    /// Of today's node, see [Tally.Outside].
+    private final Semaphore gate = new Semaphore(1);
 
     @TempDir
     private Path folder;
@@ -26,31 +34,89 @@ class MixedEntitiesIT {
     void aRollingUpgradeFromRelease03AndARollbackLoseAndRepeatNothing() throws Exception {
         Tools.need(PostgresServer.programs().isPresent(), PostgresServer.MISSING);
         String url = SharedPostgres.newDatabase() + "?user=" + PostgresServer.USER;
+        Jdbc.Connector database = () -> DriverManager.getConnection(url);
+        Jdbc.execute(database, "create table mails (subject text, sender int)");
 
         try (LoggedProgram old = startOld(url)) {
             assertThat(startLine(old)).endsWith("[0]");
-            try (Pando today = Tally.start(Build.TODAY, url)) {
+            try (Pando today = startToday(url)) {
                 awaitCallsInBothDirections(today);
+                var waits = Tally.RING.stream()
+                        .map(tally -> today.awaitAsync(tally, new Tally.Sum(), sum -> sum == 2, Waits.LIMIT))
+                        .toList();
                 pass(today, "mixed", 2);
+                assertThat(waits).allSatisfy(wait -> assertThat(wait.join()).contains(2L));
+                holdUpWork(today, new Tally.Work("mixed", false));
+                gate.release();
+                awaitMails(database, "mixed");
+                awaitNoItems(database);
 
                 old.process().destroy();
                 assertThat(old.process().waitFor(1, TimeUnit.MINUTES)).isTrue();
                 pass(today, "mixed", 2);
                 pass(today, "upgraded", 4);
+                holdUpWork(today, new Tally.Work("waiting", false));
 
                 try (LoggedProgram again = startOld(url)) {
                     assertThat(startLine(again)).endsWith("[4]");
                     awaitCallsInBothDirections(today);
                     pass(today, "upgraded", 4);
                     pass(today, "rolling back", 6);
+                    Waits.until(
+                            "release 0.3 takes over waiting actions",
+                            () -> !mails(database, "waiting").isEmpty());
+                    gate.release();
+                    awaitMails(database, "waiting");
+                    awaitNoItems(database);
                 }
                 Tally.RING.forEach(tally -> today.call(tally, new Tally.Pass()));
                 awaitSums(today, 8);
+                holdUpWork(today, new Tally.Work("rolled back", true));
             }
         }
         try (LoggedProgram alone = startOld(url)) {
             assertThat(startLine(alone)).endsWith("[8]");
+            awaitMails(database, "rolled back");
+            Waits.until("only the jobs are left", () -> items(database) == Tally.RING.size());
+
+            gate.release();
+            try (Pando today = startToday(url)) {
+                awaitNoItems(database);
+                awaitSums(today, 9);
+            }
         }
+        assertThat(Jdbc.number(database, "select count(*) from mails")).isEqualTo(3L * Tally.RING.size());
+    }
+
+    private Pando startToday(String url) {
+        Pando.Builder builder = Pando.builder(Tally.class)
+                .job(Tally.Mail.class, options -> options.concurrency(2))
+                .job(TallyJob.class, options -> options.concurrency(2))
+                .jobShutdownTimeout(Duration.ofMillis(1));
+        return Tally.start(builder, Build.TODAY, url, gate);
+    }
+
+    /// Closes the gate, so that today's node has some claimed and many waiting items.
+    private void holdUpWork(Pando pando, Tally.Work work) {
+        Waits.until("the gate closes", gate::tryAcquire);
+        Tally.RING.forEach(tally -> pando.call(tally, work));
+    }
+
+    private static List<String> mails(Jdbc.Connector database, String subject) throws SQLException {
+        return Jdbc.column(database, "select sender from mails where subject = '" + subject + "'");
+    }
+
+    private static void awaitMails(Jdbc.Connector database, String subject) throws SQLException {
+        Waits.until("the mails " + subject, () -> mails(database, subject).size() >= Tally.RING.size());
+        assertThat(mails(database, subject)).doesNotHaveDuplicates();
+    }
+
+    private static long items(Jdbc.Connector database) throws SQLException {
+        return Jdbc.number(database, "select count(*) from pando_entity_item");
+    }
+
+    private static void awaitNoItems(Jdbc.Connector database) {
+        Waits.until("all items are handled", () -> items(database) == 0);
     }
 
     private static void awaitCallsInBothDirections(Pando pando) {

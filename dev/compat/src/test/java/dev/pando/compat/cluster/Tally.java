@@ -1,12 +1,17 @@
 package dev.pando.compat.cluster;
 
+import dev.pando.Action;
 import dev.pando.Ask;
 import dev.pando.Entity;
 import dev.pando.Pando;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
+import dev.pando.tools.Jdbc;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
+import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// An entity in a ring of entities, and the program that runs them. It uses only the API of release 0.3.
@@ -25,6 +30,30 @@ record Tally(int number) implements Entity<Tally.Request, Long> {
     record Pass() implements Request, Ask<Tally, String> {}
 
     record Count() implements Request, Ask<Tally, Void> {}
+
+    /// Performs a [Mail]. Only today's build can also start a [TallyJob].
+    record Work(String subject, boolean withJob) implements Request, Ask<Tally, Void> {}
+
+    /// A resource of each node.
+    ///
+    /// @param gate holds up the node's actions and jobs while it has no permit
+    record Outside(DataSource database, Semaphore gate) {}
+
+    /// Each run adds a row to the table `mails`.
+    record Mail(String subject, int sender) implements Action {
+        @Override
+        public void run(String id) throws InterruptedException, SQLException {
+            Outside outside = Self.resource(Outside.class);
+            outside.gate().acquire();
+            try {
+                Jdbc.execute(
+                        outside.database()::getConnection,
+                        "insert into mails values ('" + subject + "', " + sender + ")");
+            } finally {
+                outside.gate().release();
+            }
+        }
+    }
 
     record Sum() implements Request, Ask<Tally, Long> {}
 
@@ -47,6 +76,13 @@ record Tally(int number) implements Entity<Tally.Request, Long> {
                 effects().send(next, new Count());
                 yield Step.reply(pass, REPORT, sum + 1);
             }
+            case Work work -> {
+                effects().perform(new Mail(work.subject(), number));
+                if (work.withJob()) {
+                    TallyJob.start(this);
+                }
+                yield Step.reply(work, sum);
+            }
             case Count count -> Step.reply(count, sum + 1);
             case Sum question -> Step.reply(question, sum, sum);
             case Where question -> Step.reply(question, here, sum);
@@ -55,15 +91,15 @@ record Tally(int number) implements Entity<Tally.Request, Long> {
         };
     }
 
-    static Pando start(Build build, String url) {
+    static Pando start(Pando.Builder builder, Build build, String url, Semaphore gate) {
         PGSimpleDataSource database = new PGSimpleDataSource();
         database.setURL(url);
-        return Pando.builder(Tally.class).resource(build).start(database);
+        return builder.resource(build).resource(new Outside(database, gate)).start(database);
     }
 
     /// Runs a node of release 0.3, and prints the distinct sums that it finds at its start.
     public static void main(String[] arguments) throws InterruptedException {
-        Pando pando = start(Build.RELEASE_03, arguments[0]);
+        Pando pando = start(Pando.builder(Tally.class), Build.RELEASE_03, arguments[0], new Semaphore(1));
         List<Long> sums = RING.stream()
                 .map(tally -> pando.call(tally, new Sum()))
                 .distinct()
