@@ -134,7 +134,7 @@ final class Shop implements AutoCloseable {
         EntityException failure = catchThrowableOfType(EntityException.class, call::run);
         assertThat(failure).as("the exception of the call").isNotNull();
         assertThat(failure.reason()).as(failure.getMessage()).isEqualTo(reason);
-        return failure.getMessage();
+        return String.valueOf(failure.getMessage());
     }
 
     @Override

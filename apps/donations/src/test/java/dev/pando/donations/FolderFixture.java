@@ -13,6 +13,7 @@ public abstract class FolderFixture {
     @TempDir
     protected Path folder;
 
+    @SuppressWarnings("NullAway.Init") // set before each property
     private TemporaryFolder ofProperty;
 
     @BeforeProperty

@@ -5,6 +5,7 @@ import org.junit.jupiter.api.AfterEach;
 /// Ends the [Council] that a test has started.
 abstract class CouncilFixture {
 
+    @SuppressWarnings("NullAway.Init") // each test starts it
     Council council;
 
     @AfterEach

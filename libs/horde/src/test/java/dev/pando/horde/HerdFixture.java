@@ -6,6 +6,7 @@ import org.junit.jupiter.api.AfterEach;
 /// Gives each test a [Herd] of its own, which ends with the test.
 abstract class HerdFixture {
 
+    @SuppressWarnings("NullAway.Init") // each test starts it
     Herd herd;
 
     /// Starts the nodes, with a supervisor on each.

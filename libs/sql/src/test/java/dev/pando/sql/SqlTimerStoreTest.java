@@ -40,6 +40,7 @@ class SqlTimerStoreTest {
 
     private static final Instant NOON = Instant.parse("2030-05-06T12:00:00Z");
 
+    @SuppressWarnings("NullAway") // set once for each kind
     private Database database;
 
     private CountingSource source;

@@ -69,6 +69,7 @@ class TokenFenceTest {
         private static final TokenFence FENCE = TokenFence.in("token_fence");
         private static final Duration LIMIT = Duration.ofSeconds(60);
 
+        @SuppressWarnings("NullAway") // set once for each kind
         private Database database;
 
         @Parameter

@@ -21,7 +21,9 @@ public record SqlWrite(String sql, List<@Nullable Object> parameters) {
     public static final SqlWrite CODE = of("(code)");
 
     public static SqlWrite of(String sql, @Nullable Object... parameters) {
-        return new SqlWrite(sql, Collections.unmodifiableList(Arrays.asList(parameters.clone())));
+        return new SqlWrite(
+                sql,
+                Collections.<@Nullable Object>unmodifiableList(Arrays.<@Nullable Object>asList(parameters.clone())));
     }
 
     static SqlWrite from(Write write) {

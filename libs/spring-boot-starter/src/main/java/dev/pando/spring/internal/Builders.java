@@ -26,6 +26,7 @@ public final class Builders {
             "pando.call-timeout",
             "pando.handler-timeout",
             "pando.idle-timeout",
+            "pando.job-shutdown-timeout",
             "pando.cache-size",
             "pando.idempotency-retention",
             "pando.cluster.failure-timeout",
@@ -61,6 +62,7 @@ public final class Builders {
         set("cache-size", properties.cacheSize(), size -> builder.cacheBytes(size.toBytes()));
         set("idempotency-retention", properties.idempotencyRetention(), builder::idempotencyRetention);
         set("attempts", properties.attempts(), builder::attempts);
+        set("job-shutdown-timeout", properties.jobShutdownTimeout(), builder::jobShutdownTimeout);
         builder.cluster(defaults -> configure(defaults, properties.cluster()));
         context.getBeanProvider(PandoCustomizer.class).orderedStream().forEach(one -> one.customize(builder));
         return builder;

@@ -31,6 +31,7 @@ import org.springframework.util.unit.DataSize;
 /// @param cacheSize Heap that idle entities may use, by default a quarter of the maximum.
 /// @param idempotencyRetention How long callOnce remembers an answer, 24h by default.
 /// @param attempts How often a message, timer or action is tried before it becomes a dead letter, 15 by default.
+/// @param jobShutdownTimeout How long a shutdown lets running jobs and actions finish, 10s by default.
 /// @param exitOnFailure Whether to exit the JVM with status 1 if Pando's supervision tree gives up. The application
 ///     context closes in any case.
 @ConfigurationProperties(prefix = "pando", ignoreUnknownFields = false)
@@ -52,6 +53,7 @@ public record PandoProperties(
         @Nullable DataSize cacheSize,
         @Nullable Duration idempotencyRetention,
         @Nullable Integer attempts,
+        @Nullable Duration jobShutdownTimeout,
         @DefaultValue("true") boolean exitOnFailure,
         @DefaultValue Cluster cluster,
         @DefaultValue Events events,

@@ -48,7 +48,10 @@ abstract class SessionsFixture {
     final List<FaultyEngine> puppets = new ArrayList<>();
 
     /// The nodes of [#connectTwo].
+    @SuppressWarnings("NullAway.Init") // a test connects them
     Party a;
+
+    @SuppressWarnings("NullAway.Init")
     Party b;
 
     /// A node that has joined through an engine.

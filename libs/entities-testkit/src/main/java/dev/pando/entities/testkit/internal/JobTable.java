@@ -108,9 +108,9 @@ final class JobTable {
     void fail(Operation.Fail fail, Instant now) {
         Settlement.Failed failure = fail.failure();
         Columns job = byNumber.get(failure.number());
-        if (job != null && job.claim() instanceof Claim claim && claim.token() == fail.claim()) {
+        if (job != null && job.claim() != null && job.claim().token() == fail.claim()) {
             inboxes.settle(failure, now);
-            byNumber.put(failure.number(), job.with(failure.error(), fail.keepsClaim() ? claim : null));
+            byNumber.put(failure.number(), job.with(failure.error(), fail.keepsClaim() ? job.claim() : null));
         }
     }
 

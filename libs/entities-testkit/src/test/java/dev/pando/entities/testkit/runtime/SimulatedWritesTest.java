@@ -93,7 +93,10 @@ final class SimulatedWritesTest extends RuntimeFixture {
     void aRefusedWriteDoesNotUseUpItsIdempotencyKey() {
         Supplier<String> once = () -> cluster.callOn("n1", pando -> pando.callOnce("key", WORDS, new Words.Add("a")));
         cluster.refuseWrites(_ -> true);
-        assertThat(failure(once::get)).hasMessageContainingAll("Words/a", "SQLState 23000");
+        assertThat(failure(() -> {
+                    var _ = once.get();
+                }))
+                .hasMessageContainingAll("Words/a", "SQLState 23000");
 
         cluster.refuseWrites(_ -> false);
 

@@ -241,7 +241,7 @@ final class Route {
         return inDoubt
                 ? "The request may take effect, and a repetition could apply it twice. Read the state first, or make"
                         + " such requests with callOnce from the start"
-                : "Nothing has changed; try again later";
+                : "Nothing has changed by this request; try it again later";
     }
 
     static EntityException closed(Node node, Request request, Reason reason) {

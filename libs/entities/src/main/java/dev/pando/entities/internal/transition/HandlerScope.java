@@ -33,8 +33,10 @@ public final class HandlerScope {
     public static HandlerScope of(Entity<?, ?> entity) {
         return current()
                 .filter(scope -> scope.entity.equals(entity))
-                .orElseThrow(() -> new IllegalStateException(entity + ": effects() works only inside this entity's"
-                        + " handle, on its thread. In a unit test, run the handler through pando-entities-testkit"));
+                .orElseThrow(() -> new IllegalStateException(
+                        entity + ": effects() works only inside this entity's handle, on its thread. In the"
+                                + " code of a write, use an outbox. In a unit test, run the handler through"
+                                + " pando-entities-testkit"));
     }
 
     /// Runs the entity's handler.

@@ -116,7 +116,7 @@ record RequestHandling(FencedTurn turn, WorkingCopy entity, IdempotentAnswers id
 
     /// The initial state of an in-memory entity is a new object each time.
     private boolean onlyReads(Changeset changes) {
-        boolean changed = turn.activation.kind.inMemory && !entity.exists()
+        boolean changed = (turn.activation.kind.inMemory && !entity.exists())
                 ? changes.hasStoredEffects()
                 : entity.isChangedBy(changes);
         return !changed && changes.afterCommit().isEmpty();

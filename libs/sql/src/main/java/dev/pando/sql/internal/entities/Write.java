@@ -30,7 +30,9 @@ public sealed interface Write {
                         "a write needs exactly one statement. Call write once for each: " + sql);
             }
             return new Statement(
-                    sql, Collections.unmodifiableList(Arrays.asList(parameters.clone())), text.onlyChangesRows());
+                    sql,
+                    Collections.<@Nullable Object>unmodifiableList(Arrays.<@Nullable Object>asList(parameters.clone())),
+                    text.onlyChangesRows());
         }
     }
 

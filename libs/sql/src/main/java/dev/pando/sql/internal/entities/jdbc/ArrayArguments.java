@@ -4,25 +4,20 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A list of rows that a function of PostgreSQL takes as one array for each column.
 final class ArrayArguments {
 
     private final String prefix;
-    private final List<String> names = new ArrayList<>();
-    private final List<String> types = new ArrayList<>();
+    private final String[] columns;
     private final List<@Nullable Object[]> rows = new ArrayList<>();
 
     /// @param columns each a name and a type, such as `shard int4`. The argument's name is `prefix_name`
     ArrayArguments(String prefix, String... columns) {
         this.prefix = prefix;
-        for (String column : columns) {
-            int space = column.indexOf(' ');
-            names.add(column.substring(0, space));
-            types.add(column.substring(space + 1));
-        }
+        this.columns = columns;
     }
 
     /// Returns the row's position, from 1.
@@ -37,8 +32,8 @@ final class ArrayArguments {
 
     /// The arguments in named notation.
     List<String> placeholders() {
-        return IntStream.range(0, names.size())
-                .mapToObj(i -> prefix + "_" + names.get(i) + " => ?")
+        return Stream.of(columns)
+                .map(column -> prefix + "_" + column.substring(0, column.indexOf(' ')) + " => ?")
                 .toList();
     }
 
@@ -46,21 +41,22 @@ final class ArrayArguments {
     ///
     /// @return the index of the next parameter
     int bind(PreparedStatement statement, int first) throws SQLException {
-        for (int column = 0; column < names.size(); column++) {
+        for (int column = 0; column < columns.length; column++) {
+            String type = columns[column].substring(columns[column].indexOf(' ') + 1);
             @Nullable
-            Object[] values = switch (types.get(column)) {
+            Object[] values = switch (type) {
                 case "int4" -> new Integer[rows.size()];
                 case "int8" -> new Long[rows.size()];
                 case "bool" -> new Boolean[rows.size()];
                 case "text" -> new String[rows.size()];
                 case "bytea" -> new byte[rows.size()][];
-                default -> throw new IllegalArgumentException(types.get(column));
+                default -> throw new IllegalArgumentException(type);
             };
             for (int row = 0; row < values.length; row++) {
                 values[row] = rows.get(row)[column];
             }
             statement.setObject(first + column, values);
         }
-        return first + names.size();
+        return first + columns.length;
     }
 }

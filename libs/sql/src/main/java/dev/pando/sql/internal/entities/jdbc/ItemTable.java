@@ -130,9 +130,9 @@ record ItemTable(Statements sql, int cluster) {
                 (due_at, wake_at, cluster, shard, type, status, attempts, kind, id, owner, name, name_digest,
                     queue, payload)
             values (?, ?, ?, ?, ?, ?, 0, ?, ?, ?, ?, ?, ?, ?)
-            """;
+            """.formatted(table);
         var _ = sql.update(
-                insert.formatted(table),
+                insert,
                 item.due(),
                 waits ? item.due() : null,
                 cluster,
