@@ -99,8 +99,9 @@ final class WriteStatements implements ApplicationSql.Body {
         }
     }
 
-    /// With `reWriteBatchedInserts`, PostgreSQL's driver turns a batch into one insert. Its subqueries miss the earlier
-    /// rows, and it is refused if it upserts a row twice. A shared transaction is split after a refusal, so it may try.
+    /// With `reWriteBatchedInserts`, PostgreSQL's driver turns a batch into one insert. Its subqueries miss the
+    /// earlier rows, and it is refused if it upserts a row twice. A shared transaction is split after a refusal, so
+    /// it may try.
     private boolean isBatchable(SqlText text) {
         return !text.hasSubqueryInValues() && (isShared || !text.isUpsert());
     }
