@@ -14,6 +14,7 @@ import dev.pando.tools.Poll;
 import dev.pando.tools.Tools;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -110,7 +111,8 @@ final class JobsAtScaleIT {
 
     /// Keeps each request open until the test answers it.
     private static final class Service implements AutoCloseable {
-        private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", this::add);
+        private final HttpServer server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", this::add);
         private final List<HttpExchange> open = new ArrayList<>();
         private volatile int mostOpen;
 
