@@ -66,7 +66,7 @@ final class ProcessesIT {
     void startDatabase() throws IOException, InterruptedException {
         database = PostgresServer.create(
                 PostgresServer.programs().orElseThrow(),
-                folder.resolve("postgres"),
+                Files.createDirectory(folder.resolve("postgres")),
                 FreePorts.take(1).getFirst());
         database.start();
     }
