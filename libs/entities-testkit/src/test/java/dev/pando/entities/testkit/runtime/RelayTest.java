@@ -8,11 +8,14 @@ import dev.pando.core.StateStoreException;
 import dev.pando.entities.testkit.runtime.Journal.Read;
 import dev.pando.entities.testkit.runtime.Journal.Send;
 import dev.pando.entities.testkit.runtime.Journal.SetTimer;
+import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Packet;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +64,29 @@ final class RelayTest extends RuntimeFixture {
 
         assertThat(read(ADA)).isEmpty();
         assertThat(cluster.nodeOf(ADA)).contains(owner);
+    }
+
+    @Test
+    void aClockThatIsSetBackRevivesNoExpiredRequest() {
+        disconnectAll();
+        List<Packet> lost = new ArrayList<>();
+        packetFilter = sent -> {
+            lost.addAll(sent);
+            return List.of();
+        };
+        var _ = spawn(caller, pando -> pando.call(ADA, Journal.append("expired"), SECOND));
+        cluster.runFor(SECOND.multipliedBy(2));
+        Packet request = lost.getFirst();
+        var _ = cluster.tables()
+                .exchange(
+                        new EntityStore.Holder(1, "crashed"),
+                        List.of(new Packet(request.peer(), request.content(), SECOND.negated())));
+        packetFilter = UnaryOperator.identity();
+
+        cluster.nodes().simulation().ahead("database", HOUR.negated());
+        cluster.runFor(SECOND.multipliedBy(2));
+
+        assertThat(read(ADA)).isEmpty();
     }
 
     @Test

@@ -51,6 +51,10 @@ record RelayServer(PeerContext context, Relay relay) implements GenServer<RelayS
     /// Packets are fetched in the order of their expiry, and a probe must not overtake its request.
     private static final Duration PROBE_LIFETIME = OutgoingPackets.LIFETIME_MAX;
 
+    /// A packet with more time left was stored before the database's clock was set back. It may have expired so
+    /// long ago that its entity has forgotten the request.
+    private static final Duration REVIVED_LIFETIME = OutgoingPackets.LIFETIME_MAX.multipliedBy(2);
+
     private static final Duration PURGE_INTERVAL = Duration.ofMinutes(1);
 
     sealed interface Message extends Cast {}
@@ -210,6 +214,11 @@ record RelayServer(PeerContext context, Relay relay) implements GenServer<RelayS
         }
 
         private void receive(Packet packet) {
+            // The sender may crash before it purges what this node has not fetched in time.
+            needsPurge = true;
+            if (packet.lifetime().compareTo(REVIVED_LIFETIME) > 0) {
+                return;
+            }
             RelayProtocol message;
             try {
                 message = RelayProtocol.read(environment.node(), packet.content());
