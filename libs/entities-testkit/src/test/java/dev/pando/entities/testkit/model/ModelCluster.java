@@ -58,6 +58,7 @@ final class ModelCluster implements AutoCloseable {
     /// For the shards to return to a restarted node, and for late commits to arrive.
     private static final Duration RECOVERY_TIME = Duration.ofSeconds(5);
 
+    private static final Duration DRAIN_TIME_MAX = Duration.ofMinutes(6);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration TOMBSTONE_RETENTION = Duration.ofDays(1);
 
@@ -273,8 +274,23 @@ final class ModelCluster implements AutoCloseable {
         if (fault != Phase.Fault.NONE) {
             cluster.heal();
             await("the cluster heals", cluster.nodes()::isWhole);
+            awaitUndrained();
             cluster.runFor(RECOVERY_TIME);
         }
+    }
+
+    /// A node that has lost the database takes its shards back after a time that doubles with each loss.
+    private void awaitUndrained() {
+        long deadline = nanos() + DRAIN_TIME_MAX.toNanos();
+        while (cluster.callOn(cluster.nodes().names().getFirst(), ModelCluster::seesDrainedNode)) {
+            assertThat(nanos()).as("all nodes take shards again").isLessThan(deadline);
+            cluster.runFor(POLL_INTERVAL);
+        }
+    }
+
+    private static boolean seesDrainedNode(Pando pando) {
+        return pando.runtime().inspector().supervisors().stream()
+                .anyMatch(shards -> !shards.members(DEADLINE).drained().isEmpty());
     }
 
     private void awaitIdle(Node node) {
