@@ -79,7 +79,8 @@
     <pando.doclint>all,-missing</pando.doclint>
     <pando.test.jvm/>
     <!-- Most test JVMs end before the second compiler and a parallel collector pay off. -->
-    <pando.test.speed>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</pando.test.speed>
+    <pando.waiting.speed>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</pando.waiting.speed>
+    <pando.test.speed>${pando.waiting.speed}</pando.test.speed>
     <!-- Maven looks this name up in the toolchain. -->
     <pando.java>java</pando.java>
     <!-- JVMs that run test classes side by side. More than one needs a Maven that runs on the tests' own Java. -->
@@ -596,7 +597,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>-Xmx512m -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED ${pando.test.speed} ${pando.test.jvm}</argLine>
+            <argLine>-Xmx512m -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED ${pando.waiting.speed} ${pando.test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- They mostly wait: for the nodes of a cluster to notice a loss, say. -->
             <forkCount>${pando.waiting.forks}</forkCount>

@@ -91,8 +91,8 @@
         </property>
       </activation>
       <properties>
-        <!-- Each of these tests starts several nodes. On two processors, some would wait for seconds beside others. -->
-        <pando.waiting.forks>1</pando.waiting.forks>
+        <!-- Each of these tests starts several nodes. Two processors have time for two of them. -->
+        <pando.waiting.forks>2</pando.waiting.forks>
       </properties>
     </profile>
   </profiles>

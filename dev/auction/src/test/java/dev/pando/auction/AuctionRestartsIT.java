@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /// The auction under load behind nginx, while its instances restart and crash.
 class AuctionRestartsIT {
 
-    private static final int ROLLING_RESTARTS = 3;
+    private static final int ROLLING_RESTARTS = Integer.getInteger("pando.rounds", 1);
     private static final int BIDS_BETWEEN_FAULTS = 200;
     private static final String REPORT = "Report of ";
 

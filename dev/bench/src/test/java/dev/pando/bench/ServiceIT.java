@@ -27,7 +27,11 @@ class ServiceIT {
         Tools.need(PostgresServer.programs().isPresent(), PostgresServer.MISSING);
         Duration time = Duration.ofSeconds(2);
         var settings = new ServiceBench.Settings(
-                EnumSet.allOf(Part.class), new ServiceBench.Load(12, time, time), 1, 1, Optional.empty());
+                EnumSet.allOf(Part.class),
+                new ServiceBench.Load(12, time.multipliedBy(3), time),
+                1,
+                1,
+                Optional.empty());
 
         ServiceReport report = ServiceBench.run(settings, _ -> {});
 

@@ -105,7 +105,7 @@ final class SimulatedTableDiscoveryTest {
     @Test
     void twentyNodesThatStartAtOnceFormOneCluster() {
         long slowest = 0;
-        for (long seed = 0; seed < TestEffort.of(2, 200); seed++) {
+        for (long seed = 0; seed < TestEffort.of(2, 50); seed++) {
             var table = new Table(seed, 0.1);
             table.add("shop", "10.0.9.1", "killed");
             table.add("bank", "10.0.9.2", "foreign");

@@ -52,8 +52,8 @@ final class PodsIT {
 
     @Test
     @Timeout(2700)
-    void manyRollingRestartsAndScalingLoseNoDonation() throws Exception {
-        int rounds = Integer.getInteger("pando.rounds", TestEffort.of(1, 2));
+    void rollingRestartsAndScalingLoseNoDonation() throws Exception {
+        int rounds = TestEffort.rounds(1);
 
         assertThat(new Stage(folder, image).restarts(rounds).scales(5, 2, 3).run())
                 .contains("each recorded once");

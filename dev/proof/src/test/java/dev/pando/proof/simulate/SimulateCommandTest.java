@@ -27,8 +27,9 @@ import picocli.CommandLine;
 @Tag("slow")
 final class SimulateCommandTest {
 
-    private static final String SOUND_SEEDS =
-            Integer.toString(Integer.getInteger("pando.seeds", TestEffort.of(2, 300)));
+    /// At full length, enough for two footprints of the memory.
+    private static final String SOUND_SEEDS = Integer.toString(
+            Integer.getInteger("pando.seeds", TestEffort.of(2, 2_000 / SimulationSuite.values().length)));
 
     private record Run(int exit, String out, String err) {}
 

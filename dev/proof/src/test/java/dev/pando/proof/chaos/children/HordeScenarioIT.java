@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Real nodes in real network namespaces, which run the children of one supervisor.
 @Tag("thorough")
@@ -35,10 +34,13 @@ final class HordeScenarioIT {
         assertThat(report.get("conflicts").asInt()).isPositive();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"kill", "cut-2-1-1", "lost-link", "leave", "replace", "busy"})
-    void eachChildLivesOnceAndHasLostNothingAfter(String fault) throws IOException {
-        horde("--nodes 4 --cycles 1 --only " + fault).passed();
+    @Test
+    @Timeout(480)
+    void eachChildLivesOnceAndHasLostNothingAfterEachOtherFault() throws IOException {
+        JsonNode report = horde("--nodes 4 --cycles 6 --only kill,cut-2-1-1,lost-link,leave,replace,busy")
+                .passed();
+
+        assertThat(report.get("kinds")).hasSize(6);
     }
 
     @ParameterizedTest
