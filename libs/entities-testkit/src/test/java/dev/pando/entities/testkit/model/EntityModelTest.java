@@ -51,7 +51,8 @@ final class EntityModelTest {
             for (Phase phase : generator.phases()) {
                 List<List<String>> answers = cluster.run(phase);
                 Observation observed = cluster.observe();
-                Set<Model> allowed = new Orders(phase, answers, cluster.outcomes()).endsFrom(models);
+                Set<Model> allowed =
+                        new Orders(phase, answers, cluster.outcomes(), observed.written()).endsFrom(models);
                 List<Model> before = models;
 
                 models = allowed.stream()
@@ -67,7 +68,7 @@ final class EntityModelTest {
                                 "answers: " + answers,
                                 "outcomes of jobs: " + cluster.outcomes().values(),
                                 "observed: " + observed,
-                                "allowed with these answers: "
+                                "allowed with these answers and writes: "
                                         + allowed.stream()
                                                 .map(Observation::of)
                                                 .distinct()

@@ -4,6 +4,7 @@ import dev.pando.entities.testkit.model.Phase.Method;
 import dev.pando.entities.testkit.model.Phase.Request;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -11,7 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Runs one phase on the [Model], in every order that the manual allows and that gives the observed answers.
+/// Runs one phase on the [Model], in every order that the manual allows and that gives the observed answers and
+/// writes.
 final class Orders {
 
     /// @param done a bit for each request that has been handled
@@ -21,13 +23,19 @@ final class Orders {
 
     private final Phase phase;
     private final Map<Script, List<Script>> outcomes;
+    private final Map<Script.Shape, List<Integer>> written;
     private final List<Answered> requests = new ArrayList<>();
     private final Set<Position> visited = new HashSet<>();
     private final Set<Model> ends = new LinkedHashSet<>();
 
     /// @param answers for each client, in the order of its requests
     /// @param outcomes see [Script.Outside]
-    Orders(Phase phase, List<List<String>> answers, Map<Script, List<Script>> outcomes) {
+    Orders(
+            Phase phase,
+            List<List<String>> answers,
+            Map<Script, List<Script>> outcomes,
+            Map<Script.Shape, List<Integer>> written) {
+        this.written = written;
         this.outcomes = outcomes;
         this.phase = phase;
         for (int client = 0; client < answers.size(); client++) {
@@ -60,7 +68,8 @@ final class Orders {
 
     private void visit(Position at) {
         at.model().outside().sort(Comparator.comparingInt(Object::hashCode));
-        if (!visited.add(at)) {
+        at.model().items().values().forEach(inbox -> inbox.sort(Comparator.comparing(Orders::channel)));
+        if (!beginsObservedWrites(at.model()) || !visited.add(at)) {
             return;
         }
         boolean isEnd = at.skipped();
@@ -94,6 +103,22 @@ final class Orders {
         if (isEnd) {
             ends.add(at.model());
         }
+    }
+
+    /// Only items of one channel have an order, so positions that differ in no other way are the same.
+    private static String channel(Model.Item item) {
+        return switch (item.type()) {
+            case MESSAGE -> "from " + item.name();
+            case TIMER -> "timers";
+            case ACTION -> "action " + item.script().id();
+        };
+    }
+
+    /// No later step takes a write back.
+    private boolean beginsObservedWrites(Model model) {
+        return model.written().entrySet().stream()
+                .allMatch(own ->
+                        Collections.indexOfSubList(written.getOrDefault(own.getKey(), List.of()), own.getValue()) == 0);
     }
 
     /// A request follows its client's earlier calls, and its earlier one-way requests to the same entity. An outbox
