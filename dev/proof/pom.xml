@@ -91,7 +91,7 @@
         </property>
       </activation>
       <properties>
-        <!-- Each of these tests starts several nodes. Two processors have time for two of them. -->
+        <!-- Each of these tests starts several nodes. Two run at once, so that the tier keeps its time limit. -->
         <pando.waiting.forks>2</pando.waiting.forks>
       </properties>
     </profile>

@@ -27,7 +27,7 @@ import picocli.CommandLine;
 @Tag("slow")
 final class SimulateCommandTest {
 
-    /// At full length, enough for two footprints of the memory.
+    /// At full length about 2,000 runs, because the check for leaks measures memory after each thousand.
     private static final String SOUND_SEEDS = Integer.toString(
             Integer.getInteger("pando.seeds", TestEffort.of(2, 2_000 / SimulationSuite.values().length)));
 
