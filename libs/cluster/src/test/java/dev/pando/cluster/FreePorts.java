@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
-/// Ports that a node can have now: the port itself and the failure detector's beside it. Below the range from which
-/// the system takes ports for outgoing connections.
+/// Ports that a node can have now: the port itself and the failure detector's beside it. Below the ranges from which
+/// the system takes ports for outgoing connections, and [DirectoryEngines] random ones.
 ///
 /// Tests that run at the same time get different ports, also in several JVMs: each JVM gives away ports from blocks of
 /// its own. It has a block while it holds the first port of it.
@@ -20,7 +20,7 @@ public final class FreePorts {
 
     private static final int FIRST = 10_000;
     private static final int BLOCK = 2 * EngineConfig.DETECTOR_OFFSET;
-    private static final int BLOCKS = 110;
+    private static final int BLOCKS = 50;
     /// Afterwards a JVM begins with its first block again, and leaves the others to other JVMs.
     private static final int OWN_BLOCKS_MAX = 8;
 

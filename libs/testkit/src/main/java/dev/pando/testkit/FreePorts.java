@@ -21,7 +21,9 @@ public final class FreePorts {
 
     private static final int DETECTOR_OFFSET = 100;
     private static final int FIRST = 10_000;
-    private static final int LAST = 32_000;
+    /// Nodes without a configured port take a random one from here on, whoever was promised it.
+    private static final int LAST = 20_000;
+
     private static final int BLOCK = 2 * DETECTOR_OFFSET;
     private static final int BLOCKS = (LAST - FIRST) / BLOCK;
     /// Afterwards a JVM begins with its first block again, and leaves the others to other JVMs.
