@@ -104,6 +104,14 @@ final class Adoptions {
         former.remove(key);
     }
 
+    /// Forgets the former owners whose tombstones are older than a timestamp. Without its tombstone, a former owner
+    /// would seem to hold the child again, which could then never move.
+    void forgetFormerOwners(long before) {
+        former.values()
+                .removeIf(theirs -> replica.tombstonesOf(theirs.key()).stream()
+                        .anyMatch(tombstone -> tombstone.at().stamp() < before && tombstone.covers(theirs.claim())));
+    }
+
     /// Whether a record from the former owner predates its hand-over of the child to this node.
     ///
     /// A node resends unconfirmed updates. Such an update still names the former owner, whose older [Claim] would

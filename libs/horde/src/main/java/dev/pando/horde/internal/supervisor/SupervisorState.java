@@ -623,8 +623,9 @@ final class SupervisorState implements Moves.Context {
         eventLog.tick();
         failover.forgetUnclaimed(TOMBSTONE_RETENTION);
         Instant now = node.host().clock().now();
-        replica.forgetTombstones(
-                HybridClock.stamp(now.minus(TOMBSTONE_RETENTION)), HybridClock.stamp(now.minus(PASSIVATED_RETENTION)));
+        long expired = HybridClock.stamp(now.minus(TOMBSTONE_RETENTION));
+        adoptions.forgetFormerOwners(expired);
+        replica.forgetTombstones(expired, HybridClock.stamp(now.minus(PASSIVATED_RETENTION)));
     }
 
     // ---- with a quorum only
