@@ -291,7 +291,7 @@ public abstract class EntityStoreContract {
                 .timer("new", NOW, "x")
                 .send(C, "x")
                 .action("id", "x")
-                .answer("key", "x", NOW.plusSeconds(9))
+                .answer("key", "x", HOUR)
                 .operation();
         Operation lateFailure = change(A).settle(dead(timer)).operation();
         List<Operation> batch = List.of(
@@ -526,7 +526,7 @@ public abstract class EntityStoreContract {
                 .state("1")
                 .timer(text, NOW, "t")
                 .send(key, "m")
-                .answer(text, "a", NOW.plusSeconds(1))
+                .answer(text, "a", HOUR)
                 .commit();
         assertThat(inbox(key)).extracting(Item::name).containsExactly(text, key.toString());
         assertThat(answers(key, NOW, text)).containsExactly("a");
@@ -537,11 +537,11 @@ public abstract class EntityStoreContract {
     @Test
     void anAnswerBelongsToItsEntityUntilItExpiresAndCanThenBeReplaced() {
         Instant now = Instant.now();
-        change(A).answer("key", "first", now.minus(HOUR)).commitAt(now);
+        change(A).answer("key", "first", HOUR.negated()).commitAt(now);
         assertThat(answers(A, now.minus(DAY), "key", "other")).containsExactly("first");
         assertThat(answers(B, now.minus(DAY), "key")).isEmpty();
         assertThat(answers(A, now, "key")).isEmpty();
-        change(A).answer("key", "second", now.plus(HOUR)).commitAt(now);
+        change(A).answer("key", "second", HOUR).commitAt(now);
         assertThat(answers(A, now, "key")).containsExactly("second");
     }
 
@@ -549,10 +549,7 @@ public abstract class EntityStoreContract {
     void aClockThatDisagreesWithTheDatabasesExpiresNoAnswerAndNoRow() {
         for (Duration skew : List.of(DAY.negated(), Duration.ZERO, DAY)) {
             Instant written = Instant.now().plus(skew);
-            change(A)
-                    .row(new Row(null, bytes("h")))
-                    .answer("key", "x", written.plus(HOUR))
-                    .commitAt(written);
+            change(A).row(new Row(null, bytes("h"))).answer("key", "x", HOUR).commitAt(written);
 
             Instant ahead = Instant.now().plus(DAY.multipliedBy(9));
             assertThat(store.purge(ahead, ahead.minus(HOUR))).isFalse();
@@ -585,8 +582,8 @@ public abstract class EntityStoreContract {
         Instant now = Instant.now();
         change(A)
                 .state("1")
-                .answer("old", "x", now.minus(HOUR))
-                .answer("new", "y", now.plus(HOUR))
+                .answer("old", "x", HOUR.negated())
+                .answer("new", "y", HOUR)
                 .commitAt(now);
         change(B).row(gone).commitAt(now);
         change(C).row(gone).commitAt(now.plus(DAY));
@@ -862,12 +859,7 @@ public abstract class EntityStoreContract {
 
     @Test
     void clustersInOneDatabaseSeeNothingOfEachOther() throws Exception {
-        change(A)
-                .state("1")
-                .send(A, "m")
-                .send(A, "a")
-                .answer("key", "x", NOW.plusSeconds(9))
-                .commit();
+        change(A).state("1").send(A, "m").send(A, "a").answer("key", "x", HOUR).commit();
         long letter = inbox(A).getLast().number();
         settle(dead(letter));
         keepLeases();
@@ -1098,8 +1090,8 @@ public abstract class EntityStoreContract {
             return this;
         }
 
-        public Change answer(String idempotencyKey, String content, Instant expires) {
-            answers.add(new Changes.Answer(idempotencyKey, bytes(content), expires));
+        public Change answer(String idempotencyKey, String content, Duration retention) {
+            answers.add(new Changes.Answer(idempotencyKey, bytes(content), retention));
             return this;
         }
 

@@ -312,7 +312,7 @@ final class PostgresEntityFaultsTest {
         assertThat(store.discardDeadLetter(inbox.getFirst().number())).isTrue();
         assertThat(due(store)).containsExactly(KEY);
         List<Settlement> done = List.of(new Settlement.Done(inbox.getLast().number()));
-        List<Changes.Answer> answer = List.of(new Changes.Answer("key", BYTES, NOW));
+        List<Changes.Answer> answer = List.of(new Changes.Answer("key", BYTES, Duration.ZERO));
         var _ = execute(
                 store,
                 new Operation.Commit(

@@ -51,13 +51,16 @@ public final class MemoryEntityStore implements EntityStore {
 
     private record AnswerKey(Key entity, String idempotencyKey) {}
 
+    @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+    private record Answer(byte[] content, Instant expires) {}
+
     private final InstantSource clock;
     private ShardTable shards;
     private PacketTable packets;
     private Inboxes inboxes = new Inboxes();
     private JobTable jobs = new JobTable(inboxes);
     private final Map<Key, Written> rows = new LinkedHashMap<>();
-    private final Map<AnswerKey, Changes.Answer> answers = new HashMap<>();
+    private final Map<AnswerKey, Answer> answers = new HashMap<>();
     private final Map<Holder, Long> counters = new HashMap<>();
     private final List<Write> writes = new ArrayList<>();
     private final Map<Connection, List<Inboxes.Entry>> uncommitted = new HashMap<>();
@@ -180,7 +183,7 @@ public final class MemoryEntityStore implements EntityStore {
     private Result load(Operation.Load load, Instant now) {
         Map<String, byte[]> found = new LinkedHashMap<>();
         for (String idempotencyKey : load.idempotencyKeys()) {
-            Changes.Answer answer = answers.get(new AnswerKey(load.key(), idempotencyKey));
+            Answer answer = answers.get(new AnswerKey(load.key(), idempotencyKey));
             if (answer != null && answer.expires().isAfter(earlier(now))) {
                 found.put(idempotencyKey, answer.content());
             }
@@ -192,8 +195,8 @@ public final class MemoryEntityStore implements EntityStore {
     }
 
     private void commit(Key key, Changes changes, Instant now) {
-        Duration nodeBehind = Collections.max(List.of(Duration.between(now, clock.instant()), Duration.ZERO));
-        changes.row().ifPresent(row -> rows.put(key, new Written(row, now.plus(nodeBehind))));
+        Instant later = Collections.max(List.of(now, clock.instant()));
+        changes.row().ifPresent(row -> rows.put(key, new Written(row, later)));
         changes.settled().forEach(settlement -> inboxes.settle(settlement, now));
         inboxes.cancelTimers(
                 key,
@@ -210,11 +213,9 @@ public final class MemoryEntityStore implements EntityStore {
             jobs.add(key, action, now);
         }
         for (Changes.Answer answer : changes.answers()) {
-            Instant expires = Collections.min(List.of(answer.expires(), Instant.MAX.minus(nodeBehind)))
-                    .plus(nodeBehind);
             answers.put(
                     new AnswerKey(key, answer.idempotencyKey()),
-                    new Changes.Answer(answer.idempotencyKey(), answer.content(), expires));
+                    new Answer(answer.content(), later.plus(answer.retention())));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.pando.entities.testkit.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.EntityException.Reason;
+import dev.pando.Pando;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -117,6 +118,29 @@ final class IdempotencyKeyTest extends RuntimeFixture {
             assertThat(enterOnce.apply("during")).isEqualTo(2);
         }
         assertThat(read(ADA)).containsExactly("a", "b");
+    }
+
+    @Test
+    void aClockThatIsCorrectedBetweenHandlerAndCommitExpiresNoKey() {
+        start();
+        String owner = owner(ADA);
+        cluster.nodes().simulation().ahead(owner, Duration.ofDays(-2));
+        world.slow.put("busy", SECOND);
+        world.code.put("corrects", () -> cluster.nodes().simulation().ahead(owner, Duration.ZERO));
+
+        // The last two wait for the first, and so share a commit.
+        List<Function<Pando, Integer>> calls = List.of(
+                pando -> pando.call(ADA, Journal.append("busy")),
+                pando -> pando.callOnce("key", ADA, Journal.append("a")),
+                pando -> pando.call(ADA, Journal.append("corrects")));
+        for (Function<Pando, Integer> call : calls) {
+            var _ = spawn(owner, call);
+            cluster.runFor(SECOND.dividedBy(4));
+        }
+        cluster.runFor(SECOND);
+
+        assertThat(appendOnce("key", ADA, "a")).isEqualTo(2);
+        assertThat(read(ADA)).containsExactly("busy", "a", "corrects");
     }
 
     @Test

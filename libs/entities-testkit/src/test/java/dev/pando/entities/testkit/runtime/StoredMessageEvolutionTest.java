@@ -196,7 +196,7 @@ final class StoredMessageEvolutionTest extends RuntimeFixture {
                 .put(first)
                 .put(second)
                 .array();
-        var stored = new Changes.Answer("key", content, Instant.MAX);
+        var stored = new Changes.Answer("key", content, HOUR);
         commit(
                 "MAIL/" + payout.migrates(),
                 new Changes(

@@ -1,7 +1,6 @@
 package dev.pando.entities.internal.turn;
 
 import dev.pando.entities.internal.base.Kind;
-import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Key;
 import java.util.SequencedMap;
 import java.util.random.RandomGenerator;
@@ -26,7 +25,7 @@ public final class Activation {
 
     /// The answers of an in-memory entity by idempotency key, oldest first.
     @Nullable
-    SequencedMap<String, Changes.Answer> answers;
+    SequencedMap<String, IdempotentAnswers.Kept> answers;
 
     /// How long it may stay idle; 0 to keep it for ever.
     long idleNanos;

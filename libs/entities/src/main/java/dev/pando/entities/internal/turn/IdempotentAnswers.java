@@ -26,6 +26,10 @@ import org.jspecify.annotations.Nullable;
 /// in-memory one in its activation. The stored form is the size of the request, the request, and the answer.
 final class IdempotentAnswers {
 
+    /// An answer of an in-memory entity.
+    @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+    record Kept(byte[] content, Instant expires) {}
+
     private final Environment environment;
     private final GroupDatabase database;
     private final Activation activation;
@@ -64,7 +68,7 @@ final class IdempotentAnswers {
     }
 
     private byte @Nullable [] find(String key) {
-        Changes.Answer kept = activation.answers == null ? null : activation.answers.get(key);
+        Kept kept = activation.answers == null ? null : activation.answers.get(key);
         return kept != null && kept.expires().isAfter(database.earlierTime()) ? kept.content() : known.get(key);
     }
 
@@ -99,10 +103,8 @@ final class IdempotentAnswers {
                     .put(answer.value())
                     .array();
             known.put(key, content);
-            // The store compares the clocks for the answers that it keeps.
-            Instant now = activation.kind.inMemory ? database.laterTime() : environment.now();
-            Instant expires = now.plus(environment.settings().idempotencyRetention());
-            pending.addAnswer(new Changes.Answer(key, content, expires));
+            pending.addAnswer(
+                    new Changes.Answer(key, content, environment.settings().idempotencyRetention()));
         });
     }
 
@@ -123,6 +125,9 @@ final class IdempotentAnswers {
         while (!kept.isEmpty() && !kept.firstEntry().getValue().expires().isAfter(now)) {
             kept.pollFirstEntry();
         }
-        answers.forEach(answer -> kept.putLast(answer.idempotencyKey(), answer));
+        Instant start = database.laterTime();
+        for (Changes.Answer answer : answers) {
+            kept.putLast(answer.idempotencyKey(), new Kept(answer.content(), start.plus(answer.retention())));
+        }
     }
 }

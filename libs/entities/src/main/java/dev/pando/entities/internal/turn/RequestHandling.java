@@ -170,7 +170,6 @@ record RequestHandling(FencedTurn turn, WorkingCopy entity, IdempotentAnswers id
         boolean mustStore = changed || id.inDoubt();
         boolean mayHaveChangedInPlace = inMemory && entity.exists();
         if (mustStore || part.isOneWay() || mayHaveChangedInPlace) {
-            Instant now = turn.environment.now();
             Instant seen = turn.context.database().laterTime();
             entity.header().record(id, part.number(), outcome, seen);
             entity.header().dropSilentSessions(turn.context.database().earlierTime());
@@ -180,8 +179,7 @@ record RequestHandling(FencedTurn turn, WorkingCopy entity, IdempotentAnswers id
                 entity.header().record(id, part.number(), Value.OMITTED, seen);
                 long nanos = Math.min(part.invoke().timeoutNanos(), Header.SESSION_RETENTION.toNanos());
                 entity.pending()
-                        .addAnswer(new Changes.Answer(
-                                part.answerKey(), answer, now.plusNanos(nanos).plus(LARGE_ANSWER_GRACE)));
+                        .addAnswer(new Changes.Answer(part.answerKey(), answer, LARGE_ANSWER_GRACE.plusNanos(nanos)));
             }
             entity.pending().headerChanged = true;
         }

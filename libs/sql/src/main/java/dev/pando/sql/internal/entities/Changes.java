@@ -1,5 +1,6 @@
 package dev.pando.sql.internal.entities;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -46,8 +47,10 @@ public record Changes(
     public record Action(String id, String queue, boolean isJob, byte[] payload) {}
 
     /// The answer to a request with an idempotency key.
+    ///
+    /// @param retention from the commit on. A point in time would be wrong if the node's clock is set before that
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-    public record Answer(String idempotencyKey, byte[] content, Instant expires) {}
+    public record Answer(String idempotencyKey, byte[] content, Duration retention) {}
 
     /// The size of the state, the payloads and the answers.
     public long bytes() {

@@ -55,13 +55,12 @@ record EntityTable(Statements sql, int cluster) {
     }
 
     void writeAnswer(Key key, Changes.Answer answer, long now) throws SQLException {
-        long nodeBehind = Math.max(sql.clock() - now, 0);
         var _ = sql.update(
                 sql.replaceInto()
                         + " pando_entity_answer (cluster, expires_at, owner, idempotency_key, content) values (?, ?,"
                         + " ?, ?, ?)",
                 cluster,
-                Columns.micros(answer.expires()) + nodeBehind,
+                Math.max(now, sql.clock()) + Columns.micros(answer.retention()),
                 Columns.owner(cluster, key),
                 answer.idempotencyKey(),
                 answer.content());

@@ -258,7 +258,7 @@ final class PostgresBatch {
                     Columns.owner(cluster, key),
                     answer.idempotencyKey(),
                     answer.content(),
-                    Columns.micros(answer.expires()));
+                    now + Columns.micros(answer.retention()));
         }
     }
 
