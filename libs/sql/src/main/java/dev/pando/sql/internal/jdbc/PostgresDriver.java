@@ -7,14 +7,18 @@ import org.postgresql.PGConnection;
 import org.postgresql.jdbc.AutoSave;
 
 /// The features of PostgreSQL's driver for which JDBC has no methods.
-record PostgresDriver(PGConnection driver) {
+///
+/// @param prepareThreshold as the application has set it
+record PostgresDriver(PGConnection driver, int prepareThreshold) {
 
     /// Empty if the connection is not one of that driver.
     static Optional<PostgresDriver> of(Connection connection) throws SQLException {
         try {
-            return connection.isWrapperFor(PGConnection.class)
-                    ? Optional.of(new PostgresDriver(connection.unwrap(PGConnection.class)))
-                    : Optional.empty();
+            if (!connection.isWrapperFor(PGConnection.class)) {
+                return Optional.empty();
+            }
+            PGConnection driver = connection.unwrap(PGConnection.class);
+            return Optional.of(new PostgresDriver(driver, driver.getPrepareThreshold()));
         } catch (NoClassDefFoundError _) {
             // The application uses another driver.
             return Optional.empty();
@@ -27,14 +31,32 @@ record PostgresDriver(PGConnection driver) {
     /// transaction. It also keeps its plan, however much the table has grown since. After a savepoint, a
     /// transaction cannot choose its isolation level.
     TransactionControl.Restore configure() {
-        int threshold = driver.getPrepareThreshold();
         AutoSave savepoints = driver.getAutosave();
         driver.setPrepareThreshold(0);
         driver.setAutosave(AutoSave.NEVER);
         return () -> {
-            driver.setPrepareThreshold(threshold);
+            driver.setPrepareThreshold(prepareThreshold);
             driver.setAutosave(savepoints);
         };
+    }
+
+    /// Whether the connection has one server session for its whole life. A pooler that exchanges sessions has to
+    /// invent the process id that it reports at the login. Call this between two transactions.
+    boolean keepsItsSession(Connection connection) throws SQLException {
+        String process = Sql.text(connection, "select pg_backend_pid()");
+        connection.rollback();
+        return process.equals(Integer.toString(driver.getBackendPID()));
+    }
+
+    /// Runs work with named statements, unless the application has turned them off.
+    <T> T withNamedStatements(Connection connection, Database.Work<T> work) throws SQLException {
+        // With -1 the driver would describe each statement first, and then split its round trip.
+        driver.setPrepareThreshold(Math.abs(prepareThreshold));
+        try {
+            return work.run(connection);
+        } finally {
+            driver.setPrepareThreshold(0);
+        }
     }
 
     /// Asks the server, on another connection, to cancel what this one is waiting for.

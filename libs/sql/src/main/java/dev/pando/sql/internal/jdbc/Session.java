@@ -29,6 +29,9 @@ public final class Session implements AutoCloseable {
     /// The network timeout covers only reads. Sending to a silent peer blocks once the socket's buffer is full.
     private static final Duration TRANSACTION_TIMEOUT = Duration.ofSeconds(20);
 
+    /// A session that is borrowed for only a few transactions would not earn back the check for a pooler.
+    private static final int RUNS_BEFORE_NAMED_STATEMENTS = 8;
+
     private static final List<String> DRIVER_CONNECTIONS = List.of(
             "org.postgresql.jdbc.PgConnection", "org.sqlite.jdbc4.JDBC4Connection", "org.h2.jdbc.JdbcConnection");
 
@@ -46,6 +49,8 @@ public final class Session implements AutoCloseable {
 
     private boolean committing;
     private boolean dropped;
+    private long selfContainedRuns;
+    private boolean namesStatements;
 
     private Session(Host host, Connection connection) {
         this.host = host;
@@ -129,6 +134,15 @@ public final class Session implements AutoCloseable {
             return true;
         });
         stopWatchdog();
+    }
+
+    /// As [#committing], for the work of [Database.Mode#SELF_CONTAINED]. It only calls functions, so the server may
+    /// keep its plans, and parsing it again would be a third of its cost.
+    <T> T runSelfContained(Database.Work<T> work) throws SQLException {
+        if (++selfContainedRuns == RUNS_BEFORE_NAMED_STATEMENTS && postgres.isPresent()) {
+            namesStatements = postgres.get().keepsItsSession(connection);
+        }
+        return committing(namesStatements ? _ -> postgres.orElseThrow().withNamedStatements(connection, work) : work);
     }
 
     /// Runs statements that end with a commit, and cancels them after [#STATEMENT_TIMEOUT].

@@ -110,7 +110,7 @@ public final class Transactions {
         Duration lockTimeout = product == Product.SQLITE ? Session.STATEMENT_TIMEOUT : ROW_LOCK_TIMEOUT;
         session.begin(new TransactionControl.Options(mode, lockTimeout, schema(), indexOrderOnly));
         T result = mode.isSelfContained()
-                ? session.committing(connection -> work.run(connection, product))
+                ? session.runSelfContained(connection -> work.run(connection, product))
                 : work.run(session.connection(), product);
         if (mode == Mode.READ) {
             session.rollBack();

@@ -6,24 +6,46 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// One query that calls several functions of PostgreSQL with the same result type.
+/// One query that calls several functions of PostgreSQL with the same result type. Its text contains no values, so
+/// the server can keep its plan.
 final class FunctionCalls {
 
-    private final List<String> calls = new ArrayList<>();
-    private final List<ArrayArguments> parameters = new ArrayList<>();
+    /// An argument in SQL, with a value for each of its placeholders.
+    record Expression(String sql, List<Object> values) {
+        static final Expression NULL = new Expression("null", List.of());
+    }
 
-    /// @param scalars the first arguments, as numbers or SQL
+    private interface Parameters {
+        /// Returns the index of the next parameter.
+        int bind(PreparedStatement statement, int first) throws SQLException;
+    }
+
+    private final List<String> calls = new ArrayList<>();
+    private final List<Parameters> parameters = new ArrayList<>();
+
+    /// @param scalars the first arguments, as values or [Expression]s
     /// @param lists empty ones are left out, so their arguments need defaults
     void add(String function, List<Object> scalars, ArrayArguments... lists) {
         List<String> arguments = new ArrayList<>();
-        scalars.forEach(scalar -> arguments.add(scalar.toString()));
+        for (Object scalar : scalars) {
+            Expression argument = scalar instanceof Expression given ? given : new Expression("?", List.of(scalar));
+            arguments.add(argument.sql());
+            argument.values().forEach(this::addValue);
+        }
         for (ArrayArguments list : lists) {
             if (!list.isEmpty()) {
                 arguments.addAll(list.placeholders());
-                parameters.add(list);
+                parameters.add(list::bind);
             }
         }
         calls.add("select * from " + function + "(" + String.join(", ", arguments) + ")");
+    }
+
+    private void addValue(Object value) {
+        parameters.add((statement, index) -> {
+            statement.setObject(index, value);
+            return index + 1;
+        });
     }
 
     /// As [#add], unless all lists are empty.
@@ -39,8 +61,8 @@ final class FunctionCalls {
 
     void bind(PreparedStatement statement) throws SQLException {
         int next = 1;
-        for (ArrayArguments list : parameters) {
-            next = list.bind(statement, next);
+        for (Parameters some : parameters) {
+            next = some.bind(statement, next);
         }
     }
 }

@@ -14,6 +14,7 @@ import dev.pando.sql.internal.entities.Peek;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Row;
 import dev.pando.sql.internal.entities.Settlement;
+import dev.pando.sql.internal.entities.jdbc.FunctionCalls.Expression;
 import dev.pando.sql.internal.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -318,9 +319,11 @@ final class PostgresBatch {
                 "pando_entity_read", List.of(cluster, now, ITEMS_MAX, BYTES_MAX), readGuards.arguments, readRows);
         calls.addIfUsed("pando_entity_read_inboxes", List.of(now, ITEMS_MAX, BYTES_MAX), readInboxes);
         // Answers expire by the earlier clock. The first read has checked the guards, in the same snapshot.
-        String earlier = "least(" + now + ", pando_entity_clock())";
+        var earlier = new Expression("least(?, pando_entity_clock())", List.of(now));
         calls.addIfUsed(
-                "pando_entity_read", List.of(cluster, earlier, ITEMS_MAX, BYTES_MAX, "null", "null"), readAnswers);
+                "pando_entity_read",
+                List.of(cluster, earlier, ITEMS_MAX, BYTES_MAX, Expression.NULL, Expression.NULL),
+                readAnswers);
 
         calls.addIfUsed("pando_entity_fence", List.of(cluster), writeGuards.arguments);
         calls.addIfUsed("pando_entity_write_rows", List.of(cluster, now), rows);
