@@ -2,7 +2,6 @@ package dev.pando.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.pando.bench.beam.Beam;
 import dev.pando.bench.measure.Findings;
@@ -12,6 +11,7 @@ import dev.pando.bench.measure.Row;
 import dev.pando.bench.measure.Sample;
 import dev.pando.bench.measure.Suite;
 import dev.pando.bench.measure.Work;
+import dev.pando.tools.Tools;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -88,7 +88,7 @@ final class SuitesIT {
     @EnumSource(names = {"LOCAL", "CLUSTER", "REGISTRY", "GLOBAL"})
     void theBeamDoesEachOfItsWorks(Suite suite) throws Exception {
         Optional<Beam> beam = Beam.compile();
-        assumeThat(beam).isPresent();
+        Tools.need(beam.isPresent(), "this test needs Erlang, which `.ci/tools erlang` installs");
 
         for (Work work : Work.all(suite)) {
             if (work != Work.MILLION && Contender.at(work).contains(Contender.BEAM)) {

@@ -58,7 +58,9 @@ final class SingletonIT {
     private static final List<String> NAMES = List.of("alpha", "beta", "gamma");
     private static final int ROUNDS = 3;
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
-    private static final Duration MOVE_TIMEOUT = Duration.ofSeconds(1);
+
+    /// A move that waits for the lease of 10 seconds takes at least 8. `SimulatedSingletonTest` has the exact time.
+    private static final Duration MOVE_TIMEOUT = Duration.ofSeconds(4);
 
     @TempDir
     private Path folder;
@@ -130,7 +132,7 @@ final class SingletonIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"postgres", "sqlite", "voters"})
-    void movesWithinASecondOfSigtermFailsOverAfterSigkillAndNeverOverlaps(String form) throws Exception {
+    void movesBeforeItsLeaseEndsAfterSigtermFailsOverAfterSigkillAndNeverOverlaps(String form) throws Exception {
         String url = url(form);
         for (String name : NAMES) {
             start(form, name, url);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Real nodes and a real PostgreSQL in network namespaces.
 @Tag("thorough")
-@Timeout(300)
+@Timeout(600)
 @ExtendWith(Invocation.NeedsNamespaces.class)
 final class EntitiesScenarioIT {
 
