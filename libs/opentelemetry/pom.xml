@@ -36,7 +36,7 @@
     </dependency>
     <dependency>
       <groupId>dev.pando</groupId>
-      <artifactId>pando-sql</artifactId>
+      <artifactId>pando-entities</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -52,6 +52,12 @@
     <dependency>
       <groupId>io.opentelemetry.instrumentation</groupId>
       <artifactId>opentelemetry-jdbc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- It has the MDC, in which log lines carry their trace. -->
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -9,6 +9,7 @@ import dev.pando.core.TimerStore.Position;
 import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Checkpoint;
 import dev.pando.sql.internal.entities.ClaimedJob;
+import dev.pando.sql.internal.entities.EntitySnapshot;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.EntityStore.DuePage;
 import dev.pando.sql.internal.entities.EntityStore.Holder;
@@ -33,6 +34,7 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -211,7 +213,7 @@ public abstract class EntityStoreContract {
     @Test
     void aLeaseFromBeforeTheClockWasSetBackHasEnded() throws Exception {
         setClockBack();
-        assertThat(store.backlog(NOW).shards()).isEmpty();
+        assertThat(store.backlog(NOW, 99).shards()).isEmpty();
         assertThat(acquire(BOB, 0).abandoned()).isTrue();
     }
 
@@ -470,6 +472,139 @@ public abstract class EntityStoreContract {
         assertThat(peeked(change(A).settle(new Settlement.Done(first)))).contains("second");
         change(B).timer("t", NOW, "t").commit();
         assertThat(peeked(change(A))).as("beside a due timer").isEmpty();
+    }
+
+    // ---- traces, snapshots and erasure
+
+    private ClaimedJob claimOnly() {
+        var demand = new Operation.Claim.Demand(QUEUE, 1, OptionalInt.empty(), NOW.plus(HOUR));
+        var claim = new Operation.Claim(claims.incrementAndGet(), List.of(demand));
+        return ((Result.Claimed) run(ANN, claim)).jobs().getFirst();
+    }
+
+    @Test
+    void anItemKeepsItsTraceAndAnOutcomeHasThatOfItsJob() {
+        change(A)
+                .timer("untraced", NOW, "t")
+                .trace("a/\u00e4")
+                .timer("traced", NOW, "t")
+                .send(B, "m")
+                .job("j")
+                .commit();
+        ClaimedJob job = claimOnly();
+        run(ANN, new Operation.Finish(job, Optional.of(bytes("outcome")), List.of()));
+        var peeking = new Operation.Commit(
+                A, tokens[0], change(A).trace("c/3").send(C, "m").changes(), List.of(C));
+
+        assertThat(job.item().trace()).isEqualTo("a/\u00e4");
+        assertThat(inbox(A)).extracting(Item::trace).containsExactly("", "a/\u00e4", "a/\u00e4");
+        assertThat(inbox(B)).extracting(Item::trace).containsExactly("a/\u00e4");
+        assertThat(((Result.Peeked) run(ANN, peeking)).messages().values())
+                .extracting(Item::trace)
+                .containsExactly("c/3");
+    }
+
+    @Test
+    void aSnapshotHasTheFirstItemsOfEachTypeAndStatus() throws Exception {
+        Change change = change(A)
+                .state("state")
+                .send(A, "dead")
+                .timer("later", NOW.plus(DAY), "timer")
+                .job("job");
+        IntStream.range(0, 9).forEach(_ -> change.send(A, "behind"));
+        change.commit();
+        change(A).settle(dead(inbox(A).getFirst().number())).commit();
+        var _ = claimOnly();
+        var _ = store.renew(ANN, HOUR);
+
+        EntitySnapshot snapshot = store.snapshot(A, new EntitySnapshot.Limits(true, 2, 4));
+
+        assertThat(snapshot.state().map(EntityStoreContract::text)).contains("state");
+        assertThat(snapshot.holder()).contains("ann");
+        assertThat(snapshot.truncated()).isTrue();
+        assertThat(snapshot.items())
+                .extracting(
+                        entry -> text(entry.item().payload()),
+                        EntitySnapshot.Entry::dead,
+                        EntitySnapshot.Entry::error,
+                        EntitySnapshot.Entry::notBefore,
+                        EntitySnapshot.Entry::isJob,
+                        EntitySnapshot.Entry::runner)
+                .containsExactly(
+                        tuple("time", false, "", Optional.of(NOW.plus(DAY)), false, Optional.empty()),
+                        tuple("dead", true, "broken", Optional.empty(), false, Optional.empty()),
+                        tuple("behi", false, "", Optional.empty(), false, Optional.empty()),
+                        tuple("behi", false, "", Optional.empty(), false, Optional.empty()),
+                        tuple("job", false, "", Optional.empty(), true, Optional.of("ann")));
+        assertThat(store.snapshot(new Key(3, "Account", "none"), new EntitySnapshot.Limits(true, 2, 4)))
+                .isEqualTo(new EntitySnapshot(Optional.empty(), Optional.empty(), List.of(), false));
+    }
+
+    @Test
+    void anErasureBlanksTheAnswersAndDropsTheOutcomesOfItsEntityAlone() {
+        change(A).job("job").send(A, "stays").answer("key", "secret", HOUR).commit();
+        change(B).answer("key", "other", HOUR).commit();
+        var finish = new Operation.Finish(claimOnly(), Optional.of(bytes("outcome")), List.of());
+        run(ANN, finish);
+        Changes erasure =
+                change(A).erase(finish.sender()).answer("new", "kept", HOUR).changes();
+
+        assertThat(run(ANN, new Operation.Commit(A, tokens[0] + 1, erasure))).isEqualTo(FENCED);
+        assertThat(answers(A, NOW, "key")).containsExactly("secret");
+        assertThat(run(ANN, new Operation.Commit(A, tokens[0], erasure))).isEqualTo(DONE);
+
+        assertThat(payloads(A, NOW)).containsExactly("stays");
+        assertThat(answers(A, NOW, "key", "new")).containsExactly("blank", "kept");
+        assertThat(answers(B, NOW, "key")).containsExactly("other");
+    }
+
+    @Test
+    void aSweepReachesEachRowOnceAndThenPauses() {
+        List<Key> keys = IntStream.range(0, 1100)
+                .mapToObj(i -> new Key(0, i % 2 == 0 ? "A" : "B", "\u00e9" + i))
+                .toList();
+        store.execute(
+                ANN,
+                NOW,
+                keys.stream().map(key -> change(key).state("1").operation()).toList());
+        UnaryOperator<byte[]> mark = header -> bytes(text(header) + "!");
+
+        int pages = 1;
+        while (store.sweepHeaders(HOUR, mark)) {
+            assertThat(++pages).isLessThan(9);
+        }
+        assertThat(store.sweepHeaders(HOUR, mark)).isFalse();
+
+        assertThat(store.execute(ANN, NOW, keys.stream().map(this::load).toList()))
+                .extracting(result ->
+                        text(((Result.Loaded) result).row().orElseThrow().header()))
+                .containsOnly("header!");
+    }
+
+    @Test
+    void theLatestDeadLettersOfEachKindAreListedAndCanBeRetriedTogether() {
+        change(B)
+                .send(A, "first")
+                .send(A, "second")
+                .send(A, "third")
+                .send(C, "cart")
+                .commit();
+        List<Item> messages = inbox(A);
+        change(C).settle(dead(inbox(C).getFirst().number())).commit();
+        for (int i = 0; i < messages.size(); i++) {
+            change(A).settle(dead(messages.get(i).number())).commitAt(NOW.plusSeconds(i + 1));
+        }
+
+        List<EntityStore.Dead> latest = store.latestDeadLetters(2, 3);
+
+        assertThat(latest).extracting(dead -> text(dead.item().payload())).containsExactly("thi", "sec", "car");
+        assertThat(store.backlog(NOW, 3).deadLetters()).isEqualTo(3);
+        assertThat(store.retryDeadLetters(
+                        latest.stream().map(dead -> dead.item().number()).toList()))
+                .isEqualTo(3);
+        assertThat(store.deadLetters(0, 9))
+                .extracting(dead -> text(dead.item().payload()))
+                .containsExactly("first");
     }
 
     // ---- rows and answers
@@ -848,13 +983,13 @@ public abstract class EntityStoreContract {
         assertThat(renew(ANN).shards()).hasSize(2);
         keepLeases();
 
-        EntityStore.Backlog backlog = store.backlog(NOW);
+        EntityStore.Backlog backlog = store.backlog(NOW, 99);
         assertThat(backlog.oldest()).isEqualTo(Map.of(Item.Type.MESSAGE, NOW.minusSeconds(5)));
         assertThat(backlog.deadLetters()).isEqualTo(1);
         assertThat(backlog.shards()).isEqualTo(Map.of("ann", 2, "bob", 1));
-        assertThat(store.backlog(NOW.plusSeconds(99)).oldest()).containsEntry(Item.Type.TIMER, NOW.plusSeconds(99));
+        assertThat(store.backlog(NOW.plusSeconds(99), 99).oldest()).containsEntry(Item.Type.TIMER, NOW.plusSeconds(99));
         endLeases();
-        assertThat(store.backlog(NOW).shards()).isEmpty();
+        assertThat(store.backlog(NOW, 99).shards()).isEmpty();
     }
 
     @Test
@@ -1034,6 +1169,8 @@ public abstract class EntityStoreContract {
 
         private final Key key;
         private Optional<Row> row = Optional.empty();
+        private Optional<Changes.Erasure> erasure = Optional.empty();
+        private String trace = "";
         private boolean cancelsAll;
         private final List<Settlement> settled = new ArrayList<>();
         private final List<String> cancelled = new ArrayList<>();
@@ -1071,22 +1208,22 @@ public abstract class EntityStoreContract {
         }
 
         public Change timer(String name, Instant due, String payload) {
-            timers.add(new Changes.Timer(name, due, bytes(payload)));
+            timers.add(new Changes.Timer(name, due, bytes(payload), trace));
             return this;
         }
 
         public Change send(Key receiver, String payload) {
-            messages.add(new Changes.Message(receiver, bytes(payload)));
+            messages.add(new Changes.Message(receiver, Optional.empty(), bytes(payload), trace));
             return this;
         }
 
         public Change action(String id, String payload) {
-            actions.add(new Changes.Action(id, QUEUE, false, bytes(payload)));
+            actions.add(new Changes.Action(id, QUEUE, false, bytes(payload), trace));
             return this;
         }
 
         public Change job(String id) {
-            actions.add(new Changes.Action(id, QUEUE, true, bytes(id)));
+            actions.add(new Changes.Action(id, QUEUE, true, bytes(id), trace));
             return this;
         }
 
@@ -1095,8 +1232,19 @@ public abstract class EntityStoreContract {
             return this;
         }
 
+        /// For the items that are added afterwards.
+        public Change trace(String context) {
+            trace = context;
+            return this;
+        }
+
+        public Change erase(String... outcomeSenders) {
+            erasure = Optional.of(new Changes.Erasure(List.of(outcomeSenders), bytes("blank")));
+            return this;
+        }
+
         public Changes changes() {
-            return new Changes(row, settled, cancelsAll, cancelled, timers, messages, actions, answers);
+            return new Changes(row, settled, cancelsAll, cancelled, timers, messages, actions, answers, erasure);
         }
 
         public Operation operation() {

@@ -175,7 +175,7 @@ public final class Pando implements AutoCloseable {
     }
 
     /// Deletes the state and the timers of an entity, and returns whether it had a state. Its next request begins
-    /// with [Entity#init].
+    /// with [Entity#init]. Stored answers and messages stay, unlike after [#erase].
     ///
     /// If a handler of the entity has been running for 10 seconds, this ends it, so that its request fails. The
     /// deletion then overtakes the requests that wait.
@@ -183,6 +183,28 @@ public final class Pando implements AutoCloseable {
     /// @throws EntityException as [#call(Entity, Ask)]
     public boolean delete(Entity<?, ?> entity) {
         return runtime.client().delete(entity, runtime.settings().callTimeout());
+    }
+
+    /// Deletes an entity as [#delete] does, and also its stored answers, messages, jobs, actions and dead letters. Use
+    /// it when a person asks to be forgotten.
+    ///
+    /// The id and the idempotency keys stay until they expire, without their answers, so that a late retry is
+    /// rejected and brings no data back. A job that is running goes on, but has no outcome. This does not reach the
+    /// messages that the entity has sent, the application's tables, logs or backups.
+    ///
+    /// @throws EntityException as [#call(Entity, Ask)], and `UNAVAILABLE` while a node of release 0.3 holds the
+    ///     entity. Repeat it then
+    public Erasure erase(Entity<?, ?> entity) {
+        return runtime.client().erase(entity, runtime.settings().callTimeout());
+    }
+
+    /// Describes an entity's state, its timers, its waiting messages and jobs, and its running handler. It reads the
+    /// database and activates nothing, so it works while the handler hangs, and for a state that this build cannot
+    /// read.
+    ///
+    /// @throws EntityException `UNAVAILABLE` without the entity's database, and `REJECTED` for an invalid id
+    public Inspection inspect(Entity<?, ?> entity) {
+        return runtime.support().inspect(requireNonNull(entity, "entity"));
     }
 
     /// The entities of a kind that have a stored state, in the order of their ids as text. The stream reads them in

@@ -8,6 +8,7 @@ import io.opentelemetry.api.trace.SpanKind;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.context.Scope;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,24 @@ record MessageContext(Traces traces, Context context) implements TraceContext {
             span = Spans.ofMessage(begun, server, message);
         }
         Spans.run(span, context, work);
+    }
+
+    @Override
+    public <X extends Throwable> void handleLinked(Class<?> server, Class<?> message, Tracing.Work<X> work) throws X {
+        if (hasNoSpan()) {
+            work.run();
+            return;
+        }
+        SpanBuilder begun = traces.span("process " + server.getSimpleName(), SpanKind.CONSUMER, Context.root())
+                .addLink(Span.fromContext(context).getSpanContext());
+        Spans.run(Spans.ofMessage(begun, server, message), Context.root(), work);
+    }
+
+    @Override
+    public Optional<String> traceId() {
+        return hasNoSpan()
+                ? Optional.empty()
+                : Optional.of(Span.fromContext(context).getSpanContext().getTraceId());
     }
 
     /// There is baggage only.

@@ -406,7 +406,7 @@ final class PostgresEntityFaultsTest {
                         false,
                         List.of(),
                         IntStream.range(0, timers)
-                                .mapToObj(i -> new Changes.Timer("t" + i, NOW.plus(Duration.ofDays(1)), BYTES))
+                                .mapToObj(i -> new Changes.Timer("t" + i, NOW.plus(Duration.ofDays(1)), BYTES, ""))
                                 .toList(),
                         Collections.nCopies(messages, new Changes.Message(KEY, BYTES)),
                         List.of(),

@@ -59,7 +59,8 @@ abstract class SqlEntityStoreContract extends EntityStoreContract {
     @Override
     protected final void emptyTables() throws SQLException {
         String own = "select cluster from pando_entity_cluster where name = '" + clusterName("one") + "'";
-        for (String table : List.of("", "_item", "_answer", "_shard", "_lease", "_counter", "_packet", "_cluster")) {
+        for (String table :
+                List.of("", "_item", "_answer", "_shard", "_lease", "_counter", "_packet", "_sweep", "_cluster")) {
             database().run("delete from pando_entity" + table + " where cluster in (" + own + ")");
         }
     }

@@ -1,7 +1,9 @@
 package dev.pando.compat.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pando.EntityException;
 import dev.pando.Pando;
 import dev.pando.compat.Waits;
 import dev.pando.postgres.PostgresServer;
@@ -86,6 +88,33 @@ class MixedEntitiesIT {
             }
         }
         assertThat(Jdbc.number(database, "select count(*) from mails")).isEqualTo(3L * Tally.RING.size());
+    }
+
+    @Test
+    void release03CannotEraseButBringsNothingBackThatWasErased() throws Exception {
+        Tools.need(PostgresServer.programs().isPresent(), PostgresServer.MISSING);
+        String url = SharedPostgres.newDatabase() + "?user=" + PostgresServer.USER;
+        try (Pando today =
+                Tally.start(Pando.builder(Tally.class).callTimeout(Duration.ofSeconds(3)), Build.TODAY, url, gate)) {
+            pass(today, "erased", 2);
+            Tally.RING.forEach(today::erase);
+
+            try (LoggedProgram old = startOld(url)) {
+                assertThat(startLine(old)).endsWith("[0]");
+                awaitCallsInBothDirections(today);
+                Tally onOld = Tally.RING.stream()
+                        .filter(tally ->
+                                today.call(tally, new Tally.WhereIsNext()).getFirst() == Build.RELEASE_03)
+                        .findFirst()
+                        .orElseThrow();
+
+                assertThatThrownBy(() -> today.callOnce("erased", onOld, new Tally.Pass()))
+                        .isInstanceOf(EntityException.class);
+                assertThat(today.call(onOld, new Tally.Sum())).isZero();
+                assertThatThrownBy(() -> today.erase(onOld)).hasMessageContaining("release 0.3");
+                assertThat(today.inspect(onOld).holderAnswers()).isFalse();
+            }
+        }
     }
 
     private Pando startToday(String url) {

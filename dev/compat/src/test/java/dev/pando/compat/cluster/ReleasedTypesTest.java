@@ -39,8 +39,9 @@ final class ReleasedTypesTest {
 
     private static final Set<Feature> FEATURES_OF_03 = EnumSet.range(Feature.NEGOTIATION, Feature.SCOPES);
 
-    /// Types since 0.3 that need no feature, since they are only in fields that all releases skip.
-    private static final List<String> IN_NEW_FIELDS = List.of();
+    /// Types since 0.3 that need no feature, since they are only in fields that all releases skip, or in types that
+    /// require one. The names include their nested types.
+    private static final List<String> IN_NEW_FIELDS = List.of("dev.pando.Inspection", "dev.pando.Erasure");
 
     private final List<WireType> today = today();
 
@@ -104,7 +105,7 @@ final class ReleasedTypesTest {
                 .filteredOn(type -> released.stream().noneMatch(former -> continues(type, former)))
                 .filteredOn(
                         type -> type.required().map(FEATURES_OF_03::contains).orElse(true))
-                .filteredOn(type -> !IN_NEW_FIELDS.contains(type.name()))
+                .filteredOn(type -> IN_NEW_FIELDS.stream().noneMatch(type.name()::startsWith))
                 .as("new types: mark them with @Requires and a new Feature, and ask Node.understands before sending"
                         + " them; see docs/internals/adr/0026-features-of-a-peer.md")
                 .isEmpty();

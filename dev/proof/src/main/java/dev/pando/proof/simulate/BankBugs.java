@@ -89,7 +89,8 @@ final class BankBugs implements Interceptor {
                 old.callers(),
                 old.timeoutNanos(),
                 old.holdNanos(),
-                old.seenVersion());
+                old.seenVersion(),
+                old.traces());
         return new Packet(packet.peer(), new Request(number, invoke).write(Self.node()), packet.lifetime());
     }
 

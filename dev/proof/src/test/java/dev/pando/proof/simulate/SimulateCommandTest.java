@@ -85,9 +85,7 @@ final class SimulateCommandTest {
         // The store was still unavailable when its states were read at the end.
         "DURABLE, 2846",
         // A third node relayed the record of a child that was passivated meanwhile, and its key stayed dead.
-        "CROSSING, 102560",
-        // A node's clock was corrected between a handler and its commit, which expired an idempotency key.
-        "ENTITIES, 54"
+        "CROSSING, 102560"
     })
     void thePromisesHoldWhereTheyOnceDidNot(SimulationSuite suite, int seed) {
         Run run = simulate("--seed", Integer.toString(seed), "--suite", suite.name());

@@ -6,6 +6,7 @@ import dev.pando.core.Self;
 import dev.pando.core.wire.Codec;
 import dev.pando.core.wire.StateMigration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,19 @@ public final class CoreAccess {
         StoredMessage read(Codec codec, byte[] stored, List<? extends StateMigration<?>> migrations);
     }
 
+    /// Describes a serialized value without its classes, so it runs none of the user's code.
+    public interface ValueDescriber {
+
+        /// The value as JSON. Beyond about `charsMax`, an ellipsis stands for the rest of each text and collection.
+        ///
+        /// @throws dev.pando.core.wire.WireException if the bytes are damaged or cut off
+        String json(byte[] stored, int charsMax);
+
+        /// The serialized name of the value's type; empty if that is not a record or an enum, or is cut off.
+        Optional<String> typeName(byte[] stored);
+    }
+
+    private static volatile @Nullable ValueDescriber valueDescriber;
     private static volatile @Nullable MessageReader messageReader;
     private static volatile @Nullable Supplier<List<Object>> unreceived;
 
@@ -31,6 +45,14 @@ public final class CoreAccess {
 
     public static void registerMessageReader(MessageReader reader) {
         messageReader = reader;
+    }
+
+    public static void registerValueDescriber(ValueDescriber describer) {
+        valueDescriber = describer;
+    }
+
+    public static ValueDescriber values() {
+        return requireNonNull(valueDescriber);
     }
 
     public static void registerUnreceived(Supplier<List<Object>> source) {

@@ -1,6 +1,7 @@
 package dev.pando.core.spi;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,17 @@ public interface TraceContext {
     /// @param answered whether the sender waits for an answer
     <X extends Throwable> void handle(Class<?> server, Class<?> message, boolean answered, Tracing.Work<X> work)
             throws X;
+
+    /// Runs a handler in a new trace that links to this context, so that a chain of durable timers makes no endless
+    /// trace. By default the handler is not traced.
+    default <X extends Throwable> void handleLinked(Class<?> server, Class<?> message, Tracing.Work<X> work) throws X {
+        work.run();
+    }
+
+    /// The id of the trace, for log lines; empty by default.
+    default Optional<String> traceId() {
+        return Optional.empty();
+    }
 
     /// Runs work in this context, such as the start of a process.
     <X extends Throwable> void run(Tracing.Work<X> work) throws X;

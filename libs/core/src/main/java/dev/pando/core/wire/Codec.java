@@ -37,6 +37,7 @@ public final class Codec {
 
     static {
         CoreAccess.registerMessageReader(StateFormat::readMessage);
+        CoreAccess.registerValueDescriber(JsonView.DESCRIBER);
     }
 
     private final Builder source;

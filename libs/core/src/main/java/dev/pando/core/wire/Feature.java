@@ -91,7 +91,10 @@ public enum Feature {
     ENTITY_STATES,
 
     /// The node holds the read of an entity until the state changes.
-    AWAITED_READS;
+    AWAITED_READS,
+
+    /// The node erases and inspects entities, ends their hung handlers, and reports the figures of their requests.
+    ENTITY_SUPPORT;
 
     private static final Set<Feature> ALL = Collections.unmodifiableSet(EnumSet.allOf(Feature.class));
 

@@ -12,11 +12,13 @@ import dev.pando.core.Supervisable;
 import dev.pando.entities.internal.admin.Catalog;
 import dev.pando.entities.internal.admin.Inspector;
 import dev.pando.entities.internal.admin.NodeStatistics;
+import dev.pando.entities.internal.admin.Support;
 import dev.pando.entities.internal.base.Address;
 import dev.pando.entities.internal.base.Counters;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.Kinds;
 import dev.pando.entities.internal.base.Settings;
+import dev.pando.entities.internal.base.ShardProtocol;
 import dev.pando.entities.internal.base.StartGate;
 import dev.pando.entities.internal.client.Client;
 import dev.pando.entities.internal.client.ConnectionOutbox;
@@ -70,7 +72,12 @@ public final class EntityRuntime {
         this.inspector = new Inspector(
                 router, cluster, topologies(), stores.regionalDatabaseId().isPresent());
         addGroups();
-        cluster.node().addProtocols(Protocols.of(NodeStatistics.Count.class, Gateway.Message.class));
+        cluster.node()
+                .addProtocols(Protocols.of(
+                        NodeStatistics.Question.class,
+                        Gateway.Message.class,
+                        ShardProtocol.ErasureStep.class,
+                        ShardProtocol.RunningHandler.class));
         cluster.node().addProtocols(kinds.protocols());
         cluster.node().addResources(Resources.of(groups));
         kinds.unhandledAsks().forEach(problem -> log.warn("{}, or each call with it is rejected", problem));
@@ -109,7 +116,7 @@ public final class EntityRuntime {
                 children.addAll(group.children());
             }
         }
-        var statistics = new NodeStatistics(environment.kinds(), cluster, router.gateways());
+        var statistics = new NodeStatistics(environment, cluster, router.gateways());
         children.add(ChildSpec.of("statistics", statistics).name(NodeStatistics.NAME));
         return children;
     }
@@ -139,6 +146,10 @@ public final class EntityRuntime {
 
     public Catalog catalog() {
         return new Catalog(router, cluster);
+    }
+
+    public Support support() {
+        return new Support(router, cluster);
     }
 
     public DataSource dataSource() {

@@ -2,8 +2,10 @@ package dev.pando.entities.internal;
 
 import dev.pando.core.TimerStore.Position;
 import dev.pando.sql.internal.entities.Checkpoint;
+import dev.pando.sql.internal.entities.EntitySnapshot;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.JobSurvey;
+import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Member;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Packet;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedSet;
+import java.util.function.UnaryOperator;
 
 /// The store of a database that was unavailable when the node started.
 record LazyEntityStore(Lazy<EntityStore> store) implements EntityStore {
@@ -76,13 +79,23 @@ record LazyEntityStore(Lazy<EntityStore> store) implements EntityStore {
     }
 
     @Override
-    public List<Dead> deadLetters(long after, int max) {
-        return store.get().deadLetters(after, max);
+    public EntitySnapshot snapshot(Key entity, EntitySnapshot.Limits limits) {
+        return store.get().snapshot(entity, limits);
     }
 
     @Override
-    public boolean retryDeadLetter(long number) {
-        return store.get().retryDeadLetter(number);
+    public List<Dead> latestDeadLetters(int max, int payloadBytes) {
+        return store.get().latestDeadLetters(max, payloadBytes);
+    }
+
+    @Override
+    public List<Dead> deadLetters(long after, int max, int payloadBytes) {
+        return store.get().deadLetters(after, max, payloadBytes);
+    }
+
+    @Override
+    public int retryDeadLetters(List<Long> numbers) {
+        return store.get().retryDeadLetters(numbers);
     }
 
     @Override
@@ -96,8 +109,13 @@ record LazyEntityStore(Lazy<EntityStore> store) implements EntityStore {
     }
 
     @Override
-    public Backlog backlog(Instant now) {
-        return store.get().backlog(now);
+    public boolean sweepHeaders(Duration pause, UnaryOperator<byte[]> change) {
+        return store.get().sweepHeaders(pause, change);
+    }
+
+    @Override
+    public Backlog backlog(Instant now, long deadLettersMax) {
+        return store.get().backlog(now, deadLettersMax);
     }
 
     @Override

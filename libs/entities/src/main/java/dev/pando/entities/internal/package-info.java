@@ -4,6 +4,7 @@
 /// |---|---|
 /// | `client`, `admin` | the caller's side of a request; lists, health and figures |
 /// | `region` | reaches the shard groups of other regions |
+/// | `inspect` | says why entities are stuck |
 /// | `shard` | places entities on nodes, and schedules their turns |
 /// | `peers` | follows the other nodes in the database, and calls those that are out of reach |
 /// | `job` | claims and runs jobs and actions |

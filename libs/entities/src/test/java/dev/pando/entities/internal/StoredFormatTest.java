@@ -43,12 +43,15 @@ final class StoredFormatTest {
     @Test
     void messagesBetweenRegionsKeepTheirStoredForm() {
         var from = new Address("eu", new Key(7, "Cart", "ada"));
-        Changes.Message message = Envelope.toOutbox(from, new Address("u/s", new Key(1, "C", "b")), new byte[] {9});
-        byte[] envelope = new Envelope("C", "b", "s", new byte[] {9}).write();
+        Changes.Message message =
+                Envelope.toOutbox(from, new Address("u/s", new Key(1, "C", "b")), new byte[] {9}, "t/1");
+        byte[] envelope = new Envelope("C", "b", "s", new byte[] {9}, "").write();
 
         assertThat(message.receiver()).isEqualTo(new Key(7, "%outbox", "u%002fs/7"));
         assertThat(Envelope.read(message.payload()).sender())
                 .isEqualTo("an entity in eu #c60b59a2ab882459dcce2f4a62c3ad57");
+        assertThat(Envelope.read(message.payload()).trace()).isEqualTo("t/1");
+        assertThat(Envelope.read(envelope).trace()).isEmpty();
         assertThat(HexFormat.of().formatHex(envelope))
                 .isEqualTo("01" + "0000000143" + "0000000162" + "0000000173" + "0000000109");
     }

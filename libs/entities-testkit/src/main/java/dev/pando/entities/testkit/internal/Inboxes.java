@@ -40,6 +40,7 @@ final class Inboxes {
             Key entity,
             Item item,
             Instant notBefore,
+            String error,
             @Nullable Dead dead) {
 
         Position position() {
@@ -71,20 +72,19 @@ final class Inboxes {
         return copy;
     }
 
-    void add(Key entity, Item.Type type, String name, Instant due, byte[] payload) {
-        put(newEntry(entity, type, name, due, payload));
+    void add(Key entity, Item.Type type, String name, Instant due, byte[] payload, String trace) {
+        put(newEntry(entity, type, name, due, payload, trace));
     }
 
     /// Takes the next number, as an uncommitted insert does.
-    Entry newEntry(Key entity, Item.Type type, String name, Instant due, byte[] payload) {
-        Item item = new Item(++lastNumber, type, name, due, payload, 0);
-        return new Entry(entity, item, type == Item.Type.TIMER ? due : Instant.MIN, null);
+    Entry newEntry(Key entity, Item.Type type, String name, Instant due, byte[] payload, String trace) {
+        Item item = new Item(++lastNumber, type, name, due, payload, 0, trace);
+        return new Entry(entity, item, type == Item.Type.TIMER ? due : Instant.MIN, "", null);
     }
 
-    void cancelTimers(Key entity, Predicate<String> names) {
+    void remove(Key entity, Item.Type type, Predicate<String> names) {
         for (Entry entry : List.copyOf(inbox(entity))) {
-            if (entry.item().type() == Item.Type.TIMER
-                    && names.test(entry.item().name())) {
+            if (entry.item().type() == type && names.test(entry.item().name())) {
                 remove(entry.item().number());
             }
         }
@@ -99,13 +99,13 @@ final class Inboxes {
             case Settlement.Done(long number) -> remove(number);
             case Settlement.Postponed postponed -> {
                 if (entry.dead() == null && entry.item().attempts() == postponed.attempts()) {
-                    put(new Entry(entry.entity(), entry.item(), postponed.until(), null));
+                    put(new Entry(entry.entity(), entry.item(), postponed.until(), entry.error(), null));
                 }
             }
             case Settlement.Failed failed -> {
-                Item item = withAttempts(entry.item(), failed.attempts());
+                Item item = entry.item().withAttempts(failed.attempts());
                 Dead dead = failed.retryAt().isEmpty() ? new Dead(entry.entity(), item, now, failed.error(), "") : null;
-                put(new Entry(entry.entity(), item, failed.retryAt().orElse(now), dead));
+                put(new Entry(entry.entity(), item, failed.retryAt().orElse(now), failed.error(), dead));
             }
         }
     }
@@ -197,7 +197,7 @@ final class Inboxes {
         if (entry == null || entry.dead() == null) {
             return false;
         }
-        put(new Entry(entry.entity(), withAttempts(entry.item(), 0), Instant.MIN, null));
+        put(new Entry(entry.entity(), entry.item().withAttempts(0), Instant.MIN, entry.error(), null));
         return true;
     }
 
@@ -221,7 +221,7 @@ final class Inboxes {
         return kinds;
     }
 
-    private Collection<Entry> inbox(Key entity) {
+    Collection<Entry> inbox(Key entity) {
         NavigableMap<Long, Entry> inbox = byEntity.get(entity);
         return inbox == null ? List.of() : inbox.values();
     }
@@ -245,9 +245,5 @@ final class Inboxes {
                 return inbox.isEmpty() ? null : inbox;
             });
         }
-    }
-
-    private static Item withAttempts(Item item, int attempts) {
-        return new Item(item.number(), item.type(), item.name(), item.due(), item.payload(), attempts);
     }
 }

@@ -2,6 +2,7 @@ package dev.pando.entities.testkit.internal;
 
 import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.ClaimedJob;
+import dev.pando.sql.internal.entities.EntitySnapshot;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.EntityStore.Holder;
 import dev.pando.sql.internal.entities.Item;
@@ -54,7 +55,8 @@ final class JobTable {
     }
 
     void add(Key entity, Changes.Action action, Instant now) {
-        Inboxes.Entry entry = inboxes.newEntry(entity, Item.Type.ACTION, action.id(), now, action.payload());
+        Inboxes.Entry entry =
+                inboxes.newEntry(entity, Item.Type.ACTION, action.id(), now, action.payload(), action.trace());
         inboxes.put(entry);
         byNumber.put(entry.item().number(), new Columns(action.queue(), action.isJob(), "", null));
     }
@@ -100,8 +102,8 @@ final class JobTable {
             inboxes.settle(new Settlement.Done(job.number()), now);
             byNumber.remove(job.number());
             finish.outcome()
-                    .ifPresent(outcome ->
-                            inboxes.add(finish.job().entity(), Item.Type.MESSAGE, finish.sender(), now, outcome));
+                    .ifPresent(outcome -> inboxes.add(
+                            finish.job().entity(), Item.Type.MESSAGE, finish.sender(), now, outcome, job.trace()));
         }
     }
 
@@ -112,6 +114,23 @@ final class JobTable {
             inboxes.settle(failure, now);
             byNumber.put(failure.number(), job.with(failure.error(), fail.keepsClaim() ? job.claim() : null));
         }
+    }
+
+    /// Describes any item.
+    EntitySnapshot.Entry describe(Inboxes.Entry entry, Item cutOff) {
+        Columns job = byNumber.getOrDefault(cutOff.number(), new Columns("", false, "", null));
+        boolean dead = entry.dead() != null;
+        Optional<String> runner = Optional.ofNullable(dead ? null : job.claim())
+                .map(claim -> claim.holder().node());
+        return new EntitySnapshot.Entry(
+                cutOff,
+                job.queue(),
+                job.isJob(),
+                entry.isReady() || dead || runner.isPresent() ? Optional.empty() : Optional.of(entry.notBefore()),
+                false,
+                dead,
+                runner,
+                entry.error());
     }
 
     EntityStore.Dead withQueue(EntityStore.Dead dead) {

@@ -6,6 +6,7 @@ import static java.util.Comparator.naturalOrder;
 import dev.pando.core.TimerStore.Position;
 import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Checkpoint;
+import dev.pando.sql.internal.entities.EntitySnapshot;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.JobSurvey;
@@ -37,7 +38,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// An [EntityStore] on the heap. Each method is atomic, and never waits or fails. Several nodes may share it.
@@ -65,6 +68,7 @@ public final class MemoryEntityStore implements EntityStore {
     private final List<Write> writes = new ArrayList<>();
     private final Map<Connection, List<Inboxes.Entry>> uncommitted = new HashMap<>();
     private Predicate<Write> refused = _ -> false;
+    private Instant sweptAt = Instant.EPOCH;
     private int shardCount;
     private long epoch = Checkpoint.NO_EPOCH;
 
@@ -198,20 +202,26 @@ public final class MemoryEntityStore implements EntityStore {
         Instant later = Collections.max(List.of(now, clock.instant()));
         changes.row().ifPresent(row -> rows.put(key, new Written(row, later)));
         changes.settled().forEach(settlement -> inboxes.settle(settlement, now));
-        inboxes.cancelTimers(
+        inboxes.remove(
                 key,
+                Item.Type.TIMER,
                 name -> changes.cancelsAllTimers() || changes.cancelledTimers().contains(name));
         for (Changes.Timer timer : changes.timers()) {
-            inboxes.cancelTimers(key, timer.name()::equals);
-            inboxes.add(key, Item.Type.TIMER, timer.name(), timer.due(), timer.payload());
+            inboxes.remove(key, Item.Type.TIMER, timer.name()::equals);
+            inboxes.add(key, Item.Type.TIMER, timer.name(), timer.due(), timer.payload(), timer.trace());
         }
         for (Changes.Message message : changes.messages()) {
             String sender = message.sender().orElseGet(key::toString);
-            inboxes.add(message.receiver(), Item.Type.MESSAGE, sender, now, message.payload());
+            inboxes.add(message.receiver(), Item.Type.MESSAGE, sender, now, message.payload(), message.trace());
         }
         for (Changes.Action action : changes.actions()) {
             jobs.add(key, action, now);
         }
+        changes.erasure().ifPresent(erasure -> {
+            inboxes.remove(key, Item.Type.MESSAGE, erasure.outcomeSenders()::contains);
+            answers.replaceAll((of, answer) ->
+                    of.entity().equals(key) ? new Answer(erasure.blankAnswer(), answer.expires()) : answer);
+        });
         for (Changes.Answer answer : changes.answers()) {
             answers.put(
                     new AnswerKey(key, answer.idempotencyKey()),
@@ -299,9 +309,9 @@ public final class MemoryEntityStore implements EntityStore {
             throw new IllegalArgumentException(
                     "this node of the test kit has no SQL database. Start one with Pando.start on a temporary folder");
         }
-        return (receiver, payload, now) -> {
+        return (receiver, payload, trace, now) -> {
             synchronized (this) {
-                inserted.add(inboxes.newEntry(receiver, Item.Type.MESSAGE, name, now, payload));
+                inserted.add(inboxes.newEntry(receiver, Item.Type.MESSAGE, name, now, payload, trace));
             }
         };
     }
@@ -320,13 +330,56 @@ public final class MemoryEntityStore implements EntityStore {
     }
 
     @Override
-    public synchronized List<Dead> deadLetters(long after, int max) {
-        return inboxes.deadLetters(after).limit(max).map(jobs::withQueue).toList();
+    public synchronized EntitySnapshot snapshot(Key entity, EntitySnapshot.Limits limits) {
+        List<EntitySnapshot.Entry> items = firstOfEach(
+                        inboxes.inbox(entity).stream(),
+                        entry -> List.of(entry.item().type(), entry.isReady(), entry.dead() == null),
+                        limits.items())
+                .map(entry -> jobs.describe(entry, cutOff(entry.item(), limits.payloadBytes())))
+                .toList();
+        return new EntitySnapshot(
+                Optional.ofNullable(rows.get(entity))
+                        .filter(_ -> limits.readsState())
+                        .map(written -> written.row().state()),
+                holder(entity.shard()),
+                items,
+                items.size() >= limits.items());
+    }
+
+    private static <T> Stream<T> firstOfEach(Stream<T> all, Function<T, Object> group, int max) {
+        Map<Object, Integer> counts = new HashMap<>();
+        return all.filter(one -> counts.merge(group.apply(one), 1, Integer::sum) <= max);
+    }
+
+    private static Item cutOff(Item item, int payloadBytes) {
+        byte[] payload = Arrays.copyOf(item.payload(), Math.min(item.payload().length, payloadBytes));
+        return new Item(item.number(), item.type(), item.name(), item.due(), payload, item.attempts(), item.trace());
     }
 
     @Override
-    public synchronized boolean retryDeadLetter(long number) {
-        return inboxes.retryDeadLetter(number);
+    public synchronized List<Dead> deadLetters(long after, int max, int payloadBytes) {
+        return inboxes.deadLetters(after)
+                .limit(max)
+                .map(jobs::withQueue)
+                .map(dead -> new Dead(
+                        dead.entity(), cutOff(dead.item(), payloadBytes), dead.time(), dead.error(), dead.queue()))
+                .toList();
+    }
+
+    @Override
+    public synchronized List<Dead> latestDeadLetters(int max, int payloadBytes) {
+        Stream<Dead> latestFirst = deadLetters(0, Integer.MAX_VALUE, payloadBytes).stream()
+                .sorted(Comparator.comparing(Dead::time).reversed());
+        return firstOfEach(
+                        latestFirst,
+                        dead -> List.of(dead.entity().kind(), dead.item().type()),
+                        max)
+                .toList();
+    }
+
+    @Override
+    public synchronized int retryDeadLetters(List<Long> numbers) {
+        return (int) numbers.stream().filter(inboxes::retryDeadLetter).count();
     }
 
     @Override
@@ -346,7 +399,18 @@ public final class MemoryEntityStore implements EntityStore {
     }
 
     @Override
-    public synchronized Backlog backlog(Instant now) {
+    public synchronized boolean sweepHeaders(Duration pause, UnaryOperator<byte[]> change) {
+        Instant now = clock.instant();
+        if (sweptAt.isAfter(now) || sweptAt.plus(pause).isBefore(now)) {
+            sweptAt = now;
+            rows.replaceAll((_, written) -> new Written(
+                    new Row(written.row().state(), change.apply(written.row().header())), written.time()));
+        }
+        return false;
+    }
+
+    @Override
+    public synchronized Backlog backlog(Instant now, long deadLettersMax) {
         SortedMap<Item.Type, Instant> oldest = new TreeMap<>();
         for (Inboxes.Entry entry : inboxes.all()) {
             Item item = entry.item();
@@ -354,7 +418,7 @@ public final class MemoryEntityStore implements EntityStore {
                 oldest.merge(item.type(), item.due(), BinaryOperator.minBy(naturalOrder()));
             }
         }
-        return new Backlog(oldest, inboxes.deadLetters(0).count(), shards.countsByNode());
+        return new Backlog(oldest, inboxes.deadLetters(0).limit(deadLettersMax).count(), shards.countsByNode());
     }
 
     @Override

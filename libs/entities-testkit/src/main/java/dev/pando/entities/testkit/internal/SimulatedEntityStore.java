@@ -4,8 +4,10 @@ import dev.pando.core.Self;
 import dev.pando.core.StateStoreException;
 import dev.pando.core.TimerStore.Position;
 import dev.pando.sql.internal.entities.Checkpoint;
+import dev.pando.sql.internal.entities.EntitySnapshot;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.JobSurvey;
+import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Member;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Packet;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedSet;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /// Runs each method of a store as a transaction of a [SimulatedDatabase], with its latency and its faults.
 ///
@@ -120,13 +123,23 @@ public record SimulatedEntityStore(
     }
 
     @Override
-    public List<Dead> deadLetters(long after, int max) {
-        return read(() -> tables.deadLetters(after, max));
+    public EntitySnapshot snapshot(Key entity, EntitySnapshot.Limits limits) {
+        return read(() -> tables.snapshot(entity, limits));
     }
 
     @Override
-    public boolean retryDeadLetter(long number) {
-        return commit(() -> tables.retryDeadLetter(number));
+    public List<Dead> latestDeadLetters(int max, int payloadBytes) {
+        return read(() -> tables.latestDeadLetters(max, payloadBytes));
+    }
+
+    @Override
+    public List<Dead> deadLetters(long after, int max, int payloadBytes) {
+        return read(() -> tables.deadLetters(after, max, payloadBytes));
+    }
+
+    @Override
+    public int retryDeadLetters(List<Long> numbers) {
+        return commit(() -> tables.retryDeadLetters(numbers));
     }
 
     @Override
@@ -140,8 +153,13 @@ public record SimulatedEntityStore(
     }
 
     @Override
-    public Backlog backlog(Instant now) {
-        return read(() -> tables.backlog(now));
+    public boolean sweepHeaders(Duration pause, UnaryOperator<byte[]> change) {
+        return commit(() -> tables.sweepHeaders(pause, change));
+    }
+
+    @Override
+    public Backlog backlog(Instant now, long deadLettersMax) {
+        return read(() -> tables.backlog(now, deadLettersMax));
     }
 
     private <T> T read(Supplier<T> work) {

@@ -34,6 +34,9 @@ record Journal(String id) implements Entity<Journal.Request, List<String>> {
 
     record AppendAndStop(String text) implements Request, Ask<Journal, Integer> {}
 
+    /// Answers with all entries.
+    record AppendAndEcho(String text) implements Request, Ask<Journal, List<String>> {}
+
     /// The effects of an [Append].
     sealed interface Extra {}
 
@@ -95,6 +98,7 @@ record Journal(String id) implements Entity<Journal.Request, List<String>> {
             case Read read -> Step.reply(read, entries, entries);
             case Peek peek -> Step.reply(peek, entries, entries);
             case Visit visit -> Step.reply(visit, visit.route().isEmpty() ? entries : follow(visit.route()), entries);
+            case AppendAndEcho echo -> Step.reply(echo, with(entries, echo.text()), with(entries, echo.text()));
             case AppendAndStop last ->
                 Step.stop(last, entries.size() + 1, ExitReason.normal(), with(entries, last.text()));
         };

@@ -55,7 +55,7 @@ final class MixedKindsTest extends RuntimeFixture {
     }
 
     private List<String> holders() {
-        return cluster.tables().backlog(Instant.EPOCH).shards().keySet().stream()
+        return cluster.tables().backlog(Instant.EPOCH, 0).shards().keySet().stream()
                 .map(node -> NodeName.of(node).name())
                 .toList();
     }

@@ -99,6 +99,19 @@ final class RegionsTest extends RuntimeFixture {
     }
 
     @Test
+    void anEntityIsInspectedAndErasedFromAnotherRegion() {
+        startRegions();
+        add("n1", EU, 5);
+
+        cluster.runOn("n2", pando -> {
+            assertThat(pando.inspect(EU).state().orElseThrow()).contains(":5");
+            assertThat(pando.inspect(EU).holderAnswers()).isTrue();
+            assertThat(pando.erase(EU).hadState()).isTrue();
+            assertThat(pando.inspect(EU).state()).isEmpty();
+        });
+    }
+
+    @Test
     void everyKindOfRequestWorksFromAnotherRegion() {
         startRegions();
         cluster.runOn("n2", pando -> {

@@ -25,7 +25,7 @@ final class ShardsTest extends RuntimeFixture {
     }
 
     private List<String> holders() {
-        return cluster.tables().backlog(Instant.EPOCH).shards().keySet().stream()
+        return cluster.tables().backlog(Instant.EPOCH, 0).shards().keySet().stream()
                 .map(node -> NodeName.of(node).name())
                 .toList();
     }

@@ -132,7 +132,7 @@ final class StoredMessageEvolutionTest extends RuntimeFixture {
         store(
                 "MAIL/" + payout.migrates(),
                 Optional.empty(),
-                List.of(new Changes.Timer("t", Instant.EPOCH, bytesOf(message))),
+                List.of(new Changes.Timer("t", Instant.EPOCH, bytesOf(message), "")),
                 List.of());
     }
 
@@ -158,7 +158,7 @@ final class StoredMessageEvolutionTest extends RuntimeFixture {
                 "MAIL/true",
                 Optional.empty(),
                 List.of(),
-                List.of(new Changes.Action("id", "", false, bytesOf(new FormerNotify("hello")))));
+                List.of(new Changes.Action("id", "", false, bytesOf(new FormerNotify("hello")), "")));
         drain();
 
         assertThat(paid(MIGRATING)).isEqualTo(500);

@@ -197,7 +197,7 @@ public final class Catalog {
     public List<DeadLetter> deadLetters(long after, int max) {
         int size = pageSize(max);
         List<DeadLetter> letters = new ArrayList<>();
-        for (String region : reachableGroups()) {
+        for (String region : router.reachableGroups()) {
             StoreQuery.Result result = router.query(
                     region, new StoreQuery.DeadLetters(Math.max(after - DeadLetterNumbers.base(region), 0), size));
             if (result instanceof StoreQuery.DeadLetterPage(List<DeadLetter> page)) {
@@ -215,14 +215,6 @@ public final class Catalog {
                 .sorted(Comparator.comparingLong(DeadLetter::number))
                 .limit(size)
                 .toList();
-    }
-
-    private NavigableSet<String> reachableGroups() {
-        NavigableSet<String> regions = router.otherRegions();
-        router.groups().all().stream()
-                .filter(group -> group.isEssential() || group.database().hasCurrentLease())
-                .forEach(group -> regions.add(group.region()));
-        return regions;
     }
 
     public boolean retryDeadLetter(long number) {

@@ -27,7 +27,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,12 +36,9 @@ public final class Inspector {
 
     private static final Logger log = LoggerFactory.getLogger(Inspector.class);
 
-    private static final Duration SURVEY_LIFETIME = Duration.ofSeconds(2);
+    /// Counting them costs a row each.
+    public static final long DEAD_LETTERS_COUNTED_MAX = 10_000;
 
-    /// A health check has 800 ms.
-    private static final Duration SURVEY_WAIT = Duration.ofMillis(400);
-
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
     private static final Duration PEER_TIMEOUT = Duration.ofSeconds(1);
     private static final int NAMED_DEAD_LETTERS_MAX = 3;
 
@@ -55,6 +51,7 @@ public final class Inspector {
     ///
     /// @param shardsTotal of all groups, also those that no node holds
     /// @param lateness for each type, how long its oldest item has been due. Dead letters do not count
+    /// @param deadLetters counted up to [#DEAD_LETTERS_COUNTED_MAX] in each database
     /// @param deadLetterEntities those of the first dead letters, without other regions
     /// @param shards the number of shards of each node with a lease
     /// @param active for each node that has answered, its entities in memory by kind
@@ -68,24 +65,14 @@ public final class Inspector {
             SortedMap<NodeName, Map<String, Long>> active,
             SortedSet<String> unknownKinds) {}
 
-    /// A survey that has begun.
-    private static final class Attempt {
-        final long startNanos;
-        volatile boolean ended;
-
-        Attempt(long startNanos) {
-            this.startNanos = startNanos;
-        }
-    }
-
     private final Router router;
     private final Environment environment;
     private final Cluster cluster;
     private final Optional<Topologies> topologies;
     private final boolean hasRegionalDatabase;
     private final AtomicInteger surveys = new AtomicInteger();
-    private volatile Optional<Survey> latest = Optional.empty();
-    private @Nullable Attempt attempt;
+    private final Refreshed<Survey> bounded;
+    private final Refreshed<Survey> exact;
 
     public Inspector(Router router, Cluster cluster, Optional<Topologies> topologies, boolean hasRegionalDatabase) {
         this.router = router;
@@ -93,6 +80,8 @@ public final class Inspector {
         this.cluster = cluster;
         this.topologies = topologies;
         this.hasRegionalDatabase = hasRegionalDatabase;
+        this.bounded = new Refreshed<>(environment, () -> read(new StoreQuery.Survey(DEAD_LETTERS_COUNTED_MAX)));
+        this.exact = new Refreshed<>(environment, () -> read(new StoreQuery.Survey(0)));
     }
 
     /// A sentence for each entity of this node that has the problem.
@@ -233,7 +222,7 @@ public final class Inspector {
     }
 
     private static List<String> drainedNodes(ShardGroup group) {
-        return group.shards().supervisor().members(SURVEY_WAIT).drained().stream()
+        return group.shards().supervisor().members(Refreshed.WAIT_MAX).drained().stream()
                 .map(NodeName::toString)
                 .toList();
     }
@@ -268,65 +257,50 @@ public final class Inspector {
     ///
     /// @return empty while the database is unavailable
     public Optional<Survey> survey() {
-        Attempt current = currentAttempt();
-        while (!current.ended
-                && environment.nanos() - current.startNanos < SURVEY_WAIT.toNanos()
-                && environment.sleep(POLL_INTERVAL)) {
-            log.trace("a reader waits for the survey");
-        }
-        return databaseProblem().isPresent() ? Optional.empty() : latest;
+        return bounded.get().filter(_ -> databaseProblem().isEmpty());
+    }
+
+    /// The number of dead letters, also beyond [#DEAD_LETTERS_COUNTED_MAX].
+    public Optional<Long> countDeadLetters() {
+        return survey().map(Survey::deadLetters)
+                .map(count -> count < DEAD_LETTERS_COUNTED_MAX
+                        ? count
+                        : exact.get().map(Survey::deadLetters).orElse(count));
     }
 
     /// Makes the next reader see a change that an operator has made.
-    public synchronized void expireSurvey() {
-        attempt = null;
+    public void expireSurvey() {
+        bounded.expire();
+        exact.expire();
     }
 
-    private synchronized Attempt currentAttempt() {
-        long now = environment.nanos();
-        if (attempt == null || (attempt.ended && now - attempt.startNanos >= SURVEY_LIFETIME.toNanos())) {
-            var next = new Attempt(now);
-            var _ = environment.node().host().scheduler().start("survey of entities", () -> run(next));
-            attempt = next;
-        }
-        return attempt;
-    }
-
-    private void run(Attempt running) {
-        try {
-            latest = read();
-        } finally {
-            running.ended = true;
-        }
-    }
-
-    private Optional<Survey> read() {
+    private Optional<Survey> read(StoreQuery.Survey query) {
         List<StoreQuery.Result> results = new ArrayList<>();
         for (ShardGroup group : router.groups().all()) {
             boolean isEssential = group.isEssential();
             if (isEssential || silence(group).isZero()) {
-                results.add(new StoreQuery.Survey().runOn(group));
+                results.add(query.runOn(group));
                 if (isEssential && results.getLast() instanceof StoreQuery.Failed(String cause)) {
                     log.debug("{} cannot be surveyed: {}", group, cause);
                     return Optional.empty();
                 }
             }
         }
-        results.addAll(surveyOtherRegions());
+        results.addAll(surveyOtherRegions(query));
         return Optional.of(merge(results.stream()
                 .filter(Figures.class::isInstance)
                 .map(Figures.class::cast)
                 .toList()));
     }
 
-    private Collection<StoreQuery.Result> surveyOtherRegions() {
+    private Collection<StoreQuery.Result> surveyOtherRegions(StoreQuery.Survey query) {
         int choice = surveys.incrementAndGet();
         List<RemoteName> gateways = router.otherRegions().stream()
                 .flatMap(region -> router.gateways().choose(region, choice).stream())
                 .toList();
         return environment
                 .node()
-                .multiCall(gateways, new Gateway.Query(new StoreQuery.Survey()), PEER_TIMEOUT)
+                .multiCall(gateways, new Gateway.Query(query), PEER_TIMEOUT)
                 .replies()
                 .values();
     }
@@ -362,7 +336,8 @@ public final class Inspector {
 
     /// Dead letters come with their payloads, so they are read only when their number has changed.
     private List<String> deadLetterEntities(long count) {
-        return latest.filter(survey -> survey.deadLetters() == count)
+        return bounded.latest()
+                .filter(survey -> survey.deadLetters() == count)
                 .map(Survey::deadLetterEntities)
                 .orElseGet(() -> router.groups().all().stream()
                         .filter(group -> count > 0 && silence(group).isZero())

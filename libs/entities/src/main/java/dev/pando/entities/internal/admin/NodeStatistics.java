@@ -11,26 +11,35 @@ import dev.pando.core.RemoteName;
 import dev.pando.core.Self;
 import dev.pando.core.Signal;
 import dev.pando.core.Step;
+import dev.pando.core.wire.Feature;
+import dev.pando.core.wire.Requires;
 import dev.pando.core.wire.WireName;
-import dev.pando.entities.internal.base.Kinds;
+import dev.pando.entities.internal.base.Environment;
+import dev.pando.entities.internal.base.RecentRequests;
 import dev.pando.entities.internal.region.Gateways;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Answers other nodes which kinds this one knows, and how many entities of each it has in memory. It also
-/// makes [Gateways] see each region that connects.
-public record NodeStatistics(Kinds kinds, Cluster cluster, Gateways gateways)
-        implements GenServer<NodeStatistics.Count, Boolean> {
+/// Answers other nodes which kinds this one knows, how many entities of each it has in memory, and how its
+/// requests fare. It also makes [Gateways] see each region that connects.
+public record NodeStatistics(Environment environment, Cluster cluster, Gateways gateways)
+        implements GenServer<NodeStatistics.Question, Boolean> {
 
     public static final Name NAME = new Name("entities.census");
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
+    public sealed interface Question {}
+
     @WireName("dev.pando.entities.internal.Census$Count")
-    public record Count() implements Call<Counted> {}
+    public record Count() implements Question, Call<Counted> {}
+
+    @Requires(Feature.ENTITY_SUPPORT)
+    record Requests() implements Question, Call<List<RecentRequests.Figures>> {}
 
     @WireName("dev.pando.entities.internal.Census$Counted")
     public record Counted(Map<String, Long> activeByKind) {}
@@ -44,9 +53,16 @@ public record NodeStatistics(Kinds kinds, Cluster cluster, Gateways gateways)
         return active;
     }
 
+    /// The recent requests of each of these nodes that answers in time.
+    static Collection<List<RecentRequests.Figures>> askForRequests(Node asking, List<NodeName> nodes) {
+        return asking.multiCall(nodes.stream().map(NAME::on).toList(), new Requests(), TIMEOUT)
+                .replies()
+                .values();
+    }
+
     @Override
     public Boolean init() {
-        if (kinds.hasRegional()) {
+        if (environment.kinds().hasRegional()) {
             cluster.monitorNodes(Self.pid());
             var _ = gateways.connectedRegions();
         }
@@ -62,7 +78,12 @@ public record NodeStatistics(Kinds kinds, Cluster cluster, Gateways gateways)
     }
 
     @Override
-    public Step<Boolean> handle(Count count, Boolean state) {
-        return Step.reply(count, new Counted(kinds.activeByKind()), state);
+    public Step<Boolean> handle(Question question, Boolean state) {
+        return switch (question) {
+            case Count count ->
+                Step.reply(count, new Counted(environment.kinds().activeByKind()), state);
+            case Requests requests ->
+                Step.reply(requests, environment.counters().recent().figures(environment.nanos()), state);
+        };
     }
 }

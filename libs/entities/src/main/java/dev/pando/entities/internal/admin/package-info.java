@@ -1,5 +1,5 @@
 /// What operators read. `Catalog` lists ids and dead letters. `Inspector` serves `EntityObserver`, and asks the
-/// `NodeStatistics` of each node.
+/// `NodeStatistics` of each node. `Support` finds stuck entities.
 @NullMarked
 package dev.pando.entities.internal.admin;
 

@@ -35,6 +35,7 @@ public final class Counters {
     private final Map<DeadLetter.Type, LongAdder> failures = new EnumMap<>(DeadLetter.Type.class);
     private final AtomicLong cachedBytes = new AtomicLong();
     private final Map<String, Jobs> jobs = new ConcurrentHashMap<>();
+    private final RecentRequests recent = new RecentRequests();
     private volatile int queued;
     private volatile @Nullable CallListener listener;
 
@@ -79,19 +80,30 @@ public final class Counters {
                 _ -> new Jobs(new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder()));
     }
 
-    public <R> R call(Object entity, Supplier<R> call) {
-        CallListener current = listener;
-        if (current == null) {
-            return call.get();
-        }
+    public RecentRequests recent() {
+        return recent;
+    }
+
+    /// Measures a call as its caller sees it.
+    public <R> R call(Class<?> entity, String kind, Object request, Supplier<R> call) {
         long start = node.host().clock().nanos();
         try {
             R answer = call.get();
-            current.ended(entity.getClass(), node.host().clock().nanos() - start, null);
+            ended(entity, kind, request, start, null);
             return answer;
         } catch (EntityException e) {
-            current.ended(entity.getClass(), node.host().clock().nanos() - start, e.reason());
+            ended(entity, kind, request, start, e.reason());
             throw e;
+        }
+    }
+
+    private void ended(
+            Class<?> entity, String kind, Object request, long start, EntityException.@Nullable Reason failure) {
+        long end = node.host().clock().nanos();
+        recent.add(kind, request.getClass().getSimpleName(), Origin.Way.CALL, start, end, failure != null);
+        CallListener current = listener;
+        if (current != null) {
+            current.ended(entity, end - start, failure);
         }
     }
 

@@ -5,14 +5,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Key;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /// A message on its way to an entity of another shard group. Its bytes are a stored format.
 ///
 /// @param sender see [Address#asRemoteSender]
+/// @param trace see [StoredTrace]. It is an optional last field, which release 0.3 ignores
 @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-public record Envelope(String kind, String id, String sender, byte[] payload) {
+public record Envelope(String kind, String id, String sender, byte[] payload, String trace) {
 
     private static final byte FORMAT = 1;
 
@@ -20,11 +22,11 @@ public record Envelope(String kind, String id, String sender, byte[] payload) {
     ///
     /// All items of an outbox have one name. So postponing the first holds back the others, and the store takes the
     /// backlog of a partition out of the poller's way.
-    public static Changes.Message toOutbox(Address from, Address to, byte[] payload) {
+    public static Changes.Message toOutbox(Address from, Address to, byte[] payload, String trace) {
         int shard = from.key().shard();
-        var envelope = new Envelope(to.key().kind(), to.key().id(), from.asRemoteSender(), payload);
+        var envelope = new Envelope(to.key().kind(), to.key().id(), from.asRemoteSender(), payload, trace);
         var outbox = new Key(shard, Kinds.OUTBOX, linkId(to.region(), shard));
-        return new Changes.Message(outbox, Optional.of(Kinds.OUTBOX), envelope.write());
+        return new Changes.Message(outbox, Optional.of(Kinds.OUTBOX), envelope.write(), "");
     }
 
     /// The id of an outbox or an inlet.
@@ -35,7 +37,11 @@ public record Envelope(String kind, String id, String sender, byte[] payload) {
     }
 
     public byte[] write() {
-        List<byte[]> fields = List.of(kind.getBytes(UTF_8), id.getBytes(UTF_8), sender.getBytes(UTF_8), payload);
+        List<byte[]> fields =
+                new ArrayList<>(List.of(kind.getBytes(UTF_8), id.getBytes(UTF_8), sender.getBytes(UTF_8), payload));
+        if (!trace.isEmpty()) {
+            fields.add(trace.getBytes(UTF_8));
+        }
         ByteBuffer out = ByteBuffer.allocate(
                 1 + fields.stream().mapToInt(Envelope::sizeOf).sum());
         out.put(FORMAT);
@@ -45,7 +51,7 @@ public record Envelope(String kind, String id, String sender, byte[] payload) {
 
     public static Envelope read(byte[] bytes) {
         ByteBuffer in = open(bytes, FORMAT);
-        return new Envelope(text(in), text(in), text(in), take(in));
+        return new Envelope(text(in), text(in), text(in), take(in), in.hasRemaining() ? text(in) : "");
     }
 
     /// Reads past the first byte of a stored value, which is its format.

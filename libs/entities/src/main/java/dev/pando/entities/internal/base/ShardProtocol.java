@@ -2,12 +2,15 @@ package dev.pando.entities.internal.base;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pando.Erasure;
+import dev.pando.Inspection;
 import dev.pando.core.Call;
 import dev.pando.core.Cast;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Requires;
 import dev.pando.core.wire.WireName;
 import dev.pando.sql.internal.entities.Key;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +26,7 @@ public sealed interface ShardProtocol {
     /// @param holdNanos above 0 for the read of an `await`, which release 0.3 takes for a plain call. The
     ///     shard holds it for up to this long while the state has `seenVersion`
     /// @param seenVersion that of the last [Versioned] answer; 0 if there is none
+    /// @param traces the [StoredTrace] of each request; empty if none has one
     @WireName("dev.pando.entities.internal.ShardProtocol$Invoke")
     record Invoke(
             Key key,
@@ -33,8 +37,15 @@ public sealed interface ShardProtocol {
             List<String> callers,
             long timeoutNanos,
             long holdNanos,
-            long seenVersion)
+            long seenVersion,
+            List<String> traces)
             implements ShardProtocol, Call<Answer> {
+
+        /// An attempt without a caller's id, a wait or a trace.
+        public static Invoke of(Key key, Mode mode, List<byte[]> requests, long number, Duration timeout) {
+            var id = new RequestId(0, number, 0, false);
+            return new Invoke(key, mode, requests, id, Optional.empty(), List.of(), timeout.toNanos(), 0, 0, List.of());
+        }
 
         public boolean isAwaited() {
             return holdNanos > 0;
@@ -42,7 +53,16 @@ public sealed interface ShardProtocol {
 
         public Invoke with(Key otherKey, long otherTimeoutNanos) {
             return new Invoke(
-                    otherKey, mode, requests, id, idempotencyKey, callers, otherTimeoutNanos, holdNanos, seenVersion);
+                    otherKey,
+                    mode,
+                    requests,
+                    id,
+                    idempotencyKey,
+                    callers,
+                    otherTimeoutNanos,
+                    holdNanos,
+                    seenVersion,
+                    traces);
         }
     }
 
@@ -57,10 +77,19 @@ public sealed interface ShardProtocol {
         DELETE,
         /// Deletes the entity only if its handler hangs, because the caller has earlier one-way requests that wait.
         @Requires(Feature.HUNG_HANDLERS)
-        DELETE_IF_HUNG;
+        DELETE_IF_HUNG,
+        /// Answers with an [ErasureStep].
+        @Requires(Feature.ENTITY_SUPPORT)
+        ERASE,
+        /// The shard itself answers with the [RunningHandler], or with no value.
+        @Requires(Feature.ENTITY_SUPPORT)
+        INSPECT,
+        /// As [#INSPECT], and ends the handler if it hangs.
+        @Requires(Feature.ENTITY_SUPPORT)
+        END_IF_HUNG;
 
         public boolean deletes() {
-            return this == DELETE || this == DELETE_IF_HUNG;
+            return this == DELETE || this == DELETE_IF_HUNG || this == ERASE;
         }
     }
 
@@ -72,6 +101,18 @@ public sealed interface ShardProtocol {
     /// @param inDoubt whether an earlier attempt may have taken effect, or may still do so
     @WireName("dev.pando.entities.internal.ShardProtocol$RequestId")
     record RequestId(long caller, long number, long lowestOpen, boolean inDoubt) {}
+
+    /// One commit of an erasure, which removes a bounded number of items.
+    ///
+    /// @param isLast whether it has removed all of them
+    @Requires(Feature.ENTITY_SUPPORT)
+    record ErasureStep(Erasure erased, boolean isLast) {}
+
+    /// The code that an entity runs.
+    ///
+    /// @param item see [Origin#item]
+    @Requires(Feature.ENTITY_SUPPORT)
+    record RunningHandler(Inspection.Handler handler, long item) {}
 
     sealed interface Answer {}
 

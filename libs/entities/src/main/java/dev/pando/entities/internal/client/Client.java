@@ -6,18 +6,23 @@ import dev.pando.Ask;
 import dev.pando.Entity;
 import dev.pando.EntityException;
 import dev.pando.EntityException.Reason;
+import dev.pando.Erasure;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.internal.CoreAccess;
+import dev.pando.core.spi.TraceContext;
+import dev.pando.core.spi.Tracing;
 import dev.pando.core.wire.WireException;
 import dev.pando.entities.internal.base.Address;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.Payloads;
 import dev.pando.entities.internal.base.Settings;
+import dev.pando.entities.internal.base.ShardProtocol.ErasureStep;
 import dev.pando.entities.internal.base.ShardProtocol.Mode;
 import dev.pando.entities.internal.base.ShardProtocol.Value;
 import dev.pando.entities.internal.base.StoredText;
+import dev.pando.entities.internal.base.StoredTrace;
 import dev.pando.entities.internal.region.Router;
 import dev.pando.entities.internal.shard.ShardGroups;
 import dev.pando.entities.internal.transition.Effect;
@@ -26,6 +31,7 @@ import dev.pando.entities.internal.turn.CallChain;
 import dev.pando.entities.internal.turn.RequestWrites;
 import dev.pando.sql.internal.entities.Key;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -50,7 +56,21 @@ public final class Client {
     /// A request that is ready to be sent.
     ///
     /// @param subject the entity, for errors
-    record Request(Object subject, Address address, Mode mode, List<byte[]> payloads, Optional<String> idempotencyKey) {
+    /// @param traces see [dev.pando.entities.internal.base.ShardProtocol.Invoke]
+    record Request(
+            Object subject,
+            Address address,
+            Mode mode,
+            List<byte[]> payloads,
+            Optional<String> idempotencyKey,
+            List<String> traces) {
+
+        Request in(@Nullable TraceContext context) {
+            return context == null
+                    ? this
+                    : new Request(
+                            subject, address, mode, payloads, idempotencyKey, List.of(StoredTrace.write(context)));
+        }
 
         Key key() {
             return address.key();
@@ -93,7 +113,41 @@ public final class Client {
     public <R> R call(Entity<?, ?> entity, Ask<?, R> ask, Optional<String> idempotencyKey, Duration timeout) {
         Request request = prepare(entity, Mode.CALL, requireNonNull(ask, "request"), idempotencyKey);
         Duration positive = Settings.positive("timeout", timeout);
-        return environment.counters().call(entity, () -> answer(request, invoke(request, positive)));
+        return observed(request, ask, traced -> invoke(traced, positive));
+    }
+
+    /// Makes a call in a span of the caller's trace, and counts it.
+    private <R> R observed(Request request, Ask<?, R> ask, Function<Request, byte[]> call) {
+        TraceContext context = Tracing.here();
+        Supplier<byte[]> traced = () -> context == null
+                ? call.apply(request)
+                : context.call(ask.getClass(), span -> call.apply(request.in(span)));
+        return environment
+                .counters()
+                .call(request.subject().getClass(), request.key().kind(), ask, () -> answer(request, traced.get()));
+    }
+
+    /// Repeats the request until the entity has no items left.
+    public Erasure erase(Entity<?, ?> entity, Duration timeout) {
+        Request request = prepare(entity, Mode.ERASE, null, Optional.empty());
+        boolean hadState = false;
+        List<Erasure.Dropped> dropped = new ArrayList<>();
+        while (true) {
+            ErasureStep step;
+            try {
+                step = answer(request, invoke(request, timeout));
+            } catch (EntityException e) {
+                if (!dropped.isEmpty()) {
+                    log.error("the erasure of {} has failed after it dropped {}", request.key(), dropped);
+                }
+                throw e;
+            }
+            hadState |= step.erased().hadState();
+            dropped.addAll(step.erased().dropped());
+            if (step.isLast()) {
+                return new Erasure(hadState, dropped);
+            }
+        }
     }
 
     public boolean delete(Entity<?, ?> entity, Duration timeout) {
@@ -114,9 +168,7 @@ public final class Client {
             List<String> callers = CallChain.waitingFor(request.address().region());
             return inProcess(request, Reason.UNKNOWN_OUTCOME, _ -> {
                 try {
-                    return environment
-                            .counters()
-                            .call(entity, () -> answer(request, afterSends(request, callers, timeout)));
+                    return observed(request, ask, traced -> afterSends(traced, callers, timeout));
                 } finally {
                     outsideCalls.decrementAndGet();
                 }
@@ -209,7 +261,7 @@ public final class Client {
         Request request = prepare(entity, Mode.ONE_WAY, ask, Optional.empty());
         enter(request);
         try {
-            routeOf(request).send(request);
+            routeOf(request).send(request.in(Tracing.here()));
         } finally {
             outsideCalls.decrementAndGet();
         }
@@ -240,7 +292,7 @@ public final class Client {
         try {
             Address address = environment.kinds().addressOf(entity);
             if (ask == null) {
-                return new Request(entity, address, mode, List.of(new byte[0]), idempotencyKey);
+                return new Request(entity, address, mode, List.of(new byte[0]), idempotencyKey, List.of());
             }
             environment.kinds().of(entity.getClass()).requireHandles(ask);
             if (idempotencyKey.filter(String::isBlank).isPresent()) {
@@ -251,7 +303,8 @@ public final class Client {
                     address,
                     mode,
                     List.of(Payloads.write(node, ask)),
-                    idempotencyKey.map(text -> StoredText.bounded("the idempotency key", StoredText.escape(text))));
+                    idempotencyKey.map(text -> StoredText.bounded("the idempotency key", StoredText.escape(text))),
+                    List.of());
         } catch (WireException | IllegalArgumentException e) {
             String name = StoredText.error(entity.toString());
             throw new EntityException(Reason.REJECTED, name + " cannot get this request: " + e.getMessage(), e);

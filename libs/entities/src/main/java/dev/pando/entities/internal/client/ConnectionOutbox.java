@@ -13,6 +13,7 @@ import dev.pando.entities.internal.base.Address;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.Payloads;
 import dev.pando.entities.internal.base.StoredText;
+import dev.pando.entities.internal.base.StoredTrace;
 import dev.pando.entities.internal.shard.ShardGroup;
 import dev.pando.entities.internal.shard.ShardGroups;
 import dev.pando.sql.internal.entities.EntityStore;
@@ -59,7 +60,7 @@ public final class ConnectionOutbox implements Outbox {
         try {
             Address address = environment.kinds().addressOf(receiver, message);
             byte[] payload = Payloads.write(environment.node(), message);
-            senderTo(address.region()).send(address.key(), payload, environment.now());
+            senderTo(address.region()).send(address.key(), payload, StoredTrace.here(), environment.now());
             if (receivers.size() < WAKE_UPS_MAX) {
                 receivers.add(address);
             }

@@ -112,7 +112,16 @@ final class Route {
             while (true) {
                 long left = Math.max(deadline - environment.nanos(), 1);
                 var invoke = new Invoke(
-                        key, mode.get(), request.payloads(), id, request.idempotencyKey(), callers, left, 0, 0);
+                        key,
+                        mode.get(),
+                        request.payloads(),
+                        id,
+                        request.idempotencyKey(),
+                        callers,
+                        left,
+                        0,
+                        0,
+                        request.traces());
                 Answer answer = router.attempt(request.address().region(), invoke, key.shard() + attempts++);
                 if (!(answer instanceof Unavailable)) {
                     throttle.answered(key.shard());
@@ -170,7 +179,8 @@ final class Route {
                     callers,
                     left,
                     hold.toNanos(),
-                    attempts == 0 ? seenVersion : 0);
+                    attempts == 0 ? seenVersion : 0,
+                    List.of());
             Answer answer = router.attempt(request.address().region(), invoke, key.shard() + attempts);
             if (!(answer instanceof Unavailable)) {
                 throttle.answered(key.shard());

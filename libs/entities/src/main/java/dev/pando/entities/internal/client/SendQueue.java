@@ -78,7 +78,7 @@ final class SendQueue {
             size = size + 1;
         }
         if (isNew) {
-            var _ = node.spawn(() -> drain(request, lane));
+            var _ = node.spawn(() -> drain(request.key(), lane));
         }
         return true;
     }
@@ -111,27 +111,38 @@ final class SendQueue {
         return () -> lane.handled >= earlier;
     }
 
-    private void drain(Request first, Lane lane) {
-        List<byte[]> batch;
+    private void drain(Key key, Lane lane) {
+        Request batch;
         do {
             batch = take(lane);
             try {
-                delivery.accept(
-                        new Request(first.subject(), first.address(), first.mode(), batch, first.idempotencyKey()));
+                delivery.accept(batch);
             } catch (EntityException e) {
-                log.error("{} one-way requests have failed: {}", batch.size(), e.getMessage());
+                log.error(
+                        "{} one-way requests have failed: {}", batch.payloads().size(), e.getMessage());
             }
-        } while (finish(first.key(), lane, batch));
+        } while (finish(key, lane, batch.payloads()));
     }
 
-    private synchronized List<byte[]> take(Lane lane) {
-        List<byte[]> batch = new ArrayList<>();
+    private synchronized Request take(Lane lane) {
+        Request first = lane.waiting.getFirst();
+        List<byte[]> payloads = new ArrayList<>();
+        List<String> traces = new ArrayList<>();
         long taken = 0;
-        while (!lane.waiting.isEmpty() && batch.size() < BATCH_MAX && taken < Payloads.BYTES_MAX) {
-            batch.add(lane.waiting.remove().payloads().getFirst());
-            taken += batch.getLast().length;
+        while (!lane.waiting.isEmpty() && payloads.size() < BATCH_MAX && taken < Payloads.BYTES_MAX) {
+            Request next = lane.waiting.remove();
+            payloads.add(next.payloads().getFirst());
+            traces.add(next.traces().isEmpty() ? "" : next.traces().getFirst());
+            taken += payloads.getLast().length;
         }
-        return batch;
+        boolean isTraced = traces.stream().anyMatch(trace -> !trace.isEmpty());
+        return new Request(
+                first.subject(),
+                first.address(),
+                first.mode(),
+                payloads,
+                first.idempotencyKey(),
+                isTraced ? traces : List.of());
     }
 
     /// @return whether more requests wait in the lane

@@ -6,6 +6,7 @@ import dev.pando.Job;
 import dev.pando.core.wire.StateMigration;
 import dev.pando.entities.internal.base.JobClasses;
 import dev.pando.entities.internal.base.Kind;
+import dev.pando.entities.internal.base.Origin;
 import dev.pando.entities.internal.base.Payloads;
 import dev.pando.entities.internal.turn.TurnContext;
 import dev.pando.sql.internal.entities.ClaimedJob;
@@ -34,6 +35,11 @@ final class JobCode {
 
     Optional<byte[]> run() throws Exception {
         Object work = read();
+        Class<?> type = JobClasses.classOf(work);
+        return Origin.of(job.item()).run(job.entity(), type, type, () -> run(work));
+    }
+
+    private Optional<byte[]> run(Object work) throws Exception {
         if (work instanceof Job<?> withOutcome) {
             return Optional.of(write(withOutcome.run(job.item().name())));
         }

@@ -9,6 +9,7 @@ import dev.pando.core.internal.Pause;
 import dev.pando.entities.internal.base.Counters;
 import dev.pando.entities.internal.base.DeadLetterNumbers;
 import dev.pando.entities.internal.base.Environment;
+import dev.pando.entities.internal.base.Origin;
 import dev.pando.entities.internal.base.Problems;
 import dev.pando.entities.internal.base.SendTracker;
 import dev.pando.entities.internal.commit.Committer;
@@ -136,7 +137,9 @@ final class JobRun implements ProcessBody {
         attempts++;
         long start = environment.nanos();
         Ending<Optional<byte[]>> ending = supervise(code::run);
-        counters.nanos().add(environment.nanos() - start);
+        long end = environment.nanos();
+        counters.nanos().add(end - start);
+        environment.counters().recent().add("", job.queue(), Origin.Way.JOB, start, end, ending instanceof Threw);
         switch (ending) {
             case Returned<Optional<byte[]>>(Optional<byte[]> outcome) -> {
                 counters.succeeded().increment();

@@ -39,6 +39,6 @@ final class InletTurn extends FencedTurn {
     private Changes.Message open(byte[] bytes) {
         Envelope envelope = Envelope.read(bytes);
         Key receiver = environment.kinds().keyOf(envelope.kind(), envelope.id());
-        return new Changes.Message(receiver, Optional.of(envelope.sender()), envelope.payload());
+        return new Changes.Message(receiver, Optional.of(envelope.sender()), envelope.payload(), envelope.trace());
     }
 }

@@ -5,7 +5,6 @@ import dev.pando.entities.internal.base.Kinds;
 import dev.pando.entities.internal.base.ShardProtocol.Answer;
 import dev.pando.entities.internal.base.ShardProtocol.Invoke;
 import dev.pando.entities.internal.base.ShardProtocol.Mode;
-import dev.pando.entities.internal.base.ShardProtocol.RequestId;
 import dev.pando.entities.internal.base.ShardProtocol.Unavailable;
 import dev.pando.entities.internal.base.ShardProtocol.Value;
 import dev.pando.entities.internal.base.StoredText;
@@ -17,7 +16,6 @@ import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Settlement;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /*
  * Problem.   No transaction spans two groups, so a message between them is sent again until it is acknowledged. The
@@ -90,16 +88,12 @@ final class OutboxTurn extends FencedTurn {
     }
 
     private Answer send(Batch batch, String region) {
-        var invoke = new Invoke(
+        var invoke = Invoke.of(
                 environment.kinds().keyOf(Kinds.INLET, Envelope.linkId(context.region(), key.shard())),
                 Mode.ONE_WAY,
                 batch.envelopes(),
-                new RequestId(0, batch.sequence(), 0, false),
-                Optional.empty(),
-                List.of(),
-                ATTEMPT_TIMEOUT.toNanos(),
-                0,
-                0);
+                batch.sequence(),
+                ATTEMPT_TIMEOUT);
         return router.attempt(region, invoke, environment.random().nextInt());
     }
 }

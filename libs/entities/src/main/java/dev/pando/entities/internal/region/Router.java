@@ -7,6 +7,7 @@ import dev.pando.core.RemoteName;
 import dev.pando.core.Self;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.Kinds;
+import dev.pando.entities.internal.base.ShardProtocol;
 import dev.pando.entities.internal.base.ShardProtocol.Answer;
 import dev.pando.entities.internal.base.ShardProtocol.Invoke;
 import dev.pando.entities.internal.base.ShardProtocol.Unavailable;
@@ -56,6 +57,9 @@ public record Router(Environment environment, ShardGroups groups, Gateways gatew
             String cause = sent && e.reason() instanceof ExitReason.Timeout
                     ? "no answer came in time. Its handler may be blocked or overloaded"
                     : (group.isEmpty() ? "its region" : "its shard") + " cannot be reached (" + e.reason() + ")";
+            if (e.reason() instanceof ExitReason.NotAccepted && invoke.mode() == ShardProtocol.Mode.ERASE) {
+                cause = "its node runs release 0.3, which cannot erase. Finish the upgrade first";
+            }
             return new Unavailable(cause, sent && !(e.reason() instanceof ExitReason.NotAccepted));
         }
     }
@@ -72,6 +76,15 @@ public record Router(Environment environment, ShardGroups groups, Gateways gatew
         NavigableSet<String> regions = gateways.connectedRegions();
         regions.removeIf(region ->
                 !environment.kinds().hasRegional() || groups.of(region).isPresent());
+        return regions;
+    }
+
+    /// The regions of all groups that are worth a query, also the global one.
+    public NavigableSet<String> reachableGroups() {
+        NavigableSet<String> regions = otherRegions();
+        groups.all().stream()
+                .filter(group -> group.isEssential() || group.database().hasCurrentLease())
+                .forEach(group -> regions.add(group.region()));
         return regions;
     }
 

@@ -1,6 +1,7 @@
 package dev.pando.entities.internal.region;
 
 import dev.pando.DeadLetter;
+import dev.pando.Inspection;
 import dev.pando.core.StateStoreException;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Requires;
@@ -10,10 +11,13 @@ import dev.pando.entities.internal.base.DeadLetterNumbers;
 import dev.pando.entities.internal.base.Kind;
 import dev.pando.entities.internal.base.Kinds;
 import dev.pando.entities.internal.base.Payloads;
+import dev.pando.entities.internal.inspect.DeadLetterCauses;
+import dev.pando.entities.internal.inspect.EntityInspector;
 import dev.pando.entities.internal.shard.ShardGroup;
 import dev.pando.entities.internal.transition.Changeset;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Item;
+import dev.pando.sql.internal.entities.JobSurvey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,8 +47,20 @@ public sealed interface StoreQuery {
     @WireName("dev.pando.entities.internal.HomeQuery$Discard")
     record Discard(long number) implements StoreQuery {}
 
+    /// Asks for the [Figures].
+    ///
+    /// @param deadLettersMax up to which it counts them; 0 for all, which release 0.3 always does
     @WireName("dev.pando.entities.internal.HomeQuery$Survey")
-    record Survey() implements StoreQuery {}
+    record Survey(long deadLettersMax) implements StoreQuery {}
+
+    @Requires(Feature.ENTITY_SUPPORT)
+    record Inspect(String kind, String id, boolean endsHungHandler) implements StoreQuery {}
+
+    @Requires(Feature.ENTITY_SUPPORT)
+    record Backlog(int jobsMax) implements StoreQuery {}
+
+    @Requires(Feature.ENTITY_SUPPORT)
+    record RetryCause(DeadLetterCauses.Cause cause) implements StoreQuery {}
 
     sealed interface Result {}
 
@@ -78,6 +94,21 @@ public sealed interface StoreQuery {
             List<String> kinds)
             implements Result {}
 
+    @Requires(Feature.ENTITY_SUPPORT)
+    record Inspected(Inspection inspection) implements Result {}
+
+    @Requires(Feature.ENTITY_SUPPORT)
+    record Waiting(List<JobQueue> jobs, List<DeadLetterCauses.Group> deadLetters) implements Result {}
+
+    /// The jobs or actions of one class.
+    ///
+    /// @param waiting counted up to the limit of the query
+    @Requires(Feature.ENTITY_SUPPORT)
+    record JobQueue(String name, int waiting, int running) {}
+
+    @Requires(Feature.ENTITY_SUPPORT)
+    record CauseRetried(DeadLetterCauses.Retried retried) implements Result {}
+
     @WireName("dev.pando.entities.internal.HomeQuery$Failed")
     record Failed(String cause) implements Result {}
 
@@ -96,7 +127,15 @@ public sealed interface StoreQuery {
                             .toList());
                 case Retry(long number) -> change(group, number, store::retryDeadLetter);
                 case Discard(long number) -> change(group, number, store::discardDeadLetter);
-                case Survey _ -> figures(group);
+                case Survey(long max) -> figures(group, max == 0 ? Long.MAX_VALUE : max);
+                case Inspect(String kind, String id, boolean ends) ->
+                    new Inspected(new EntityInspector(
+                                    group, group.environment().kinds().keyOf(kind, id))
+                            .inspect(ends));
+                case Backlog(int jobsMax) ->
+                    new Waiting(jobQueues(group, jobsMax), new DeadLetterCauses(group).groups());
+                case RetryCause(DeadLetterCauses.Cause cause) ->
+                    new CauseRetried(new DeadLetterCauses(group).retry(cause));
             };
         } catch (StateStoreException e) {
             return new Failed(String.valueOf(e.getMessage()));
@@ -113,9 +152,19 @@ public sealed interface StoreQuery {
         return new Changed(existed);
     }
 
-    private static Figures figures(ShardGroup group) {
+    private static List<JobQueue> jobQueues(ShardGroup group, int jobsMax) {
+        JobSurvey survey = group.database().store().jobs(group.environment().now(), jobsMax);
+        Map<String, Integer> waiting = new TreeMap<>();
+        survey.claims().forEach(claim -> waiting.put(claim.queue(), 0));
+        survey.queues().forEach(queue -> waiting.put(queue.name(), queue.size()));
+        return waiting.entrySet().stream()
+                .map(queue -> new JobQueue(queue.getKey(), queue.getValue(), survey.running(queue.getKey())))
+                .toList();
+    }
+
+    private static Figures figures(ShardGroup group, long deadLettersMax) {
         Instant now = group.environment().now();
-        EntityStore.Backlog backlog = group.database().store().backlog(now);
+        EntityStore.Backlog backlog = group.database().store().backlog(now, deadLettersMax);
         Map<DeadLetter.Type, Duration> lateness = new TreeMap<>();
         backlog.oldest().forEach((type, due) -> {
             // The sender's clock may be ahead.

@@ -24,6 +24,7 @@ import dev.pando.entities.internal.peers.PeerWatch;
 import dev.pando.entities.internal.peers.Peers;
 import dev.pando.entities.internal.peers.Relay;
 import dev.pando.entities.internal.turn.Activation;
+import dev.pando.entities.internal.turn.AnswerSweeper;
 import dev.pando.entities.internal.turn.Attempts;
 import dev.pando.entities.internal.turn.FencedTurn;
 import dev.pando.entities.internal.turn.Hold;
@@ -135,6 +136,7 @@ public final class ShardGroup {
                     shards.supervisor(),
                     ChildSpec.of(id + "members", new StartGate(() -> shards.awaitMembers(this::peers))),
                     ChildSpec.of(id + "inboxes", new InboxPoller(context)).shutdown(POLLER_SHUTDOWN),
+                    ChildSpec.of(id + "answers", new AnswerSweeper(database())).shutdown(POLLER_SHUTDOWN),
                     ChildSpec.of(id + "maintenance", new Maintenance(this)).name(maintenance()),
                     // It stops first, so that the entities work while its jobs finish.
                     jobs.childSpec(id + "jobs")));
@@ -163,7 +165,7 @@ public final class ShardGroup {
         return jobs;
     }
 
-    Relay relay() {
+    public Relay relay() {
         return relay;
     }
 

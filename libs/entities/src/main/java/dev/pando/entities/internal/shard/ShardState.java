@@ -12,7 +12,9 @@ import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.Kind;
 import dev.pando.entities.internal.base.ShardProtocol.Answer;
 import dev.pando.entities.internal.base.ShardProtocol.Invoke;
+import dev.pando.entities.internal.base.ShardProtocol.Mode;
 import dev.pando.entities.internal.base.ShardProtocol.Unavailable;
+import dev.pando.entities.internal.base.ShardProtocol.Value;
 import dev.pando.entities.internal.commit.Abort;
 import dev.pando.entities.internal.commit.Committer;
 import dev.pando.entities.internal.turn.Activation;
@@ -66,7 +68,7 @@ final class ShardState {
     private boolean inDoubt;
 
     // Under the held token, see CarriedMessage.
-    private long acquiredNanos;
+    private long carriesSinceNanos;
     private long highestItem;
 
     private long lastToken;
@@ -91,6 +93,10 @@ final class ShardState {
             group.relay().forward(holder.get(), invoke, from);
             return;
         }
+        if (invoke.mode() == Mode.INSPECT || invoke.mode() == Mode.END_IF_HUNG) {
+            from.reply(runningHandler(invoke));
+            return;
+        }
         Kind kind = environment.kinds().named(invoke.key().kind());
         if (kind == null) {
             environment.kinds().noteRequested(invoke.key().kind());
@@ -111,6 +117,16 @@ final class ShardState {
             enqueue(activation, request);
         }
         schedule(activation);
+    }
+
+    private Value runningHandler(Invoke invoke) {
+        return turns.values().stream()
+                .filter(turn -> turn.activation().key.equals(invoke.key()))
+                .flatMap(turn -> turn.runningCode().stream())
+                .map(code -> code.describe(environment.nanos(), invoke.mode() == Mode.END_IF_HUNG))
+                .map(handler -> new Value(environment.node().encode(handler)))
+                .findFirst()
+                .orElse(Value.NONE);
     }
 
     private void enqueue(Activation activation, Request request) {
@@ -179,7 +195,7 @@ final class ShardState {
     }
 
     private boolean isUnseen(CarriedMessage carried) {
-        return carried.startNanos() - acquiredNanos > 0 && carried.message().number() > highestItem;
+        return carried.startNanos() - carriesSinceNanos > 0 && carried.message().number() > highestItem;
     }
 
     private void acquire() {
@@ -227,7 +243,7 @@ final class ShardState {
         hold = new Hold(acquired.token(), acquired.since(), takeover);
         inDoubt = false;
         lastToken = acquired.token();
-        acquiredNanos = environment.nanos();
+        carriesSinceNanos = environment.nanos();
         highestItem = 0;
     }
 
@@ -247,6 +263,9 @@ final class ShardState {
         Activation activation = turn.activation();
         activation.running = false;
         highestItem = Math.max(highestItem, turn.highestItem());
+        if (turn.hasErased()) {
+            carriesSinceNanos = environment.nanos();
+        }
         if (turn.hasLeftItems()) {
             activation.wake(null);
         }

@@ -49,7 +49,7 @@ public record Attempts(Environment environment, String region, Quarantine quaran
     /// Takes back the attempts that this node has recorded in advance but never started, because that commit failed.
     Item withoutUnstarted(Item item) {
         int attempts = Math.min(item.attempts(), unstarted.getOrDefault(item.number(), item.attempts()));
-        return new Item(item.number(), item.type(), item.name(), item.due(), item.payload(), attempts);
+        return item.withAttempts(attempts);
     }
 
     /// Runs the commit of [#inAdvance]. If it throws, it may have taken effect although no attempt follows.
@@ -62,9 +62,8 @@ public record Attempts(Environment environment, String region, Quarantine quaran
     /// Logs a failed attempt, and decides whether another one follows.
     Settlement.Failed failed(Key entity, Item item, Fault fault) {
         int attempts = item.attempts() + 1;
-        // A deletion removes no messages, so a retry would hang the entity again.
-        boolean wasEnded = fault.byDeletion() && item.type() == Item.Type.MESSAGE;
-        if (wasEnded || attempts >= environment.settings().attempts()) {
+        // A retry would hang the entity again.
+        if (fault.wasEnded() || attempts >= environment.settings().attempts()) {
             return dead(entity, item, attempts, fault);
         }
         count(item);

@@ -8,9 +8,9 @@ import java.io.StringWriter;
 ///
 /// @param text one line
 /// @param cause for the log
-/// @param byDeletion whether the code hung, and a deletion has ended it
+/// @param wasEnded whether the code hung, and a deletion or an operator has ended it
 
-public record Fault(String text, String stack, Throwable cause, boolean byDeletion) {
+public record Fault(String text, String stack, Throwable cause, boolean wasEnded) {
 
     /// The stack goes to the caller's node, and contains messages of any length.
     private static final int STACK_CHARS_MAX = 64 << 10;
@@ -19,7 +19,7 @@ public record Fault(String text, String stack, Throwable cause, boolean byDeleti
         this(text, stack.substring(0, Math.min(stack.length(), STACK_CHARS_MAX)), cause, false);
     }
 
-    Fault asDeletion() {
+    Fault asEnded() {
         return new Fault(text, stack, cause, true);
     }
 

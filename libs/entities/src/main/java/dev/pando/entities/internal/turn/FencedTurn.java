@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +58,8 @@ public abstract class FencedTurn implements ProcessBody {
     /// Those of the requests that this turn may take.
     final List<String> idempotencyKeys;
 
+    final AtomicReference<@Nullable RunningCode> runningCode = new AtomicReference<>();
+
     private boolean verified;
 
     // The shard reads these once the process has ended.
@@ -64,6 +67,7 @@ public abstract class FencedTurn implements ProcessBody {
     private final Queue<Request> unanswered = new ConcurrentLinkedQueue<>();
     private long highestItem;
     private boolean leftItems;
+    private boolean erased;
     private boolean complete;
     private @Nullable Abort abort;
 
@@ -205,6 +209,20 @@ public abstract class FencedTurn implements ProcessBody {
     /// The highest number of the items that this turn may have handled.
     public final long highestItem() {
         return highestItem;
+    }
+
+    final void noteErased() {
+        erased = true;
+    }
+
+    /// Whether this turn may have deleted items that it has not seen.
+    public final boolean hasErased() {
+        return erased;
+    }
+
+    /// Any thread may call this.
+    public final Optional<RunningCode> runningCode() {
+        return Optional.ofNullable(runningCode.get());
     }
 
     public final boolean hasLeftItems() {

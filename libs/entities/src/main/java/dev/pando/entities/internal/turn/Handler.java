@@ -11,8 +11,10 @@ import dev.pando.entities.internal.base.Address;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.JobClasses;
 import dev.pando.entities.internal.base.Kind;
+import dev.pando.entities.internal.base.Origin;
 import dev.pando.entities.internal.base.Payloads;
 import dev.pando.entities.internal.base.Settings;
+import dev.pando.entities.internal.base.StoredTrace;
 import dev.pando.entities.internal.transition.Changeset;
 import dev.pando.entities.internal.transition.Transition;
 import dev.pando.sql.internal.entities.Key;
@@ -23,14 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 final class Handler implements Callable<Handler.Handled>, Transition.Destinations {
 
-    enum Source {
-        CALL,
-        ONE_WAY,
-        INBOX
-    }
-
     /// @param idleNanos how long an in-memory entity keeps its state; 0 for ever
-    record Handled(Changeset changes, boolean allowsStaleAnswer, long idleNanos) {}
+    /// @param trace that of its span, for its effects
+    record Handled(Changeset changes, boolean allowsStaleAnswer, long idleNanos, String trace) {}
 
     private final TurnContext context;
     private final Environment environment;
@@ -38,25 +35,29 @@ final class Handler implements Callable<Handler.Handled>, Transition.Destination
     private final Key key;
     private final @Nullable Object state;
     private final byte[] payload;
-    private final Source source;
+    private final Origin origin;
 
     // For errors, which may be reported while the handler still runs.
 
     private volatile String requestName = "a request";
     private volatile @Nullable String entityName;
 
-    Handler(TurnContext context, Activation activation, @Nullable Object state, byte[] payload, Source source) {
+    Handler(TurnContext context, Activation activation, @Nullable Object state, byte[] payload, Origin origin) {
         this.context = context;
         this.environment = context.environment();
         this.kind = activation.kind;
         this.key = activation.key;
         this.state = state;
         this.payload = payload;
-        this.source = source;
+        this.origin = origin;
     }
 
     String requestName() {
         return requestName;
+    }
+
+    Origin origin() {
+        return origin;
     }
 
     String entityName() {
@@ -77,14 +78,22 @@ final class Handler implements Callable<Handler.Handled>, Transition.Destination
     }
 
     private Handled handle(Entity<Object, Object> entity) throws Exception {
-        Object message = source == Source.INBOX
+        Object message = origin.isStored()
                 ? context.storedMessages().read(payload, entity.messageMigrations())
                 : Payloads.read(environment.node(), payload);
         requestName = message.getClass().getSimpleName();
-        var request = new Transition.Request(message, source == Source.CALL, environment.now());
+        return origin.run(key, kind.type, message.getClass(), () -> handle(entity, message));
+    }
+
+    private Handled handle(Entity<Object, Object> entity, Object message) throws Exception {
+        var request = new Transition.Request(message, origin.way() == Origin.Way.CALL, environment.now());
         Changeset changes = new Transition(environment.node(), this).apply(kind, entity, state, request);
         requireNothingUnreceived();
-        return new Handled(changes, message instanceof Ask<?, ?> ask && ask.allowsStaleAnswer(), idleNanos(entity));
+        return new Handled(
+                changes,
+                message instanceof Ask<?, ?> ask && ask.allowsStaleAnswer(),
+                idleNanos(entity),
+                StoredTrace.here());
     }
 
     /// The process ends with the handler, so these messages would be lost.

@@ -48,6 +48,8 @@ final class Header {
 
     private static final int SMALL_ANSWER_BYTES = 256;
 
+    private static final String OMITTED_ERROR = "the request has failed, and its error is no longer stored";
+
     private static final class Session {
         long lowestOpen;
         long seenMillis;
@@ -69,6 +71,10 @@ final class Header {
     private final Map<Long, Session> sessions = new LinkedHashMap<>();
     private long lowestWithoutSession;
     boolean hasStateTimeout;
+
+    static boolean hasThisFormat(byte[] bytes) {
+        return bytes.length > 0 && bytes[0] == FORMAT;
+    }
 
     /// @throws IllegalStateException if a later release has written it
     static Header read(byte[] bytes) {
@@ -161,6 +167,20 @@ final class Header {
                                 .mapToLong(outcome -> outcome.length)
                                 .sum()
                         > ANSWERS_BYTES_MAX;
+    }
+
+    /// Removes the content of the outcomes of callers that have been silent since a time. The entity still knows that
+    /// it has handled those requests.
+    void omitAnswers(Instant silentSince) {
+        for (Session session : sessions.values()) {
+            if (Instant.ofEpochMilli(session.seenMillis).isBefore(silentSince)) {
+                session.outcomes.replaceAll((_, outcome) -> outcome.length == 1
+                        ? outcome
+                        : tagged(
+                                outcome[0],
+                                outcome[0] == VALUE ? Value.OMITTED.value() : OMITTED_ERROR.getBytes(UTF_8)));
+            }
+        }
     }
 
     void dropSilentSessions(Instant now) {

@@ -30,6 +30,10 @@ final class IdempotentAnswers {
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
     record Kept(byte[] content, Instant expires) {}
 
+    /// Stands for an erased answer: no request, and an omitted answer. Release 0.3 takes it for the answer to any
+    /// request under that key, and cannot read it.
+    static final byte[] ERASED = {0, 0, 0, 0, Value.OMITTED.value()[0]};
+
     private final Environment environment;
     private final GroupDatabase database;
     private final Activation activation;
@@ -51,6 +55,13 @@ final class IdempotentAnswers {
         byte[] stored = key == null ? null : find(key);
         if (key == null || stored == null) {
             return Optional.empty();
+        }
+        if (Arrays.equals(stored, ERASED)) {
+            return Optional.of(new Failure(
+                    true,
+                    activation.key + " has handled a request under the idempotency key '" + StoredText.unescape(key)
+                            + "', and was erased afterwards. Do not repeat that request",
+                    ""));
         }
         int end = Integer.BYTES + ByteBuffer.wrap(stored).getInt();
         if (differ(
@@ -82,7 +93,7 @@ final class IdempotentAnswers {
             return first.getClass() != second.getClass() || (!first.equals(second) && hasFieldsOfThisBuild(stored));
         };
         return !Arrays.equals(stored, request)
-                && watchdog.run(differ, () -> "a repeated request", List.of(), null)
+                && watchdog.run(differ, "a repeated request", List.of())
                         instanceof UserProcess.Returned<Boolean>(Boolean result)
                 && result;
     }
@@ -106,6 +117,13 @@ final class IdempotentAnswers {
             pending.addAnswer(
                     new Changes.Answer(key, content, environment.settings().idempotencyRetention()));
         });
+    }
+
+    void erase() {
+        known.replaceAll((_, _) -> ERASED);
+        if (activation.answers != null) {
+            activation.answers.replaceAll((_, kept) -> new Kept(ERASED, kept.expires()));
+        }
     }
 
     /// For answers whose commit the database has refused.

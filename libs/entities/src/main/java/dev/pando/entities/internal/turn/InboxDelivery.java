@@ -1,6 +1,7 @@
 package dev.pando.entities.internal.turn;
 
 import dev.pando.entities.internal.base.Environment;
+import dev.pando.entities.internal.base.Origin;
 import dev.pando.entities.internal.transition.Changeset;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Result;
@@ -53,7 +54,7 @@ final class InboxDelivery {
         boolean continues = false;
         long sliceEnd = environment.nanos() + TIME_SLICE.toNanos();
         for (Item item : InboxOrder.merge(loaded)) {
-            Next next = environment.nanos() - sliceEnd < 0 ? deliver(item) : Next.RELOAD;
+            Next next = environment.nanos() - sliceEnd < 0 && !turn.hasErased() ? deliver(item) : Next.RELOAD;
             afterEach.run();
             continues = next == Next.RELOAD
                     || (next == Next.CONTINUE && !loaded.truncated().isEmpty());
@@ -112,14 +113,13 @@ final class InboxDelivery {
     }
 
     private Next attempt(Item item) {
-        Optional<Fault> fault =
-                entity.run(entity.handler(item.payload(), Handler.Source.INBOX), List.of(), (handled, _) -> {
-                    noteNewTimers(item, handled.changes());
-                    entity.pending().settled.add(attempts.succeeded(activation.key, item));
-                    if (isStateTimeout(item)) {
-                        entity.stateTimeoutEnded();
-                    }
-                });
+        Optional<Fault> fault = entity.run(entity.handler(item.payload(), Origin.of(item)), List.of(), (handled, _) -> {
+            noteNewTimers(item, handled.changes());
+            entity.pending().settled.add(attempts.succeeded(activation.key, item));
+            if (isStateTimeout(item)) {
+                entity.stateTimeoutEnded();
+            }
+        });
         if (fault.isEmpty()) {
             if (item.type() == Item.Type.MESSAGE
                     && item.due().isBefore(environment.now().minus(OLD_MESSAGE_AGE))) {

@@ -43,6 +43,8 @@ final class PendingChanges {
     final List<Changes.Action> actions = new ArrayList<>();
     final List<Changes.Answer> answers = new ArrayList<>();
 
+    Optional<Changes.Erasure> erasure = Optional.empty();
+
     /// The application's SQL. A request that has any commits alone.
     List<Write> writes = List.of();
 
@@ -70,15 +72,15 @@ final class PendingChanges {
 
     /// Whether the commit is part of the node's group commit.
     boolean sharesTransaction() {
-        return writes.isEmpty() && !isLarge();
+        return writes.isEmpty() && !isLarge() && erasure.isEmpty();
     }
 
     Stream<Key> receivers() {
         return messages.stream().map(Changes.Message::receiver).distinct();
     }
 
-    void setTimer(String name, Optional<Changeset.Timer> timer) {
-        timers.putLast(name, timer.map(set -> new Changes.Timer(name, storable(set.due()), set.payload())));
+    void setTimer(String name, Optional<Changeset.Timer> timer, String trace) {
+        timers.putLast(name, timer.map(set -> new Changes.Timer(name, storable(set.due()), set.payload(), trace)));
     }
 
     /// Databases store microseconds, in a narrower range than that of an [Instant].
@@ -105,6 +107,6 @@ final class PendingChanges {
         List<String> cancelled = new ArrayList<>();
         List<Changes.Timer> set = new ArrayList<>();
         timers.forEach((name, timer) -> timer.ifPresentOrElse(set::add, () -> cancelled.add(name)));
-        return new Changes(row, settled, cancelsAllTimers, cancelled, set, messages, actions, storedAnswers);
+        return new Changes(row, settled, cancelsAllTimers, cancelled, set, messages, actions, storedAnswers, erasure);
     }
 }

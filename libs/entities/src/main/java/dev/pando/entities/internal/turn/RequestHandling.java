@@ -1,5 +1,6 @@
 package dev.pando.entities.internal.turn;
 
+import dev.pando.entities.internal.base.Origin;
 import dev.pando.entities.internal.base.ShardProtocol.Answer;
 import dev.pando.entities.internal.base.ShardProtocol.Failure;
 import dev.pando.entities.internal.base.ShardProtocol.Forgotten;
@@ -16,6 +17,7 @@ import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -46,6 +48,12 @@ record RequestHandling(FencedTurn turn, WorkingCopy entity, IdempotentAnswers id
 
         boolean isOneWay() {
             return invoke().mode() == Mode.ONE_WAY;
+        }
+
+        Origin origin() {
+            List<String> traces = invoke().traces();
+            return new Origin(
+                    isOneWay() ? Origin.Way.ONE_WAY : Origin.Way.CALL, traces.isEmpty() ? "" : traces.get(index), 0);
         }
 
         /// The escaped idempotency key of a user never begins like this.
@@ -81,6 +89,8 @@ record RequestHandling(FencedTurn turn, WorkingCopy entity, IdempotentAnswers id
             Outcome earlier = entity.header().outcome(id.caller(), part.number());
             if (earlier != null) {
                 answer(part, earlier instanceof Value value && value.isOmitted() ? loadAnswer(part) : earlier);
+            } else if (request.invoke().mode() == Mode.ERASE) {
+                erase(part);
             } else if (request.invoke().mode().deletes()) {
                 finish(part, new Value(turn.environment.node().encode(entity.delete())), true);
             } else {
@@ -90,10 +100,17 @@ record RequestHandling(FencedTurn turn, WorkingCopy entity, IdempotentAnswers id
         }
     }
 
+    private void erase(Part part) {
+        entity.commit();
+        finish(part, new Value(turn.environment.node().encode(new Eraser(turn, entity).prepare())), true);
+        entity.commit();
+        idempotent.erase();
+    }
+
     /// Runs the read of an `await`, which needs no record because it changes nothing.
     private Answer read(Part part) {
         Activation activation = turn.activation;
-        Handler handler = entity.handler(part.payload(), Handler.Source.CALL);
+        Handler handler = entity.handler(part.payload(), part.origin());
         UserProcess.Ending<Handler.Handled> ending =
                 entity.evaluate(handler, part.invoke().callers());
         activation.startVersions(turn.environment.random());
@@ -129,8 +146,7 @@ record RequestHandling(FencedTurn turn, WorkingCopy entity, IdempotentAnswers id
             finish(part, repeated.get(), false);
             return;
         }
-        Handler handler =
-                entity.handler(part.payload(), part.isOneWay() ? Handler.Source.ONE_WAY : Handler.Source.CALL);
+        Handler handler = entity.handler(part.payload(), part.origin());
         Optional<Fault> fault = entity.run(handler, part.invoke().callers(), (handled, changed) -> {
             idempotent.add(part.invoke(), handled.changes().answer(), entity.pending());
             entity.pending().needsCurrentState |= !handled.allowsStaleAnswer();
@@ -198,6 +214,6 @@ record RequestHandling(FencedTurn turn, WorkingCopy entity, IdempotentAnswers id
         entity.commit();
         var load = new Operation.Load(turn.key, turn.token(), false, false, List.of(part.answerKey()));
         byte[] answer = ((Result.Loaded) turn.execute(load)).answers().get(part.answerKey());
-        return answer == null ? Value.OMITTED : new Value(answer);
+        return answer == null || Arrays.equals(answer, IdempotentAnswers.ERASED) ? Value.OMITTED : new Value(answer);
     }
 }

@@ -54,9 +54,14 @@ public final class UserProcess<T> {
     /// An exception with the current stack of the code.
     public Exception snapshot(String message) {
         var snapshot = new TimeoutException(message);
-        Thread running = thread;
-        snapshot.setStackTrace(running == null ? new StackTraceElement[0] : running.getStackTrace());
+        snapshot.setStackTrace(stack());
         return snapshot;
+    }
+
+    /// Any thread may call this.
+    StackTraceElement[] stack() {
+        Thread running = thread;
+        return running == null ? new StackTraceElement[0] : running.getStackTrace();
     }
 
     /// Interrupts code that still runs, and ends the processes that are linked to it. The owner may be exiting.

@@ -9,14 +9,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Waits for the user's code of one entity. It reports code that hangs, and ends it at the handler timeout or for
-/// a deletion.
-record Watchdog(TurnContext context, Key key, RequestQueue queue) {
+/// Waits for the user's code of one entity. It reports code that hangs, and ends it at the handler timeout, for a
+/// deletion, or for an operator.
+record Watchdog(TurnContext context, Key key, RequestQueue queue, AtomicReference<@Nullable RunningCode> current) {
 
     private static final Logger log = LoggerFactory.getLogger(Watchdog.class);
 
@@ -24,17 +25,26 @@ record Watchdog(TurnContext context, Key key, RequestQueue queue) {
     private static final Duration BATCH_DELAY_MAX = Duration.ofMillis(5);
 
     /// Below the default call timeout, so that the first deletion succeeds.
-    private static final Duration HUNG_THRESHOLD = Duration.ofSeconds(10);
+    static final Duration HUNG_THRESHOLD = Duration.ofSeconds(10);
 
     private static final Duration DELETION_POLL_INTERVAL = Duration.ofMillis(250);
 
     /// @param activity names what the code is doing, such as the class of a request
+    <T> Ending<T> run(Callable<T> code, String activity, List<String> callers) {
+        return run(code, () -> activity, 0, callers, null);
+    }
+
+    /// @param item the number of the item that the code handles, or 0
     /// @param ifSlow runs beside the code unless that returns at once
-    <T> Ending<T> run(Callable<T> code, Supplier<String> activity, List<String> callers, @Nullable Runnable ifSlow) {
+    <T> Ending<T> run(
+            Callable<T> code, Supplier<String> activity, long item, List<String> callers, @Nullable Runnable ifSlow) {
         long start = nanos();
         long timeout = context.environment().settings().handlerTimeout().toNanos();
         var chain = new CallChain(callers, new Address(context.region(), key));
         var process = new UserProcess<>(() -> chain.call(code));
+        var running = new RunningCode(process, activity, item, start);
+        // The commit beside a slow handler may run code of its own.
+        RunningCode outer = current.getAndSet(running);
         try {
             if (ifSlow != null) {
                 Optional<Ending<T>> early = process.await(Math.min(BATCH_DELAY_MAX.toNanos(), timeout));
@@ -46,13 +56,14 @@ record Watchdog(TurnContext context, Key key, RequestQueue queue) {
             return process.await(start + Math.min(HUNG_THRESHOLD.toNanos(), timeout) - nanos())
                     .orElseGet(() -> nanos() - start >= timeout
                             ? timedOut(process)
-                            : awaitHung(process, activity.get(), start + timeout));
+                            : awaitHung(process, running, activity.get(), start + timeout));
         } finally {
+            current.set(outer);
             process.kill();
         }
     }
 
-    private <T> Ending<T> awaitHung(UserProcess<T> process, String activity, long deadlineNanos) {
+    private <T> Ending<T> awaitHung(UserProcess<T> process, RunningCode running, String activity, long deadlineNanos) {
         String detail = "has been handling " + activity + " for over " + HUNG_THRESHOLD.toSeconds() + " s";
         log.warn(
                 "{} {}, and its other requests wait. Move slow work to an action, or set a handlerTimeout",
@@ -64,15 +75,16 @@ record Watchdog(TurnContext context, Key key, RequestQueue queue) {
         context.runningTurns().decrementAndGet();
         try {
             var _ = problems.report(Problems.Type.HUNG, key, detail, Node.FOREVER);
-            while (!queue.promoteDeletion()) {
+            while (!running.isEndRequested() && !queue.promoteDeletion()) {
                 long left = deadlineNanos - nanos();
                 Optional<Ending<T>> ending = process.await(Math.min(left, DELETION_POLL_INTERVAL.toNanos()));
                 if (ending.isPresent() || left <= 0) {
                     return ending.orElseGet(() -> timedOut(process));
                 }
             }
-            Fault fault = Fault.of(process.snapshot("it hung, and a deletion of the entity has ended it"));
-            return new UserProcess.Threw<>(fault.asDeletion());
+            String who = running.isEndRequested() ? "an operator" : "a deletion of the entity";
+            return new UserProcess.Threw<>(Fault.of(process.snapshot("it hung, and " + who + " has ended it"))
+                    .asEnded());
         } finally {
             context.runningTurns().incrementAndGet();
             queue.setHung(false);

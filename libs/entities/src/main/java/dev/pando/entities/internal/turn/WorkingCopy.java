@@ -7,6 +7,7 @@ import dev.pando.entities.internal.base.Address;
 import dev.pando.entities.internal.base.Envelope;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.JobClasses;
+import dev.pando.entities.internal.base.Origin;
 import dev.pando.entities.internal.base.Settings;
 import dev.pando.entities.internal.base.WriteContext;
 import dev.pando.entities.internal.commit.Abort;
@@ -70,7 +71,7 @@ final class WorkingCopy {
         this.context = turn.context;
         this.environment = turn.environment;
         this.activation = turn.activation;
-        this.watchdog = new Watchdog(context, activation.key, turn.queue);
+        this.watchdog = new Watchdog(context, activation.key, turn.queue, turn.runningCode);
         this.idempotent = idempotent;
         this.state = activation.state;
         this.header = header;
@@ -99,8 +100,8 @@ final class WorkingCopy {
         return cancelledAllTimers || changedTimers.contains(name);
     }
 
-    Handler handler(byte[] payload, Handler.Source source) {
-        return new Handler(context, activation, state, payload, source);
+    Handler handler(byte[] payload, Origin origin) {
+        return new Handler(context, activation, state, payload, origin);
     }
 
     /// Records the success of a handler in the same commit as its changes.
@@ -122,7 +123,25 @@ final class WorkingCopy {
         }
         Runnable ifSlow =
                 pending.afterCommit.isEmpty() && !pending.hasEffects() && !pending.rowChanged ? null : this::commit;
-        return watchdog.run(handler, handler::requestName, callers, ifSlow);
+        long start = environment.nanos();
+        Origin origin = handler.origin();
+        UserProcess.Ending<Handled> ending =
+                watchdog.run(handler, handler::requestName, origin.item(), callers, ifSlow);
+        // A caller counts its call itself, with the wait for the commit.
+        if (origin.way() != Origin.Way.CALL) {
+            boolean failed = ending instanceof UserProcess.Threw;
+            environment
+                    .counters()
+                    .recent()
+                    .add(
+                            activation.key.kind(),
+                            handler.requestName(),
+                            origin.way(),
+                            start,
+                            environment.nanos(),
+                            failed);
+        }
+        return ending;
     }
 
     /// Runs a handler. Either all its changes are applied, or it returns why none are.
@@ -207,27 +226,27 @@ final class WorkingCopy {
         stopped = changes.stopped();
         ownIdleNanos = handled.idleNanos();
 
-        changes.timers().forEach(this::setTimer);
+        changes.timers().forEach((name, timer) -> setTimer(name, timer, handled.trace()));
         var sender = new Address(context.region(), activation.key);
         for (Changeset.Message message : changes.messages()) {
             Address to = message.address();
             pending.messages.add(
                     to.region().equals(sender.region())
-                            ? new Changes.Message(to.key(), message.payload())
-                            : Envelope.toOutbox(sender, to, message.payload()));
+                            ? new Changes.Message(to.key(), Optional.empty(), message.payload(), handled.trace())
+                            : Envelope.toOutbox(sender, to, message.payload(), handled.trace()));
         }
         for (Changeset.Performed action : changes.actions()) {
             var id = new UUID(
                     environment.random().nextLong(), environment.random().nextLong());
             String queue = JobClasses.queueOf(JobClasses.classOf(action.work()));
-            pending.actions.add(
-                    new Changes.Action(id.toString(), queue, action.work() instanceof Job, action.payload()));
+            pending.actions.add(new Changes.Action(
+                    id.toString(), queue, action.work() instanceof Job, action.payload(), handled.trace()));
         }
         changes.afterCommit().forEach(next -> addAfterCommit(next, callers));
         return changed;
     }
 
-    private void setTimer(String name, Optional<Changeset.Timer> timer) {
+    private void setTimer(String name, Optional<Changeset.Timer> timer, String trace) {
         if (name.equals(Changeset.STATE_TIMEOUT)) {
             // A durable entity cancels whatever its header says, because a row without a state is purged.
             if (activation.kind.inMemory && timer.isEmpty() && !header.hasStateTimeout) {
@@ -236,7 +255,7 @@ final class WorkingCopy {
             pending.rowChanged |= header.hasStateTimeout != timer.isPresent();
             header.hasStateTimeout = timer.isPresent();
         }
-        pending.setTimer(name, timer);
+        pending.setTimer(name, timer, trace);
         changedTimers.add(name);
     }
 
@@ -268,8 +287,7 @@ final class WorkingCopy {
             code.run();
             return true;
         };
-        if (watchdog.run(task, () -> "afterCommit code", callers, null)
-                instanceof UserProcess.Threw<Boolean>(Fault fault)) {
+        if (watchdog.run(task, "afterCommit code", callers) instanceof UserProcess.Threw<Boolean>(Fault fault)) {
             log.error("the afterCommit code of {} has failed; the commit stands", activation.key, fault.cause());
         }
     }
@@ -291,6 +309,9 @@ final class WorkingCopy {
     void commit() {
         PendingChanges changes = pending;
         pending = new PendingChanges();
+        if (changes.rowChanged) {
+            header.omitAnswers(context.database().earlierTime().minus(Header.SESSION_RETENTION));
+        }
         byte[] headerBytes = changes.rowChanged || changes.headerChanged ? header.write() : activation.header;
         unpublished = changes.topics;
         long start = environment.nanos();
@@ -344,9 +365,9 @@ final class WorkingCopy {
         if (!changes.writes.isEmpty()) {
             return context.database().executeAfter(changes.writes, commit);
         }
-        return changes.isLarge()
-                ? context.database().executeAlone(commit)
-                : context.database().execute(commit);
+        return changes.sharesTransaction()
+                ? context.database().execute(commit)
+                : context.database().executeAlone(commit);
     }
 
     private void failed(PendingChanges changes, Abort abort) {

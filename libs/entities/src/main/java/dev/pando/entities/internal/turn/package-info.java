@@ -4,7 +4,9 @@
 /// - A `Turn` is the process of an `Activation` from a load to a commit. `InboxDelivery` gives it the items in their
 ///   `InboxOrder`, and `RequestHandling` the requests of its `RequestQueue`.
 /// - The `WorkingCopy` runs a `Handler` for each, and collects the results in `PendingChanges`.
-/// - All code of the user runs in a `UserProcess`. A `Watchdog` waits for it.
+/// - All code of the user runs in a `UserProcess`. A `Watchdog` waits for it, and shows it as
+///   `RunningCode`.
+/// - The `Eraser` removes all data of an entity, and the `AnswerSweeper` the old answers of idle ones.
 @NullMarked
 package dev.pando.entities.internal.turn;
 

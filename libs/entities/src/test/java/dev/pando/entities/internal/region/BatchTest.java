@@ -19,7 +19,7 @@ final class BatchTest {
 
     @Test
     void aRestoredOutboxDoesNotReuseTheSequenceNumberOfAnotherBatch() {
-        List<Item> inbox = List.of(new Item(1, Item.Type.MESSAGE, "", Instant.EPOCH, new byte[0], 0));
+        List<Item> inbox = List.of(new Item(1, Item.Type.MESSAGE, "", Instant.EPOCH, new byte[0], 0, ""));
         Random random = new Random(1);
         Batch backup = Batch.closed(5);
 

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /// @param timers with distinct names. Each replaces the timer of its name, and is a new item with a new number
 /// @param messages in the order in which they were sent
 /// @param answers with distinct keys. Each replaces an expired answer under its key
+/// @param erasure applies just before the answers
 public record Changes(
         Optional<Row> row,
         List<Settlement> settled,
@@ -23,19 +24,39 @@ public record Changes(
         List<Timer> timers,
         List<Message> messages,
         List<Action> actions,
-        List<Answer> answers) {
+        List<Answer> answers,
+        Optional<Erasure> erasure) {
+
+    public Changes(
+            Optional<Row> row,
+            List<Settlement> settled,
+            boolean cancelsAllTimers,
+            List<String> cancelledTimers,
+            List<Timer> timers,
+            List<Message> messages,
+            List<Action> actions,
+            List<Answer> answers) {
+        this(row, settled, cancelsAllTimers, cancelledTimers, timers, messages, actions, answers, Optional.empty());
+    }
+
+    /// Removes what remains of an entity once its row is replaced and its items are settled.
+    ///
+    /// @param outcomeSenders those of the settled jobs, which may have finished since they were read
+    /// @param blankAnswer replaces the content of each stored answer
+    @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+    public record Erasure(List<String> outcomeSenders, byte[] blankAnswer) {}
 
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-    public record Timer(String name, Instant due, byte[] payload) {}
+    public record Timer(String name, Instant due, byte[] payload, String trace) {}
 
     /// A message for the inbox of an entity in the same store.
     ///
     /// @param sender its [Item#name]; empty for that of the committing entity
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-    public record Message(Key receiver, Optional<String> sender, byte[] payload) {
+    public record Message(Key receiver, Optional<String> sender, byte[] payload, String trace) {
 
         public Message(Key receiver, byte[] payload) {
-            this(receiver, Optional.empty(), payload);
+            this(receiver, Optional.empty(), payload, "");
         }
     }
 
@@ -44,7 +65,7 @@ public record Changes(
     /// @param queue the name of its class
     /// @param isJob whether release 0.3 must not see it
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-    public record Action(String id, String queue, boolean isJob, byte[] payload) {}
+    public record Action(String id, String queue, boolean isJob, byte[] payload, String trace) {}
 
     /// The answer to a request with an idempotency key.
     ///

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.function.UnaryOperator;
 
 /// The states, inboxes and shards of the entities of one cluster. Several clusters may share a database.
 ///
@@ -133,7 +134,7 @@ public interface EntityStore extends AutoCloseable {
     /// Stores messages on the application's connection, and never commits.
     @FunctionalInterface
     interface Sender {
-        void send(Key receiver, byte[] payload, Instant now) throws SQLException;
+        void send(Key receiver, byte[] payload, String trace, Instant now) throws SQLException;
     }
 
     /// Whether the calling thread has a transaction open that keeps this store from committing.
@@ -144,8 +145,19 @@ public interface EntityStore extends AutoCloseable {
     /// The kinds that have a stored state or an item. The work does not grow with the number of entities.
     SortedSet<String> kinds();
 
+    /// Reads an entity without a token. Its items are those of one moment.
+    EntitySnapshot snapshot(Key entity, EntitySnapshot.Limits limits);
+
     /// Lists the dead letters with numbers above `after`, in ascending order.
-    List<Dead> deadLetters(long after, int max);
+    default List<Dead> deadLetters(long after, int max) {
+        return deadLetters(after, max, Integer.MAX_VALUE);
+    }
+
+    /// As [#deadLetters(long, int)], and cuts each payload off after so many bytes.
+    List<Dead> deadLetters(long after, int max, int payloadBytes);
+
+    /// The latest dead letters, up to `max` for each kind and type. It cuts each payload off after so many bytes.
+    List<Dead> latestDeadLetters(int max, int payloadBytes);
 
     /// A dead letter of an entity.
     ///
@@ -154,7 +166,12 @@ public interface EntityStore extends AutoCloseable {
     record Dead(Key entity, Item item, Instant time, String error, String queue) {}
 
     /// Makes a dead letter available again, with no failed attempts, and returns whether there was one.
-    boolean retryDeadLetter(long number);
+    default boolean retryDeadLetter(long number) {
+        return retryDeadLetters(List.of(number)) == 1;
+    }
+
+    /// As [#retryDeadLetter], for at least one number. Returns how many there were.
+    int retryDeadLetters(List<Long> numbers);
 
     /// Deletes a dead letter, and returns whether there was one.
     boolean discardDeadLetter(long number);
@@ -165,8 +182,18 @@ public interface EntityStore extends AutoCloseable {
     /// @return whether more may be left
     boolean purge(Instant now, Instant rowsBefore);
 
+    /// Continues the cluster's pass over all rows by one page, and replaces their headers. A row that is written
+    /// meanwhile stays as it is. Many nodes may call this at once.
+    ///
+    /// @param pause from the end of one pass to the start of the next
+    /// @param change returns its argument to keep a header
+    /// @return whether this node should go on with the next page
+    boolean sweepHeaders(Duration pause, UnaryOperator<byte[]> change);
+
     /// What waits in the whole cluster, for meters.
-    Backlog backlog(Instant now);
+    ///
+    /// @param deadLettersMax up to which it counts them
+    Backlog backlog(Instant now, long deadLettersMax);
 
     /// The work that waits in the store, and the shards of each node.
     ///

@@ -17,8 +17,13 @@ import java.time.Instant;
 /// @param name the sender of a message, usually as [Key#toString], the name of a timer, or the id of an action
 /// @param due the due time of a timer; otherwise the time of the commit
 /// @param attempts how many attempts have failed
+/// @param trace the context of the trace in which it was stored; empty if there was none
 @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-public record Item(long number, Type type, String name, Instant due, byte[] payload, int attempts) {
+public record Item(long number, Type type, String name, Instant due, byte[] payload, int attempts, String trace) {
+
+    public Item withAttempts(int failed) {
+        return new Item(number, type, name, due, payload, failed, trace);
+    }
 
     public enum Type {
         MESSAGE,

@@ -164,7 +164,11 @@ public sealed interface Operation {
 
         /// Each job is a sender of its own, so an outcome that fails holds back no other.
         public String sender() {
-            return "job " + job.queue() + " " + job.item().name();
+            return sender(job.queue(), job.item());
+        }
+
+        public static String sender(String queue, Item job) {
+            return "job " + queue + " " + job.name();
         }
     }
 

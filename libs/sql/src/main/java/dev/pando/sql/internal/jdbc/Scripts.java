@@ -28,7 +28,12 @@ public record Scripts(String root, String group, String history, List<String> na
     public static final Scripts ENTITIES = new Scripts(
             "entities",
             "pando_entity_history",
-            List.of("V1__entities.sql", "V2__epochs_and_leases.sql", "V3__relay.sql", "V4__jobs.sql"));
+            List.of(
+                    "V1__entities.sql",
+                    "V2__epochs_and_leases.sql",
+                    "V3__relay.sql",
+                    "V4__jobs.sql",
+                    "V5__traces_and_erasure.sql"));
 
     public static final Scripts NODES = new Scripts("node", "pando_node_history", List.of("V1__node.sql"));
 

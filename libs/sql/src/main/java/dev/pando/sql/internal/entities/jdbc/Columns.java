@@ -71,8 +71,13 @@ final class Columns {
         }
     }
 
-    /// The text of an error, which is stored in UTF-8; empty if there is none.
-    static String error(byte @Nullable [] stored) {
+    /// An item without a trace stores none.
+    static byte @Nullable [] trace(String trace) {
+        return trace.isEmpty() ? null : trace.getBytes(UTF_8);
+    }
+
+    /// An error or a trace, which is stored in UTF-8; empty if there is none.
+    static String text(byte @Nullable [] stored) {
         return stored == null ? "" : new String(stored, UTF_8);
     }
 }

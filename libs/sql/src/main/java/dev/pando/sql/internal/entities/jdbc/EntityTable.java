@@ -66,6 +66,11 @@ record EntityTable(Statements sql, int cluster) {
                 answer.content());
     }
 
+    void overwriteAnswers(Key key, byte[] content) throws SQLException {
+        var _ = sql.update(
+                "update pando_entity_answer set content = ? where owner = ?", content, Columns.owner(cluster, key));
+    }
+
     List<String> ids(String kind, Optional<String> after, int max) throws SQLException {
         String query = """
             select id from pando_entity where cluster = ? and kind = ? and id %s ? and empty_since is null

@@ -3,8 +3,10 @@ package dev.pando.sql.internal.entities.jdbc;
 import dev.pando.sql.internal.entities.EntityStore.Dead;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -14,11 +16,19 @@ import java.util.TreeMap;
 /// What operators read about the items of a cluster.
 record ItemQueries(Statements sql, int cluster) {
 
-    private static final String DEAD_LETTERS = """
-        select %s, i.shard, i.kind, i.id, i.dead_since, i.error, i.queue from {items i by dead}
+    private static final String DEAD = "select %s, i.shard, i.kind, i.id, i.dead_since, i.error, i.queue";
+
+    private static final String DEAD_LETTERS = DEAD + """
+         from {items i by dead}
         where (i.cluster, i.nr) > (?, ?) and i.cluster <= ? and i.status = {DEAD}
         order by i.cluster, i.nr limit ?
-        """.formatted(ItemTable.ITEM);
+        """;
+
+    private static final String LATEST_DEAD_LETTERS = DEAD + """
+         from {items i by age}
+        where i.cluster = ? and i.kind = ? and i.type = ? and i.dead_since is not null
+        order by i.cluster desc, i.kind desc, i.type desc, i.dead_since desc limit ?
+        """;
 
     private static final String OLDEST = """
         select i.due_at from {items i by age}
@@ -26,24 +36,37 @@ record ItemQueries(Statements sql, int cluster) {
         order by i.cluster, i.kind, i.type, i.dead_since, i.due_at limit 1
         """;
 
-    List<Dead> deadLetters(long after, int max) throws SQLException {
-        return sql.list(
-                DEAD_LETTERS,
-                row -> new Dead(
-                        new Key(row.getInt("shard"), row.getString("kind"), row.getString("id")),
-                        ItemTable.item(row),
-                        Columns.instant(row.getLong("dead_since")),
-                        Columns.error(row.getBytes("error")),
-                        row.getString("queue")),
-                cluster,
-                after,
-                cluster,
-                max);
+    List<Dead> deadLetters(long after, int max, int payloadBytes) throws SQLException {
+        String query = DEAD_LETTERS.formatted(ItemTable.itemCutOff(payloadBytes));
+        return sql.list(query, ItemQueries::dead, cluster, after, cluster, max);
     }
 
-    long countDeadLetters() throws SQLException {
-        String query = "select count(*) from {items i by dead} where i.cluster = ? and i.status = {DEAD}";
-        return sql.first(query, row -> row.getLong(1), cluster).orElseThrow();
+    List<Dead> latestDeadLetters(int max, int payloadBytes) throws SQLException {
+        String query = LATEST_DEAD_LETTERS.formatted(ItemTable.itemCutOff(payloadBytes));
+        List<Dead> latest = new ArrayList<>();
+        for (String kind : kinds()) {
+            for (Item.Type type : Item.Type.values()) {
+                latest.addAll(sql.list(query, ItemQueries::dead, cluster, kind, Columns.code(type), max));
+            }
+        }
+        return latest;
+    }
+
+    private static Dead dead(ResultSet row) throws SQLException {
+        return new Dead(
+                new Key(row.getInt("shard"), row.getString("kind"), row.getString("id")),
+                ItemTable.item(row),
+                Columns.instant(row.getLong("dead_since")),
+                Columns.text(row.getBytes("error")),
+                row.getString("queue"));
+    }
+
+    long countDeadLetters(long max) throws SQLException {
+        String query = """
+            select count(*) from (
+                select 1 from {items i by dead} where i.cluster = ? and i.status = {DEAD} limit ?) counted
+            """;
+        return sql.first(query, row -> row.getLong(1), cluster, max).orElseThrow();
     }
 
     /// Jumps from kind to kind in an index.

@@ -37,7 +37,14 @@ record ItemTable(Statements sql, int cluster) {
     static final String NAME = "pando_entity_item";
 
     /// The columns that [#item] reads.
-    static final String ITEM = "i.nr, i.type, i.name, i.due_at, i.payload, i.attempts";
+    static final String ITEM = "i.nr, i.type, i.name, i.due_at, i.payload, i.attempts, i.trace";
+
+    /// As [#ITEM], with at most so many bytes of the payload.
+    static String itemCutOff(int payloadBytes) {
+        return payloadBytes == Integer.MAX_VALUE
+                ? ITEM
+                : ITEM.replace("i.payload", "substr(i.payload, 1, " + payloadBytes + ") as payload");
+    }
 
     /// An earlier message of the sender of `i` that is waiting, parked or dead.
     static final String BLOCKER = """
@@ -64,7 +71,8 @@ record ItemTable(Statements sql, int cluster) {
                 row.getString(3),
                 Columns.instant(row.getLong(4)),
                 row.getBytes(5),
-                row.getInt(6));
+                row.getInt(6),
+                Columns.text(row.getBytes(7)));
     }
 
     /// Orders and limits the first ready and the first waiting items of each type.
@@ -104,12 +112,12 @@ record ItemTable(Statements sql, int cluster) {
             select i.nr, i.type, i.name, i.due_at,
                 case when i.type = {MESSAGE} and i.status = {READY} and octet_length(i.payload) <= ?
                     then i.payload end,
-                i.attempts, i.type = {ACTION} or (i.type = {TIMER} and i.wake_at > ?)
+                i.attempts, i.trace, i.type = {ACTION} or (i.type = {TIMER} and i.wake_at > ?)
             from {items i by inbox} where i.owner = ? limit ?
             """;
         var peek = new Peek();
         Statements.Reader<Peek> add = row -> {
-            if (row.getBoolean(7)) {
+            if (row.getBoolean(8)) {
                 peek.addUnrelated();
             } else if (row.getBytes(5) == null) {
                 peek.addObstacle();
@@ -128,8 +136,8 @@ record ItemTable(Statements sql, int cluster) {
         String insert = """
             insert into %s
                 (due_at, wake_at, cluster, shard, type, status, attempts, kind, id, owner, name, name_digest,
-                    queue, payload)
-            values (?, ?, ?, ?, ?, ?, 0, ?, ?, ?, ?, ?, ?, ?)
+                    queue, payload, trace)
+            values (?, ?, ?, ?, ?, ?, 0, ?, ?, ?, ?, ?, ?, ?, ?)
             """.formatted(table);
         var _ = sql.update(
                 insert,
@@ -145,7 +153,8 @@ record ItemTable(Statements sql, int cluster) {
                 item.name(),
                 item.nameDigest(),
                 item.queue(),
-                item.payload());
+                item.payload(),
+                Columns.trace(item.trace()));
     }
 
     void cancelTimer(byte[] nameDigest) throws SQLException {
@@ -158,6 +167,13 @@ record ItemTable(Statements sql, int cluster) {
             delete from pando_entity_item
             where owner = ? and status in ({READY}, {WAITING}, {DEAD}) and type = {TIMER}
             """, (Object) Columns.owner(cluster, key));
+    }
+
+    void deleteMessages(Key receiver, String sender) throws SQLException {
+        var _ = sql.update(
+                "delete from pando_entity_item where owner = ? and type = {MESSAGE} and name = ?",
+                Columns.owner(cluster, receiver),
+                sender);
     }
 
     void settle(Settlement settlement, long now) throws SQLException {
@@ -185,13 +201,13 @@ record ItemTable(Statements sql, int cluster) {
         };
     }
 
-    boolean retryDeadLetter(long number) throws SQLException {
+    int retryDeadLetters(List<Long> numbers) throws SQLException {
         String retry = """
             update pando_entity_item
             set status = case when was_job then {JOB} else {READY} end, dead_since = null, attempts = 0, holder = null
-            where nr = ? and cluster + 0 = ? and status + 0 = {DEAD}
-            """;
-        return sql.update(retry, number, cluster) == 1;
+            where nr in (%s) and cluster + 0 = ? and status + 0 = {DEAD}
+            """.formatted(list(numbers));
+        return sql.update(retry, cluster);
     }
 
     boolean discardDeadLetter(long number) throws SQLException {
@@ -232,12 +248,15 @@ record ItemTable(Statements sql, int cluster) {
 
     /// Parks those of the messages that still have a blocker.
     void park(List<Long> numbers) throws SQLException {
-        String list = numbers.stream().map(String::valueOf).collect(Collectors.joining(", "));
         String blocked = """
             select i.nr from pando_entity_item i
             where i.nr in (%s) and i.status + 0 <= {WAITING} and (%s {for share skip locked}) is not null
             {for update skip locked}
-            """.formatted(list, BLOCKER);
+            """.formatted(list(numbers), BLOCKER);
         var _ = sql.changeSelected("update pando_entity_item set status = {PARKED}", "nr", blocked);
+    }
+
+    private static String list(List<Long> numbers) {
+        return numbers.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 }

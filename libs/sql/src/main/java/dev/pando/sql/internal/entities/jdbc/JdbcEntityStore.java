@@ -3,9 +3,11 @@ package dev.pando.sql.internal.entities.jdbc;
 import dev.pando.core.StateStoreException;
 import dev.pando.core.TimerStore.Position;
 import dev.pando.sql.internal.entities.Checkpoint;
+import dev.pando.sql.internal.entities.EntitySnapshot;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.JobSurvey;
+import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Member;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Packet;
@@ -26,6 +28,7 @@ import java.util.SequencedMap;
 import java.util.SortedSet;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /// The store of entities in a SQL database.
 public final class JdbcEntityStore implements EntityStore {
@@ -218,13 +221,20 @@ public final class JdbcEntityStore implements EntityStore {
     @Override
     public Sender sender(Connection connection, String name) throws SQLException {
         String table = database.qualifier(connection, ItemTable.NAME) + ItemTable.NAME;
-        return (receiver, payload, now) -> {
+        return (receiver, payload, trace, now) -> {
             int number = cluster;
             try (var sql = new Statements(connection, product)) {
                 new ItemTable(sql, number)
                         .insert(
                                 table,
-                                NewItem.of(number, receiver, Item.Type.MESSAGE, name, Columns.micros(now), payload));
+                                NewItem.of(
+                                        number,
+                                        receiver,
+                                        Item.Type.MESSAGE,
+                                        name,
+                                        Columns.micros(now),
+                                        payload,
+                                        trace));
             }
         };
     }
@@ -244,14 +254,24 @@ public final class JdbcEntityStore implements EntityStore {
     }
 
     @Override
-    public List<Dead> deadLetters(long after, int max) {
-        requirePositive("the size of a page", max);
-        return runForCaller(Mode.READ, sql -> new ItemQueries(sql, cluster).deadLetters(after, max));
+    public EntitySnapshot snapshot(Key entity, EntitySnapshot.Limits limits) {
+        return runForCaller(Mode.READ, sql -> new SnapshotQuery(sql, cluster, entity, limits).read());
     }
 
     @Override
-    public boolean retryDeadLetter(long number) {
-        return runForCaller(Mode.WRITE, sql -> new ItemTable(sql, cluster).retryDeadLetter(number));
+    public List<Dead> latestDeadLetters(int max, int payloadBytes) {
+        return runForCaller(Mode.READ, sql -> new ItemQueries(sql, cluster).latestDeadLetters(max, payloadBytes));
+    }
+
+    @Override
+    public List<Dead> deadLetters(long after, int max, int payloadBytes) {
+        requirePositive("the size of a page", max);
+        return runForCaller(Mode.READ, sql -> new ItemQueries(sql, cluster).deadLetters(after, max, payloadBytes));
+    }
+
+    @Override
+    public int retryDeadLetters(List<Long> numbers) {
+        return runForCaller(Mode.WRITE, sql -> new ItemTable(sql, cluster).retryDeadLetters(numbers));
     }
 
     @Override
@@ -274,12 +294,19 @@ public final class JdbcEntityStore implements EntityStore {
     }
 
     @Override
-    public Backlog backlog(Instant now) {
+    public boolean sweepHeaders(Duration pause, UnaryOperator<byte[]> change) {
+        return run(Mode.READ, sql -> new HeaderSweep(sql, cluster).read(pause))
+                .filter(page -> run(Mode.WRITE, sql -> new HeaderSweep(sql, cluster).write(page, change)))
+                .isPresent();
+    }
+
+    @Override
+    public Backlog backlog(Instant now, long deadLettersMax) {
         return run(Mode.READ, sql -> {
             var items = new ItemQueries(sql, cluster);
             return new Backlog(
                     items.oldest(Columns.micros(now)),
-                    items.countDeadLetters(),
+                    items.countDeadLetters(deadLettersMax),
                     new ShardTable(sql, cluster).countByNode());
         });
     }

@@ -71,7 +71,7 @@ record JobTable(Statements sql, int cluster) {
                         row.getLong(3),
                         row.getLong(4),
                         row.getInt(5),
-                        Columns.error(row.getBytes(6)),
+                        Columns.text(row.getBytes(6)),
                         !row.getBoolean(7)),
                 -Columns.micros(Operation.Claim.GRACE),
                 cluster);
@@ -133,7 +133,7 @@ record JobTable(Statements sql, int cluster) {
                 demand.queue(),
                 ItemTable.item(row),
                 token,
-                Columns.error(row.getBytes("error")));
+                Columns.text(row.getBytes("error")));
         List<ClaimedJob> jobs = new ArrayList<>();
         for (String due : List.of("<= " + now, "is null")) {
             if (jobs.size() < places) {
@@ -172,7 +172,8 @@ record JobTable(Statements sql, int cluster) {
                     Item.Type.MESSAGE,
                     finish.sender(),
                     now,
-                    finish.outcome().get());
+                    finish.outcome().get(),
+                    job.trace());
             new ItemTable(sql, cluster).insert(ItemTable.NAME, outcome);
         }
     }

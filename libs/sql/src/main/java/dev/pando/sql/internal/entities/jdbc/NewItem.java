@@ -9,17 +9,33 @@ import java.util.List;
 /// A row that a commit adds to the table of items.
 @SuppressWarnings("ArrayRecordComponent") // nobody compares them
 record NewItem(
-        Key key, byte[] owner, Item.Type type, Status status, String name, String queue, long due, byte[] payload) {
+        Key key,
+        byte[] owner,
+        Item.Type type,
+        Status status,
+        String name,
+        String queue,
+        long due,
+        byte[] payload,
+        String trace) {
 
     /// The items of a commit, in the order of their numbers.
     static List<NewItem> of(int cluster, Key key, Changes changes, long now) {
         List<NewItem> items = new ArrayList<>();
         for (Changes.Timer timer : changes.timers()) {
-            items.add(of(cluster, key, Item.Type.TIMER, timer.name(), Columns.micros(timer.due()), timer.payload()));
+            items.add(of(
+                    cluster,
+                    key,
+                    Item.Type.TIMER,
+                    timer.name(),
+                    Columns.micros(timer.due()),
+                    timer.payload(),
+                    timer.trace()));
         }
         for (Changes.Message message : changes.messages()) {
             String sender = message.sender().orElseGet(key::toString);
-            items.add(of(cluster, message.receiver(), Item.Type.MESSAGE, sender, now, message.payload()));
+            items.add(of(
+                    cluster, message.receiver(), Item.Type.MESSAGE, sender, now, message.payload(), message.trace()));
         }
         for (Changes.Action action : changes.actions()) {
             items.add(new NewItem(
@@ -30,14 +46,15 @@ record NewItem(
                     action.id(),
                     action.queue(),
                     now,
-                    action.payload()));
+                    action.payload(),
+                    action.trace()));
         }
         return items;
     }
 
-    static NewItem of(int cluster, Key key, Item.Type type, String name, long due, byte[] payload) {
+    static NewItem of(int cluster, Key key, Item.Type type, String name, long due, byte[] payload, String trace) {
         Status status = type == Item.Type.TIMER ? Status.WAITING : Status.READY;
-        return new NewItem(key, Columns.owner(cluster, key), type, status, name, "", due, payload);
+        return new NewItem(key, Columns.owner(cluster, key), type, status, name, "", due, payload, trace);
     }
 
     /// The digests of the timers that a commit cancels or replaces by name.

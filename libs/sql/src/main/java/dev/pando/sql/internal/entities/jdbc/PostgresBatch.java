@@ -104,7 +104,10 @@ final class PostgresBatch {
             "digest bytea",
             "queue text",
             "due int8",
-            "payload bytea");
+            "payload bytea",
+            "trace bytea");
+    private final ArrayArguments erasures = new ArrayArguments("erase", "guard int4", "owner bytea", "blank bytea");
+    private final ArrayArguments erasedOutcomes = new ArrayArguments("outcome", "sender text");
     private final ArrayArguments answers =
             new ArrayArguments("answer", "guard int4", "owner bytea", "key text", "content bytea", "expires int8");
     private final ArrayArguments moves = new ArrayArguments("move", "shard int4", "acquires bool", "above int8");
@@ -251,8 +254,13 @@ final class PostgresBatch {
                     item.nameDigest(),
                     item.queue(),
                     item.due(),
-                    item.payload());
+                    item.payload(),
+                    Columns.trace(item.trace()));
         }
+        changes.erasure().ifPresent(erasure -> {
+            erasures.add(guard, Columns.owner(cluster, key), erasure.blankAnswer());
+            erasure.outcomeSenders().forEach(erasedOutcomes::add);
+        });
         for (Changes.Answer answer : changes.answers()) {
             answers.add(
                     guard,
@@ -330,6 +338,7 @@ final class PostgresBatch {
         calls.addIfUsed("pando_entity_write_outcomes", List.of(cluster, now, ITEMS_MAX), done, delays);
         calls.addIfUsed("pando_entity_write_cancellations", List.of(), cancelAll, cancels);
         calls.addIfUsed("pando_entity_add_items", List.of(cluster), items);
+        calls.addIfUsed("pando_entity_erase", List.of(), erasures, erasedOutcomes);
         calls.addIfUsed("pando_entity_write_answers", List.of(cluster, now), answers);
         jobs.addCalls(calls, holder, now);
         calls.addIfUsed("pando_entity_peek", List.of(now, Peek.ITEMS_MAX, Peek.BYTES_MAX), peeks);
@@ -395,6 +404,7 @@ final class PostgresBatch {
                 row.getString("name"),
                 Columns.instant(row.getLong("at")),
                 row.getBytes("content"),
-                row.getInt("attempts"));
+                row.getInt("attempts"),
+                Columns.text(row.getBytes("header")));
     }
 }

@@ -11,6 +11,7 @@ import dev.pando.sql.internal.entities.Operation.Claim.Demand;
 import dev.pando.sql.internal.entities.Settlement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.HexFormat;
 import java.util.List;
 
 /// The operations on jobs and actions in one [PostgresBatch].
@@ -85,8 +86,9 @@ final class PostgresJobs {
                         texts[2],
                         Columns.instant(row.getLong("at")),
                         row.getBytes("content"),
-                        row.getInt("attempts")),
+                        row.getInt("attempts"),
+                        Columns.text(HexFormat.of().parseHex(texts[3]))),
                 claim.token(),
-                Columns.error(row.getBytes("header")));
+                Columns.text(row.getBytes("header")));
     }
 }

@@ -145,6 +145,12 @@ final class SerialBatch {
         for (NewItem item : NewItem.of(cluster, key, changes, now)) {
             items.insert(ItemTable.NAME, item);
         }
+        if (changes.erasure().isPresent()) {
+            for (String sender : changes.erasure().get().outcomeSenders()) {
+                items.deleteMessages(key, sender);
+            }
+            entities.overwriteAnswers(key, changes.erasure().get().blankAnswer());
+        }
         for (Changes.Answer answer : changes.answers()) {
             entities.writeAnswer(key, answer, now);
         }

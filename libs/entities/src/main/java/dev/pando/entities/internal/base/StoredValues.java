@@ -1,0 +1,43 @@
+package dev.pando.entities.internal.base;
+
+import dev.pando.Inspection;
+import dev.pando.core.internal.CoreAccess;
+import dev.pando.core.wire.WireException;
+import dev.pando.sql.internal.entities.EntitySnapshot;
+import java.util.Optional;
+
+/// Describes stored states and items for people, without their classes.
+public final class StoredValues {
+
+    /// The start of a payload has its class, with the names of all fields.
+    public static final int CLASS_BYTES_MAX = 2048;
+
+    private static final int JSON_CHARS_MAX = 1_000_000;
+
+    private StoredValues() {}
+
+    /// The name of the class, without its package.
+    public static String classOf(byte[] payload) {
+        return CoreAccess.values()
+                .typeName(payload)
+                .map(name -> StoredText.error(name.substring(name.lastIndexOf('.') + 1)))
+                .orElse("a value");
+    }
+
+    /// Empty if the bytes are damaged or cut off.
+    public static Optional<String> json(byte[] stored) {
+        try {
+            return Optional.of(CoreAccess.values().json(stored, JSON_CHARS_MAX));
+        } catch (WireException _) {
+            return Optional.empty();
+        }
+    }
+
+    public static Inspection.Type typeOf(EntitySnapshot.Entry entry) {
+        return switch (entry.item().type()) {
+            case MESSAGE -> Inspection.Type.MESSAGE;
+            case TIMER -> Inspection.Type.TIMER;
+            case ACTION -> entry.isJob() ? Inspection.Type.JOB : Inspection.Type.ACTION;
+        };
+    }
+}

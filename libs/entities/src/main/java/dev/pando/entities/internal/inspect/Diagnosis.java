@@ -1,0 +1,95 @@
+package dev.pando.entities.internal.inspect;
+
+import dev.pando.Inspection;
+import dev.pando.Inspection.Status;
+import dev.pando.entities.internal.base.ShardProtocol.RunningHandler;
+import dev.pando.entities.internal.base.StoredValues;
+import dev.pando.entities.internal.transition.Changeset;
+import dev.pando.sql.internal.entities.EntitySnapshot.Entry;
+import dev.pando.sql.internal.entities.Item;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Says what each item of an entity waits for. It does no I/O.
+///
+/// @param entries by number
+/// @param numberBase see [dev.pando.entities.internal.base.DeadLetterNumbers]
+/// @param unknownClasses those of jobs that no node knows
+record Diagnosis(
+        List<Entry> entries,
+        Optional<RunningHandler> running,
+        Instant now,
+        long numberBase,
+        List<String> unknownClasses) {
+
+    private record Finding(Status status, String reason) {}
+
+    List<Inspection.Item> items() {
+        List<Inspection.Item> items = new ArrayList<>();
+        Map<String, Long> blockerBySender = new HashMap<>();
+        for (Entry entry : entries) {
+            Item item = entry.item();
+            boolean isMessage = item.type() == Item.Type.MESSAGE;
+            Optional<Long> blocker =
+                    Optional.ofNullable(isMessage && !entry.dead() ? blockerBySender.get(item.name()) : null);
+            Finding finding = find(entry, blocker);
+            if (isMessage && (finding.status() == Status.DEAD || finding.status() == Status.RETRYING)) {
+                blockerBySender.putIfAbsent(item.name(), numberBase + item.number());
+            }
+            items.add(new Inspection.Item(
+                    numberBase + item.number(),
+                    StoredValues.typeOf(entry),
+                    item.type() == Item.Type.TIMER ? Changeset.timerName(item.name()) : item.name(),
+                    StoredValues.classOf(item.payload()),
+                    StoredValues.json(item.payload()),
+                    item.due(),
+                    finding.status(),
+                    item.attempts(),
+                    Optional.of(entry.error()).filter(error -> !error.isEmpty()),
+                    entry.notBefore().filter(_ -> finding.status() == Status.RETRYING),
+                    blocker,
+                    finding.reason()));
+        }
+        return items;
+    }
+
+    private Finding find(Entry entry, Optional<Long> blocker) {
+        Item item = entry.item();
+        if (entry.dead()) {
+            return new Finding(Status.DEAD, "is a dead letter. Fix the cause, then retry or discard it");
+        }
+        if (running.filter(handler -> handler.item() == item.number()).isPresent()) {
+            return new Finding(
+                    Status.RUNNING, running.get().handler().hung() ? "hangs in its handler" : "is being handled");
+        }
+        if (entry.runner().isPresent()) {
+            String node = entry.runner().get();
+            return new Finding(
+                    Status.RUNNING, node.isEmpty() ? "has lost its node, and resumes soon" : "runs on " + node);
+        }
+        if (blocker.isPresent() || entry.parked()) {
+            String earlier = blocker.map(number -> "the message " + number).orElse("an earlier message");
+            return new Finding(Status.HELD_BACK, "waits behind " + earlier + " from the same sender");
+        }
+        if (entry.notBefore().filter(now::isBefore).isPresent()) {
+            return item.attempts() > 0
+                    ? new Finding(Status.RETRYING, "has failed, and waits for its next attempt")
+                    : new Finding(Status.SCHEDULED, "is not due yet");
+        }
+        return new Finding(Status.READY, whyNotRunning(entry));
+    }
+
+    private String whyNotRunning(Entry entry) {
+        if (entry.item().type() == Item.Type.ACTION) {
+            return unknownClasses.contains(entry.queue())
+                    ? "waits because no node knows its class"
+                    : "waits for a free place of its class";
+        }
+        return running.map(busy -> "waits for the handler of " + busy.handler().request())
+                .orElse("waits for its turn");
+    }
+}

@@ -1,0 +1,72 @@
+package dev.pando.sql.internal.entities.jdbc;
+
+import dev.pando.sql.internal.entities.EntitySnapshot;
+import dev.pando.sql.internal.entities.Item;
+import dev.pando.sql.internal.entities.Key;
+import dev.pando.sql.internal.entities.Row;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// Reads an [EntitySnapshot].
+record SnapshotQuery(Statements sql, int cluster, Key entity, EntitySnapshot.Limits limits) {
+
+    private static final String FIRST_ITEMS = """
+        select * from (
+            select %s, i.status, i.queue, i.was_job, i.wake_at, i.error, i.holder,
+                (select l.node from pando_entity_lease l where l.cluster = i.cluster and l.holder = i.holder) as node
+            from {items i by inbox} where i.owner = ? and i.status = {%s} and i.type = {%s}
+            order by i.owner, i.status, i.type, i.wake_at, i.nr limit %s) part
+        """;
+
+    private static final String HOLDER = """
+        select l.node from pando_entity_shard s, pando_entity_lease l
+        where s.cluster = ? and s.shard = ? and l.cluster = s.cluster and l.holder = s.holder and %s
+        """.formatted(ShardTable.LEASED);
+
+    EntitySnapshot read() throws SQLException {
+        Optional<byte[]> state =
+                limits.readsState() ? new EntityTable(sql, cluster).read(entity).map(Row::state) : Optional.empty();
+        Optional<String> holder = sql.first(HOLDER, row -> row.getString(1), cluster, entity.shard());
+        List<EntitySnapshot.Entry> items = items();
+        items.sort(Comparator.comparingLong(entry -> entry.item().number()));
+        return new EntitySnapshot(state, holder, items, items.size() >= limits.items());
+    }
+
+    /// One statement, so that it cannot miss an item that changes its status.
+    private List<EntitySnapshot.Entry> items() throws SQLException {
+        List<String> parts = new ArrayList<>();
+        for (Status status : Status.values()) {
+            for (Item.Type type : Item.Type.values()) {
+                parts.add(FIRST_ITEMS.formatted(
+                        ItemTable.itemCutOff(limits.payloadBytes()), status, type, limits.items()));
+            }
+        }
+        Object[] owners = Collections.nCopies(parts.size(), Columns.owner(cluster, entity))
+                .toArray();
+        return sql.list(String.join(" union all ", parts), SnapshotQuery::entry, owners);
+    }
+
+    private static EntitySnapshot.Entry entry(ResultSet row) throws SQLException {
+        int status = row.getInt("status");
+        boolean dead = status == Status.DEAD.code;
+        boolean claimed = !dead && row.getObject("holder") != null;
+        Optional<Instant> notBefore = claimed || row.getObject("wake_at") == null
+                ? Optional.empty()
+                : Optional.of(Columns.instant(row.getLong("wake_at")));
+        return new EntitySnapshot.Entry(
+                ItemTable.item(row),
+                row.getString("queue"),
+                status == Status.JOB.code || row.getBoolean("was_job"),
+                notBefore,
+                status == Status.PARKED.code,
+                dead,
+                claimed ? Optional.ofNullable(row.getString("node")).or(() -> Optional.of("")) : Optional.empty(),
+                Columns.text(row.getBytes("error")));
+    }
+}
