@@ -5,31 +5,53 @@ import { useEffect, useRef } from "preact/hooks";
 import { Login } from "@shared/login";
 import { back, type Route, useRoute } from "@shared/route";
 import { useModel } from "./hooks";
+import { model } from "./model";
 import { ActionDialog } from "./parts/action";
 import { Summary } from "./parts/summary";
+import { capital } from "./text";
+import { ApplicationView } from "./views/application";
 import { ChildrenView } from "./views/children";
 import { ClusterView } from "./views/cluster";
 import { EntitiesView } from "./views/entities";
+import { EntityView } from "./views/entity";
 import { NamesView } from "./views/names";
 import { ProcessesView } from "./views/processes";
 import { TimelineView } from "./views/timeline";
 import { VotersView } from "./views/voters";
 
-const VIEWS: { name: string; title: string; view: ComponentType<Route> }[] = [
-    { name: "", title: "Cluster", view: ClusterView },
-    { name: "entities", title: "Entities", view: EntitiesView },
-    { name: "children", title: "Children", view: ChildrenView },
-    { name: "processes", title: "Processes", view: ProcessesView },
-    { name: "names", title: "Names", view: NamesView },
-    { name: "voters", title: "Voters", view: VotersView },
-    { name: "timeline", title: "Timeline", view: TimelineView },
-];
+interface View {
+    name: string;
+    title: string;
+    view: ComponentType<Route>;
+    /** Whether it has a tab. A link can open it anyway. */
+    tab: boolean;
+}
+
+/** The first one with a tab is the first page. */
+function views({ session, noun }: typeof model): View[] {
+    const entities = session?.entities === true;
+    const applies = (name: string) => !session?.emptyViews?.includes(name);
+    return [
+        { name: "application", title: "Application", view: ApplicationView, tab: entities },
+        { name: "entity", title: "Entity", view: EntityView, tab: false },
+        { name: "entities", title: "Entities", view: EntitiesView, tab: entities },
+        { name: "cluster", title: "Cluster", view: ClusterView, tab: true },
+        { name: "children", title: capital(noun.many), view: ChildrenView, tab: applies("children") },
+        { name: "processes", title: "Processes", view: ProcessesView, tab: true },
+        { name: "names", title: "Names", view: NamesView, tab: applies("names") },
+        { name: "voters", title: "Voters", view: VotersView, tab: applies("voters") },
+        { name: "timeline", title: "Timeline", view: TimelineView, tab: true },
+    ];
+}
 
 export function App() {
-    const { session } = useModel();
+    const { session, problem } = useModel();
     const route = useRoute();
     const main = useRef<HTMLElement>(null);
-    const { name, title, view: View } = VIEWS.find((view) => view.name === route.view) ?? VIEWS[0]!;
+    const all = views(model);
+    const tabs = all.filter((each) => each.tab);
+    const linked = all.find((each) => each.name === route.view);
+    const { name, title, view: View } = linked ?? tabs[0]!;
 
     useEffect(() => {
         document.title = [title, session?.cluster, "Pando"].filter(Boolean).join(" · ");
@@ -55,7 +77,7 @@ export function App() {
                     {session?.cluster || "Pando"}
                 </a>
                 <nav aria-label="Views">
-                    {VIEWS.filter((each) => each.name !== "entities" || session?.entities).map((each) => (
+                    {tabs.map((each) => (
                         <a key={each.name} href={back(each.name)} aria-current={each.name === name ? "page" : undefined}>
                             {each.title}
                         </a>
@@ -67,10 +89,11 @@ export function App() {
                     </p>
                 )}
             </header>
-            <main ref={main} class={`view-${name || "cluster"}`}>
+            <main ref={main} class={`view-${name}`}>
                 <h1 class="unseen">{title}</h1>
                 <Summary />
-                <View key={name} {...route} />
+                {/* Only the session says which page is the first. */}
+                {(linked || session || problem) && <View key={name} {...route} />}
             </main>
             <ActionDialog />
             <Login closed="This console is not open to all." giver="The cluster's operator" verb="Open the console" />

@@ -23,10 +23,7 @@ export function useGet<T>(path: string | undefined, everyMillis = 2_000): Answer
         let ended = false;
         const ask = async () => {
             if (!document.hidden) {
-                const next: Answer<T> = await get<T>(path).then(
-                    (value) => ({ value }),
-                    (error: Error) => ({ problem: error.message }),
-                );
+                const next = await answerOf<T>(path);
                 if (ended) return;
                 setAnswer({ ...next, path });
             }
@@ -39,4 +36,25 @@ export function useGet<T>(path: string | undefined, everyMillis = 2_000): Answer
         };
     }, [path, everyMillis]);
     return answer.path === path ? answer : {};
+}
+
+/** Asks the server for a path once, and again only at `reload`. */
+export function useGetOnce<T>(path: string): Answer<T> & { busy: boolean; reload: () => void } {
+    const [round, next] = useReducer((count: number) => count + 1, 0);
+    const [answer, setAnswer] = useState<Answer<T> & { round?: number }>({});
+    useEffect(() => {
+        let ended = false;
+        void answerOf<T>(path).then((found) => !ended && setAnswer({ ...found, round }));
+        return () => {
+            ended = true;
+        };
+    }, [path, round]);
+    return { ...answer, busy: answer.round !== round, reload: () => next(undefined) };
+}
+
+function answerOf<T>(path: string): Promise<Answer<T>> {
+    return get<T>(path).then(
+        (value) => ({ value }),
+        (error: Error) => ({ problem: error.message }),
+    );
 }

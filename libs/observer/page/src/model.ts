@@ -2,7 +2,7 @@
 
 import { get } from "@shared/request";
 import { follow, type Message } from "@shared/live";
-import { nameNodes } from "./text";
+import { many, nameNodes } from "./text";
 import type { Child, ChildrenChange, Cluster, ClusterEvent, ClusterNode, History, Load, Session } from "./types";
 
 const RECENT_MAX = 6;
@@ -146,6 +146,16 @@ class Model {
     /** The time by the server's clock. */
     now(): number {
         return this.cluster ? Date.parse(this.cluster.time) + performance.now() - this.#arrived : Date.now();
+    }
+
+    /** The word for children, which are shards for users of entities. */
+    get noun() {
+        return this.session?.noun ?? { one: "child", many: "children" };
+    }
+
+    /** For example `3 shards`. */
+    counted(children: number): string {
+        return many(children, this.noun.one, this.noun.many);
     }
 
     node(name: string): ClusterNode | undefined {

@@ -116,3 +116,22 @@ export function reason(child: Child): string {
             return "Unknown";
     }
 }
+
+/** A count that may have stopped at a limit. */
+export function atLeast(value: number, more: boolean): string {
+    return `${count(value)}${more ? " or more" : ""}`;
+}
+
+export function capital(text: string): string {
+    return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+/** A stored id has `%` and four hexadecimal digits for each slash, percent sign and control character. */
+export function unescaped(stored: string): string {
+    return stored.replace(/%([0-9a-f]{4})/g, (_, code: string) => String.fromCharCode(parseInt(code, 16)));
+}
+
+/** Without the classes around a nested one. */
+export function className(name: string): string {
+    return name.slice(name.lastIndexOf("$") + 1) || name;
+}

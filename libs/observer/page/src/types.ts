@@ -8,6 +8,9 @@ export interface Session {
     version: string;
     /** Whether the node runs entities. */
     entities?: boolean;
+    /** The word for the children of its distributed supervisors. */
+    noun?: { one: string; many: string };
+    emptyViews?: string[];
 }
 
 export interface Link {
@@ -26,6 +29,10 @@ export interface ClusterNode {
     state: "up" | "lost" | "left" | "missing";
     since?: string;
     version?: string;
+    host?: string;
+    address?: string;
+    /** The version of the application. */
+    build?: string;
     labels?: Record<string, string>;
     processes?: number;
     cpu?: number;
@@ -188,6 +195,7 @@ export interface Entities {
     kinds: { kind: string; active: number; nodes: number }[];
     latenessMillis: Record<ItemType, number>;
     deadLetters: number;
+    moreDeadLetters: boolean;
 }
 
 export interface DeadLetter {
@@ -200,4 +208,99 @@ export interface DeadLetter {
     attempts: number;
     time: string;
     error: string;
+}
+
+export interface Application {
+    /** How far back each `Traffic` counts. */
+    minutes: number;
+    requests: Section<OfRequest>;
+    jobs: Section<OfJob>;
+    schedules: Section<Schedule>;
+    singletons: OfSingleton[];
+    deadLetters: Section<OfCause>;
+}
+
+export interface Section<T> {
+    rows: T[];
+    /** Why the rows are incomplete. */
+    missing: string[];
+}
+
+export interface Traffic {
+    count: number;
+    errors: number;
+    medianMillis: number;
+    p99Millis: number;
+}
+
+export interface OfRequest {
+    kind: string;
+    request: string;
+    way: string;
+    traffic: Traffic;
+}
+
+export interface OfJob {
+    name: string;
+    backlog?: { waiting: number; moreWaiting: boolean; running: number };
+    attempts?: Traffic;
+}
+
+export interface Schedule {
+    name: string;
+    timetable: string;
+    last?: { due: string; node: string; status: string };
+    next?: string;
+    problem?: string;
+}
+
+export interface OfSingleton {
+    name: string;
+    node?: string;
+    problem?: string;
+}
+
+export interface OfCause {
+    cause: { kind: string; type: ItemType; content: string; error: string };
+    count: number;
+    more: boolean;
+    latest: string;
+    entity: string;
+}
+
+export interface EntityDetails {
+    entity: string;
+    /** Whether the user may see the state and the JSON of items. */
+    withData: boolean;
+    state?: string;
+    stateBytes: number;
+    holder?: string;
+    holderAnswers: boolean;
+    handler?: Handler;
+    items: Item[];
+    truncated: boolean;
+}
+
+export interface Handler {
+    request: string;
+    runningMillis: number;
+    hung: boolean;
+    stack: string;
+}
+
+export type ItemStatus = "ready" | "running" | "scheduled" | "retrying" | "held-back" | "dead";
+
+export interface Item {
+    number: number;
+    type: ItemType | "job";
+    name: string;
+    content: string;
+    json?: string;
+    due: string;
+    status: ItemStatus;
+    attempts: number;
+    error?: string;
+    nextAttempt?: string;
+    heldBackBy?: number;
+    reason: string;
 }

@@ -14,6 +14,8 @@ export interface Action {
     body: Record<string, string>;
     /** A part of the body that the user chooses first. */
     choice?: { field: string; label: string; options: { value: string; text: string }[] };
+    /** Called after it has succeeded. */
+    done?: () => void;
 }
 
 let open: (action: Action) => void = () => {};
@@ -77,6 +79,7 @@ function Confirmation({ action, closed }: { action: Action; closed: (said: strin
         setBusy(true);
         try {
             result.current = `Done: ${(await act(action.name, body, false)).text}`;
+            action.done?.();
             // The browser then gives the focus back to the button that opened the dialog.
             dialog.current?.close();
         } catch (error) {

@@ -3,7 +3,7 @@
 import { useMemo } from "preact/hooks";
 import { setParams } from "@shared/route";
 import { type Children, type KnownChild, model } from "../model";
-import { count, FATE_ORDER, FATES, fate, many, short } from "../text";
+import { count, FATE_ORDER, FATES, fate, short } from "../text";
 import { ChildrenMap } from "./map";
 
 interface Props {
@@ -34,7 +34,7 @@ export function Maps({ children, matches, filter, chosen }: Props) {
                             </button>
                         </h2>
                         <ChildrenMap
-                            label={`${many(here.length, "child", "children")} on ${short(node)}: ${summary(here)}`}
+                            label={`${model.counted(here.length)} on ${short(node)}: ${summary(here)}`}
                             children={here}
                             total={children.byId.size}
                             matches={matches}

@@ -3,15 +3,14 @@
 import { useMemo, useState } from "preact/hooks";
 import { type Route, setParams } from "@shared/route";
 import { useModel } from "../hooks";
-import { cameFrom, type Children, type KnownChild } from "../model";
+import { cameFrom, type Children, type KnownChild, model } from "../model";
 import { ChildDetails } from "../parts/child";
 import { List } from "../parts/list";
 import { Maps } from "../parts/maps";
 import { Search } from "../parts/search";
-import { count, FATE_ORDER, FATES, fate, many, reason, short, time } from "../text";
+import { capital, count, FATE_ORDER, FATES, fate, reason, short, time } from "../text";
 
 const COLUMNS = [
-    { title: "Child", sort: "id" },
     { title: "Node", sort: "node" },
     { title: "Since", sort: "since" },
     { title: "Why there", sort: "why" },
@@ -37,7 +36,7 @@ export function ChildrenView({ params }: Route) {
             {children ? (
                 <Filtered key={name} children={children} params={params} />
             ) : (
-                <p class="quiet">{cluster && names.length === 0 ? "No distributed supervisor runs here." : "Waiting for the children…"}</p>
+                <p class="quiet">{cluster && names.length === 0 ? "No distributed supervisor runs here." : `Waiting for the ${model.noun.many}…`}</p>
             )}
         </>
     );
@@ -57,14 +56,14 @@ function Filtered({ children, params }: { children: Children; params: URLSearchP
         (!why || fate(child) === why) &&
         (!text || child.id.toLowerCase().includes(text));
     const shown = useMemo(() => sorted(children.all().filter(matches), sort, down), [children.version, filter, sort, down]);
-    const total = many(children.byId.size, "child", "children");
+    const total = model.counted(children.byId.size);
     const chosen = children.byId.get(params.get("child") ?? "");
 
     return (
         <div class={`split ${chosen ? "open" : ""}`}>
             <div class="main">
                 <div class="filters">
-                    <Search what="Search for a child" value={search} onChange={setSearch} />
+                    <Search what={`Search for a ${model.noun.one}`} value={search} onChange={setSearch} />
                     <Fates children={children} chosen={why} />
                 </div>
                 <Maps {...{ children, matches, filter }} chosen={node} />
@@ -74,16 +73,16 @@ function Filtered({ children, params }: { children: Children; params: URLSearchP
                     {from && <Filter name="from" text={`from ${short(from)}`} />}
                 </div>
                 <List
-                    label="Children"
+                    label={capital(model.noun.many)}
                     kind="children"
-                    columns={COLUMNS}
+                    columns={[{ title: capital(model.noun.one), sort: "id" }, ...COLUMNS]}
                     count={shown.length}
                     row={(index) => cells(shown[index]!)}
                     sorted={{ by: sort, down }}
                     onSort={(by) => setParams({ sort: by, down: by === sort && !down ? "yes" : "" })}
                     selected={(index) => shown[index] === chosen}
                     onSelect={(index) => setParams({ child: shown[index]!.id })}
-                    empty="No child matches."
+                    empty={`No ${model.noun.one} matches.`}
                 />
             </div>
             {chosen && <ChildDetails child={chosen} supervisor={children.supervisor} />}

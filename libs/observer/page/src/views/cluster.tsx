@@ -8,7 +8,7 @@ import { Charts } from "../parts/charts";
 import { Links } from "../parts/links";
 import { QUEUED_MAX, SKEW_MAX_MILLIS } from "../limits";
 import { type Region, regions, roundTripMillis } from "../regions";
-import { bytes, count, duration, latency, many, percent, short } from "../text";
+import { bytes, capital, count, duration, latency, many, percent, short } from "../text";
 import type { ClusterNode, Lookup, Supervisor } from "../types";
 
 export function ClusterView() {
@@ -89,7 +89,8 @@ function NodeCard({ node }: { node: ClusterNode }) {
                 <h2 title={node.name}>{short(node.name)}</h2>
                 <span class={`state ${style}`}>{label}</span>
             </header>
-            <p class="quiet">{[node.name, node.voter && "voter", node.version, ...labels].filter(Boolean).join(" · ")}</p>
+            <p class="quiet">{[node.name, node.voter && "voter", node.version && `Pando ${node.version}`, ...labels].filter(Boolean).join(" · ")}</p>
+            <Installation node={node} />
             {node.state !== "up" && <Fate node={node} />}
             {node.state === "up" && (
                 <>
@@ -108,7 +109,7 @@ function NodeCard({ node }: { node: ClusterNode }) {
                 <>
                     <dl class="facts">
                         <div>
-                            <dt>Children</dt>
+                            <dt>{capital(model.noun.many)}</dt>
                             <dd>
                                 <a href={link("children", { node: node.name })}>{count(model.childrenOn(node.name))}</a>
                             </dd>
@@ -139,6 +140,21 @@ function NodeCard({ node }: { node: ClusterNode }) {
     );
 }
 
+function Installation({ node }: { node: ClusterNode }) {
+    const known = Object.entries({ Host: node.host, Address: node.address, Build: node.build }).filter(([, value]) => value);
+    if (known.length === 0) return null;
+    return (
+        <dl class="facts rows">
+            {known.map(([title, value]) => (
+                <div key={title}>
+                    <dt>{title}</dt>
+                    <dd>{value}</dd>
+                </div>
+            ))}
+        </dl>
+    );
+}
+
 /** Why a node is gone, and what has become of its children. */
 function Fate({ node }: { node: ClusterNode }) {
     const event = model.events.findLast((each) => each.kind === "node-down" && each.subject === node.name);
@@ -150,12 +166,12 @@ function Fate({ node }: { node: ClusterNode }) {
             {event && <p>{event.text}</p>}
             {moved > 0 && (
                 <p>
-                    <a href={link("children", { from: node.name })}>{many(moved, "child", "children")}</a> moved to other nodes.
+                    <a href={link("children", { from: node.name })}>{model.counted(moved)}</a> moved to other nodes.
                 </p>
             )}
             {takenOver > 0 && (
                 <p>
-                    <a href={link("children", { why: "TAKEN_OVER" })}>{many(takenOver, "child", "children")}</a> taken over since then.
+                    <a href={link("children", { why: "TAKEN_OVER" })}>{model.counted(takenOver)}</a> taken over since then.
                 </p>
             )}
         </>
@@ -184,19 +200,19 @@ function Supervisors({ supervisors }: { supervisors: Supervisor[] }) {
                     <p>
                         <a href={link("children", { supervisor: supervisor.name })}>{supervisor.name}</a>
                         {": "}
-                        {many(supervisor.children, "child", "children")}
+                        {model.counted(supervisor.children)}
                     </p>
                     <p class="quiet">
                         {supervisor.placement === "quorum"
                             ? "Runs where a majority is seen"
                             : "Stays available on each side of a partition"}
                     </p>
-                    {supervisor.quorum === false && <p class="problem">No majority: its children are stopped.</p>}
+                    {supervisor.quorum === false && <p class="problem">No majority: its {model.noun.many} are stopped.</p>}
                     <ActionButton
                         action={{
                             name: "redistribute",
                             verb: "Redistribute",
-                            title: `Redistribute the children of ${supervisor.name}`,
+                            title: `Redistribute the ${model.noun.many} of ${supervisor.name}`,
                             body: { supervisor: supervisor.name },
                         }}
                     />

@@ -3,7 +3,10 @@
 import { useState } from "preact/hooks";
 import { useGet } from "../hooks";
 import { ActionButton } from "../parts/action";
-import { count, duration, many, short, time } from "../text";
+import { EntityLink } from "../parts/entity-link";
+import { LetterActions } from "../parts/letter-actions";
+import { Table } from "../parts/table";
+import { atLeast, count, duration, many, short, time, unescaped } from "../text";
 import type { DeadLetter, Entities, ItemType } from "../types";
 
 const PAGE = 20;
@@ -18,7 +21,7 @@ const LATENESS: [ItemType, string][] = [
 ];
 
 export function EntitiesView() {
-    const { value, problem } = useGet<Entities>("api/entities", 1_000);
+    const { value, problem } = useGet<Entities>("api/entities?bounded=true", 1_000);
     if (problem) return <p class="problem">{problem}</p>;
     if (!value) return <p class="quiet">Asking the node…</p>;
     return (
@@ -57,7 +60,7 @@ function Figures({ entities }: { entities: Entities }) {
             })}
             <div>
                 <dt>Dead letters</dt>
-                <dd class={entities.deadLetters > 0 ? "bad" : undefined}>{count(entities.deadLetters)}</dd>
+                <dd class={entities.deadLetters > 0 ? "bad" : undefined}>{atLeast(entities.deadLetters, entities.moreDeadLetters)}</dd>
             </div>
         </dl>
     );
@@ -68,59 +71,26 @@ function sum(values: number[]): number {
 }
 
 function Kinds({ entities }: { entities: Entities }) {
+    const rows = entities.kinds.map(({ kind, active, nodes }) => [kind, count(active), nodes === 0 ? <span class="bad">no node</span> : many(nodes, "node")]);
     return (
         <section class="card kinds">
-            <table>
-                <caption>Kinds</caption>
-                <Head columns={["Kind", "In memory", "Known to"]} />
-                <tbody>
-                    {entities.kinds.map((kind) => (
-                        <tr key={kind.kind}>
-                            <th scope="row">{kind.kind}</th>
-                            <td class="number">{count(kind.active)}</td>
-                            <td class={kind.nodes === 0 ? "number bad" : "number"}>{kind.nodes === 0 ? "no node" : many(kind.nodes, "node")}</td>
-                        </tr>
-                    ))}
-                </tbody>
-            </table>
+            <h2>Kinds</h2>
+            <Table numbers columns={["Kind", "In memory", "Known to"]} rows={rows} />
         </section>
     );
 }
 
 function Nodes({ entities }: { entities: Entities }) {
+    const rows = entities.nodes.map(({ node, shards, active }) => [
+        <span title={node}>{short(node)}</span>,
+        count(shards),
+        active === undefined ? <span class="bad">no answer</span> : count(active),
+    ]);
     return (
         <section class="card shards">
-            <table>
-                <caption>Nodes</caption>
-                <Head columns={["Node", "Shards", "In memory"]} />
-                <tbody>
-                    {entities.nodes.map((node) => (
-                        <tr key={node.node}>
-                            <th scope="row" title={node.node}>
-                                {short(node.node)}
-                            </th>
-                            <td class="number">{count(node.shards)}</td>
-                            {node.active === undefined ? <td class="number bad">no answer</td> : <td class="number">{count(node.active)}</td>}
-                        </tr>
-                    ))}
-                </tbody>
-            </table>
+            <h2>Nodes</h2>
+            <Table numbers columns={["Node", "Shards", "In memory"]} rows={rows} />
         </section>
-    );
-}
-
-/** All columns but the first have numbers. */
-function Head({ columns }: { columns: string[] }) {
-    return (
-        <thead>
-            <tr>
-                {columns.map((title, index) => (
-                    <th key={title} scope="col" class={index > 0 ? "number" : undefined}>
-                        {title}
-                    </th>
-                ))}
-            </tr>
-        </thead>
     );
 }
 
@@ -140,7 +110,7 @@ function DeadLetters({ total }: { total: number }) {
             {value && letters.length === 0 && (
                 <p class="quiet">{earlier.length > 0 ? "There are no more." : "No message, timer or action has run out of attempts."}</p>
             )}
-            <ul class="plain">
+            <ul class="plain entries">
                 {letters.map((letter) => (
                     <Letter key={letter.number} letter={letter} />
                 ))}
@@ -160,23 +130,22 @@ function DeadLetters({ total }: { total: number }) {
 }
 
 function Letter({ letter }: { letter: DeadLetter }) {
-    const body = { number: String(letter.number) };
-    const what = { message: `message from ${letter.name}`, timer: `timer ${letter.name}`, action: "action" }[letter.type];
+    const what = { message: `message from ${unescaped(letter.name)}`, timer: `timer ${letter.name}`, action: "action" }[letter.type];
     return (
         <li>
             <div class="what">
                 <p>
-                    <strong>{letter.entity}</strong>: {what}
+                    <strong>
+                        <EntityLink entity={letter.entity} />
+                    </strong>
+                    : {what}
                 </p>
                 <p class="bad">{letter.error}</p>
                 <p class="quiet">
                     No. {letter.number} · {letter.content} · {many(letter.attempts, "attempt")}, the last at {time(letter.time)}
                 </p>
             </div>
-            <div class="choices">
-                <ActionButton action={{ name: "retry-dead-letter", verb: "Retry", title: `Retry dead letter ${letter.number}`, body }} />
-                <ActionButton action={{ name: "discard-dead-letter", verb: "Discard", title: `Discard dead letter ${letter.number}`, body }} />
-            </div>
+            <LetterActions number={letter.number} />
         </li>
     );
 }

@@ -3,10 +3,10 @@
 import { useState } from "preact/hooks";
 import { type Route, setParams } from "@shared/route";
 import { useModel } from "../hooks";
-import { isRoutine } from "../model";
+import { isRoutine, model } from "../model";
 import { Lanes } from "../parts/lanes";
 import { Search } from "../parts/search";
-import { count, many, short, time } from "../text";
+import { capital, count, many, short, time } from "../text";
 import type { ClusterEvent } from "../types";
 
 const STEP = 200;
@@ -21,9 +21,6 @@ const SPANS = [
 const KINDS: Record<string, string> = {
     "node-up": "Node up",
     "node-down": "Node down",
-    "child-moved": "Child moved",
-    "child-started": "Child started",
-    "child-ended": "Child ended",
     "process-crashed": "Process crashed",
     refused: "Refused",
     discovery: "Discovery",
@@ -32,6 +29,10 @@ const KINDS: Record<string, string> = {
     problem: "Problem",
     resolved: "Resolved",
 };
+
+function kindTitle(kind: string): string {
+    return KINDS[kind] ?? kind.replace(/^child-/, `${capital(model.noun.one)} `);
+}
 
 export function TimelineView({ params }: Route) {
     const { events } = useModel();
@@ -53,7 +54,7 @@ export function TimelineView({ params }: Route) {
         <>
             <div class="filters">
                 <Search what="Search the events" value={search} onChange={setSearch} />
-                <Choice name="kind" label="Kind" value={kind} options={kinds} all="All but starts and ends of children" text={(each) => KINDS[each] ?? each} />
+                <Choice name="kind" label="Kind" value={kind} options={kinds} all={`All but starts and ends of ${model.noun.many}`} text={kindTitle} />
                 <Choice name="node" label="Node" value={node} options={nodes} text={short} />
                 <div class="switch" role="group" aria-label="Time that is drawn">
                     {SPANS.map((each) => (
@@ -88,7 +89,7 @@ function Entry({ event }: { event: ClusterEvent }) {
     return (
         <li class={`kind-${event.kind}`}>
             <time dateTime={event.time}>{time(event.time)}</time>
-            <span class="kind">{KINDS[event.kind] ?? event.kind}</span>
+            <span class="kind">{kindTitle(event.kind)}</span>
             <span class="text">
                 {event.count !== undefined && event.count > 1 && <strong>{count(event.count)} × </strong>}
                 {(event.kind === "problem" || event.kind === "resolved") && <strong>{event.subject}: </strong>}

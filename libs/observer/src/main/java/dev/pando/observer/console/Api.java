@@ -50,6 +50,7 @@ final class Api {
         this.operator = new Operator(parts);
     }
 
+    /// @param emptyViews those of the page that have nothing to show on this node
     private record Session(
             NodeName node,
             String cluster,
@@ -57,7 +58,9 @@ final class Api {
             String role,
             Optional<String> version,
             boolean loopback,
-            boolean entities) {}
+            boolean entities,
+            Noun noun,
+            List<String> emptyViews) {}
 
     /// @param path below `/api/`
     Answer answer(Request request, String path, Tokens.Client<Role> client) throws Problem {
@@ -87,19 +90,25 @@ final class Api {
                     case "names 1" -> names(request);
                     case "groups 1" -> groups();
                     case "voters 1" -> voters();
-                    case "entities 1" -> this.parts.requireEntities().summary();
-                    case "dead-letters 1" -> deadLetters(request);
+                    case "application 1" -> this.parts.requireEntities().application();
+                    case "entities 1" -> entities().summary(request);
+                    case "entity 1" -> entities().entity(request, client);
+                    case "dead-letters 1" -> entities().deadLetters(request);
                     case "nodes 3", "nodes 4" -> ofNode(request, parts);
                     default -> throw nothing();
                 });
     }
 
+    private EntityRoutes entities() throws Problem {
+        return new EntityRoutes(parts.requireEntities(), node.name());
+    }
+
     private static Problem nothing() {
         return new Problem(
                 Problem.NOT_FOUND,
-                "there is nothing here; there are session, live, history, names, groups, voters, entities,"
-                        + " dead-letters, nodes/NODE/tree, nodes/NODE/processes, nodes/NODE/processes/PID and"
-                        + " actions/NAME");
+                "there is nothing here; there are session, live, history, names, groups, voters, application,"
+                        + " entities, entity, dead-letters, nodes/NODE/tree, nodes/NODE/processes,"
+                        + " nodes/NODE/processes/PID and actions/NAME");
     }
 
     private static Answer json(Object value) {
@@ -114,7 +123,9 @@ final class Api {
                 client.role().name().toLowerCase(Locale.ROOT),
                 Optional.ofNullable(Console.class.getPackage().getImplementationVersion()),
                 loopback,
-                parts.entities().isPresent());
+                parts.entities().isPresent(),
+                parts.noun(),
+                parts.emptyViews());
     }
 
     private Answer live(Request request) throws Problem {
@@ -161,7 +172,7 @@ final class Api {
                             order(request),
                             request.parameter("search").orElse(""),
                             number(request, "offset", 0, Integer.MAX_VALUE),
-                            number(request, "limit", LIMIT, LIMIT_MAX)));
+                            limit(request)));
         }
         Pid pid = pid(path[3]);
         return ask(asked, new Question.Look(pid)).orElseThrow(() -> new Problem(Problem.NOT_FOUND, pid + " has ended"));
@@ -174,6 +185,14 @@ final class Api {
                 .findFirst()
                 .orElseThrow(() -> new Problem(
                         Problem.BAD_REQUEST, "sort: '" + sort + "'; use mailbox, restarts, type, name or started"));
+    }
+
+    static boolean flag(Request request, String name) {
+        return request.parameter(name).filter("true"::equals).isPresent();
+    }
+
+    static int limit(Request request) throws Problem {
+        return number(request, "limit", LIMIT, LIMIT_MAX);
     }
 
     private static int number(Request request, String name, int otherwise, int max) throws Problem {
@@ -229,7 +248,7 @@ final class Api {
     private Names names(Request request) throws Problem {
         String search = request.parameter("search").orElse("").toLowerCase(Locale.ROOT);
         int offset = number(request, "offset", 0, Integer.MAX_VALUE);
-        int limit = number(request, "limit", LIMIT, LIMIT_MAX);
+        int limit = limit(request);
         List<OfName> global = new ArrayList<>();
         for (GlobalRegistry registry : parts.registries()) {
             registry.entries().forEach(entry -> global.add(name(registry.name(), entry)));
@@ -348,19 +367,6 @@ final class Api {
         return new RegistryReport(registry, List.of(), Optional.empty(), 0, 0, Duration.ZERO);
     }
 
-    // ---- entities
-
-    /// @param more whether another page follows
-    private record DeadLetters(List<EntitySource.Letter> deadLetters, boolean more) {}
-
-    private DeadLetters deadLetters(Request request) throws Problem, EntitySource.Unavailable {
-        long after =
-                DeadLetterActions.number("after", request.parameter("after").orElse("0"));
-        int limit = number(request, "limit", LIMIT, LIMIT_MAX);
-        List<EntitySource.Letter> found = parts.requireEntities().deadLetters(after, limit + 1);
-        return new DeadLetters(found.stream().limit(limit).toList(), found.size() > limit);
-    }
-
     // ---- actions
 
     private Answer action(Request request, String name, Tokens.Client<Role> client)
@@ -372,7 +378,7 @@ final class Api {
             throw new Problem(
                     Problem.FORBIDDEN, client.name() + " may only look; actions need a token with the role operate");
         }
-        boolean dry = request.parameter("dry-run").filter("true"::equals).isPresent();
+        boolean dry = flag(request, "dry-run");
         try {
             return json(operator.carryOut(name, request.body(), client.name(), dry));
         } catch (ExitException e) {

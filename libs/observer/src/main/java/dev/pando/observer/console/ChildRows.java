@@ -66,20 +66,26 @@ record ChildRows(Map<String, ChildRow> rows) {
     /// The events of children since an earlier snapshot. Children with the same change share one event.
     ///
     /// @param after earlier events are known already
-    List<Event> eventsSince(ChildRows before, String supervisor, Instant after, Instant now) {
+    List<Event> eventsSince(ChildRows before, String supervisor, Noun noun, Instant after, Instant now) {
         Map<Event, Integer> counts = new LinkedHashMap<>();
         for (ChildRow row : changedSince(before)) {
             ChildRow former = before.rows.get(row.id());
             boolean arrived = former == null || !former.node().equals(row.node());
             if (arrived && row.since().isAfter(after)) {
-                counts.merge(arrival(row, supervisor), 1, Integer::sum);
+                counts.merge(arrival(row, supervisor, noun), 1, Integer::sum);
             }
         }
         for (String id : goneSince(before)) {
             ChildRow former = before.rows.get(id);
             if (former != null) {
                 counts.merge(
-                        Event.of(now, former.node(), Event.Kind.CHILD_ENDED, supervisor, "a child has ended", 1),
+                        Event.of(
+                                now,
+                                former.node(),
+                                Event.Kind.CHILD_ENDED,
+                                supervisor,
+                                "a " + noun.one() + " has ended",
+                                1),
                         1,
                         Integer::sum);
             }
@@ -90,13 +96,13 @@ record ChildRows(Map<String, ChildRow> rows) {
         return events;
     }
 
-    private static Event arrival(ChildRow row, String supervisor) {
+    private static Event arrival(ChildRow row, String supervisor, Noun noun) {
         // Events within one second are merged.
         Instant time = Instant.ofEpochSecond(row.since().getEpochSecond());
-        String move =
-                "a child has moved" + row.from().map(node -> " from " + node).orElse("") + " to " + row.node();
+        String move = "a " + noun.one() + " has moved"
+                + row.from().map(node -> " from " + node).orElse("") + " to " + row.node();
         String text = switch (row.cause()) {
-            case STARTED -> "a child has started";
+            case STARTED -> "a " + noun.one() + " has started";
             case TAKEN_OVER -> move + ": its node was lost";
             case DRAINED -> move + ": its node was about to stop";
             case MOVED -> move + ": somebody moved it";

@@ -4,7 +4,10 @@ import dev.pando.core.spi.Clock;
 import dev.pando.observer.console.Operator.Action;
 import dev.pando.observer.console.Operator.Outcome;
 import dev.pando.observer.internal.EntitySource;
+import dev.pando.observer.internal.EntitySource.Cause;
 import dev.pando.observer.internal.EntitySource.Letter;
+import dev.pando.observer.internal.EntitySource.OfCause;
+import dev.pando.observer.internal.EntitySource.Section;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +19,8 @@ record DeadLetterActions(EntitySource source, Clock clock) {
     private static final Duration RETRY_ALL_TIMEOUT = Duration.ofSeconds(5);
 
     private static final int PAGE = 100;
+
+    private static final String REPEAT = "; repeat the action for the others";
 
     Action retry(Map<?, ?> body) throws Problem, EntitySource.Unavailable {
         Letter letter = letter(body);
@@ -37,7 +42,7 @@ record DeadLetterActions(EntitySource source, Clock clock) {
     }
 
     Action retryAll() throws EntitySource.Unavailable {
-        int count = (int) Math.min(source.summary().deadLetters(), Integer.MAX_VALUE);
+        int count = (int) Math.min(source.summary(false).deadLetters(), Integer.MAX_VALUE);
         return new Action("entities", new Outcome(triedAgain(count), count), this::retryInOrder);
     }
 
@@ -50,12 +55,34 @@ record DeadLetterActions(EntitySource source, Clock clock) {
                 page = source.deadLetters(page.getLast().number(), PAGE)) {
             for (Letter letter : page) {
                 if (clock.nanos() - deadline > 0) {
-                    return new Outcome(triedAgain(retried) + "; repeat the action for the others", retried);
+                    return new Outcome(triedAgain(retried) + REPEAT, retried);
                 }
                 retried += source.retry(letter.number()) ? 1 : 0;
             }
         }
         return new Outcome(triedAgain(retried), retried);
+    }
+
+    Action retryCause(Map<?, ?> body) throws Problem {
+        Cause cause = new Cause(
+                Operator.text(body, "kind"),
+                Operator.text(body, "type"),
+                Operator.text(body, "content"),
+                Operator.textOrEmpty(body, "error"));
+        Section<OfCause> causes = source.causes();
+        OfCause group = causes.rows().stream()
+                .filter(one -> one.cause().equals(cause))
+                .findFirst()
+                .orElseThrow(() -> causes.missing().isEmpty()
+                        ? new Problem(Problem.NOT_FOUND, "no dead letter has this cause; they may have been retried")
+                        : new Problem(Problem.UNAVAILABLE, String.join("; ", causes.missing())));
+        String which = " (" + cause.type() + " " + cause.content() + " of " + cause.kind() + ")";
+        String plan = (group.more() ? "at least " : "") + triedAgain(group.count()) + which;
+        return new Action(cause.kind(), new Outcome(plan, group.count()), () -> {
+            EntitySource.Retried retried = source.retry(cause);
+            return new Outcome(
+                    triedAgain(retried.count()) + which + (retried.complete() ? "" : REPEAT), retried.count());
+        });
     }
 
     private static String triedAgain(int count) {

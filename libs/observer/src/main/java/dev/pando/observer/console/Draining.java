@@ -19,8 +19,8 @@ final class Draining {
         return parts.supervisors().stream()
                 .filter(one -> one.members(CALL_TIMEOUT).active().stream().allMatch(drained::equals))
                 .findFirst()
-                .map(one -> drained + " is the last node that could run the children of " + one.name()
-                        + "; undrain or start another node first");
+                .map(one -> drained + " is the last node that could run the "
+                        + parts.noun().many() + " of " + one.name() + "; undrain or start another node first");
     }
 
     static Question.Drained drain(Parts parts) {

@@ -243,7 +243,7 @@ record Feed(Parts parts) implements GenServer<Feed.Message, Feed.State> {
                 ChildRows next = before.next(supervisor.children(), supervisor::arrival);
                 if (!next.equals(before)) {
                     changed = true;
-                    next.eventsSince(before, supervisor.name(), watchedUntil, clock.now())
+                    next.eventsSince(before, supervisor.name(), parts.noun(), watchedUntil, clock.now())
                             .forEach(timeline::add);
                 }
                 now.put(supervisor.name(), next);

@@ -116,7 +116,22 @@ record NodeFacts(Parts parts, HealthChecks checks) {
                 members.keySet().stream()
                         .filter(name ->
                                 !Objects.requireNonNull(members.get(name)).hasQuorum())
-                        .toList());
+                        .toList(),
+                Installation.HOST,
+                address(),
+                Installation.BUILD);
+    }
+
+    private Optional<String> address() {
+        try {
+            return parts.cluster().address().map(address -> {
+                String host = address.getHostString();
+                return (host.contains(":") ? "[" + host + "]" : host) + ":" + address.getPort();
+            });
+        } catch (IllegalStateException _) {
+            // The console runs before the cluster has started.
+            return Optional.empty();
+        }
     }
 
     private List<HealthProblem> problems() {

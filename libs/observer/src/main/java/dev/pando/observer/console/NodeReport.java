@@ -17,6 +17,9 @@ import java.util.Optional;
 /// @param sees the nodes that it has a session with
 /// @param crashes those that were asked for
 /// @param withoutQuorum its distributed supervisors that see too few voters
+/// @param host the name of its machine. Nodes of release 0.3 report neither this nor the address and the build
+/// @param address where it listens for other nodes
+/// @param build the version of the application
 @Requires(Feature.CONSOLE)
 record NodeReport(
         Instant time,
@@ -31,7 +34,10 @@ record NodeReport(
         List<Crash> crashes,
         List<Refused> refused,
         List<Lookup> discovery,
-        List<String> withoutQuorum) {
+        List<String> withoutQuorum,
+        Optional<String> host,
+        Optional<String> address,
+        Optional<String> build) {
 
     NodeReport {
         sees = List.copyOf(sees);

@@ -105,22 +105,30 @@ final class Operator {
             case "retry-dead-letter" -> deadLetters().retry(body);
             case "discard-dead-letter" -> deadLetters().discard(body);
             case "retry-dead-letters" -> deadLetters().retryAll();
+            case "retry-cause" -> deadLetters().retryCause(body);
+            case "end-handler" -> new HandlerActions(parts.requireEntities()).end(body);
             default ->
                 throw new Problem(
                         Problem.NOT_FOUND,
                         "no action is called '" + name
                                 + "'; there are drain, undrain, move, restart, redistribute, stop, remove-voter,"
-                                + " retry-dead-letter, retry-dead-letters and discard-dead-letter");
+                                + " retry-dead-letter, retry-dead-letters, retry-cause, discard-dead-letter and"
+                                + " end-handler");
         };
     }
 
     // ---- what is asked for
 
-    private static String text(Map<?, ?> body, String field) throws Problem {
-        if (!(body.get(field) instanceof String value) || value.isEmpty()) {
+    static String text(Map<?, ?> body, String field) throws Problem {
+        String value = textOrEmpty(body, field);
+        if (value.isEmpty()) {
             throw new Problem(Problem.BAD_REQUEST, field + ": is missing, or no text");
         }
         return value;
+    }
+
+    static String textOrEmpty(Map<?, ?> body, String field) {
+        return body.get(field) instanceof String value ? value : "";
     }
 
     private static NodeName name(String text) throws Problem {
@@ -167,11 +175,13 @@ final class Operator {
         return new DeadLetterActions(parts.requireEntities(), node.host().clock());
     }
 
-    private static Child child(DistributedSupervisor supervisor, String id) throws Problem {
+    private Child child(DistributedSupervisor supervisor, String id) throws Problem {
         return supervisor.children().stream()
                 .filter(child -> child.id().equals(id))
                 .findFirst()
-                .orElseThrow(() -> new Problem(Problem.NOT_FOUND, supervisor.name() + " has no child '" + id + "'"));
+                .orElseThrow(() -> new Problem(
+                        Problem.NOT_FOUND,
+                        supervisor.name() + " has no " + parts.noun().one() + " '" + id + "'"));
     }
 
     // ---- the actions
@@ -184,7 +194,7 @@ final class Operator {
                 .filter(other -> !other.equals(drained))
                 .distinct()
                 .count();
-        String moving = counted(children, "child", "children") + " of " + drained + " ";
+        String moving = parts.noun().counted(children) + " of " + drained + " ";
         return new Action(
                 drained.toString(),
                 new Outcome(
@@ -205,7 +215,8 @@ final class Operator {
         if (!canUndrain(drained)) {
             throw new Problem(Problem.CONFLICT, "the release of " + drained + " cannot undo a drain; restart the node");
         }
-        Outcome outcome = new Outcome(drained + " takes children again; those that have moved stay where they are", 0);
+        Outcome outcome = new Outcome(
+                drained + " takes " + parts.noun().many() + " again; those that have moved stay where they are", 0);
         return new Action(drained.toString(), outcome, () -> {
             setDrained(drained, false);
             return outcome;
@@ -231,7 +242,7 @@ final class Operator {
 
     private Action move(DistributedSupervisor supervisor, String id, NodeName to) throws Problem {
         Child child = child(supervisor, id);
-        String way = "child " + id + " of " + supervisor.name() + " ";
+        String way = parts.noun().one() + " " + id + " of " + supervisor.name() + " ";
         return new Action(supervisor.name(), new Outcome(way + "moves from " + child.owner() + " to " + to, 1), () -> {
             if (!supervisor.move(id, to, COMMAND_TIMEOUT)) {
                 throw new Problem(Problem.CONFLICT, to + " does not take " + id + "; it goes on where it was");
@@ -243,8 +254,9 @@ final class Operator {
     private Action restart(DistributedSupervisor supervisor, String id) throws Problem {
         Child child = child(supervisor, id);
         Pid pid = child.pid()
-                .orElseThrow(() -> new Problem(Problem.CONFLICT, "child " + id + " does not run: " + child.state()));
-        String what = "child " + id + " of " + supervisor.name() + " on " + child.owner();
+                .orElseThrow(() -> new Problem(
+                        Problem.CONFLICT, parts.noun().one() + " " + id + " does not run: " + child.state()));
+        String what = parts.noun().one() + " " + id + " of " + supervisor.name() + " on " + child.owner();
         String then = "; its supervisor starts it again unless it is temporary";
         return new Action(supervisor.name(), new Outcome(what + " is killed" + then, 1), () -> {
             node.exit(pid, ExitReason.killed());
@@ -255,13 +267,14 @@ final class Operator {
     private Action redistribute(DistributedSupervisor supervisor) {
         int misplaced = supervisor.misplaced(PLAN_TIMEOUT);
         String where = " of " + supervisor.name() + " to where the placement has them";
-        return new Action(
-                supervisor.name(),
-                new Outcome(counted(misplaced, "child moves", "children move") + where, misplaced),
-                () -> {
-                    int moving = supervisor.redistribute(COMMAND_TIMEOUT);
-                    return new Outcome(counted(moving, "child moves", "children move") + where, moving);
-                });
+        return new Action(supervisor.name(), new Outcome(moves(misplaced) + where, misplaced), () -> {
+            int moving = supervisor.redistribute(COMMAND_TIMEOUT);
+            return new Outcome(moves(moving) + where, moving);
+        });
+    }
+
+    private String moves(int children) {
+        return parts.noun().counted(children) + (children == 1 ? " moves" : " move");
     }
 
     private Action stop(Pid pid) throws Problem {

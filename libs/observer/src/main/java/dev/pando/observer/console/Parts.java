@@ -191,6 +191,28 @@ record Parts(
                 () -> new Problem(Problem.NOT_FOUND, "this console shows no entities; make it with EntityObserver"));
     }
 
+    /// An application with entities may show supervisors of its own beside those of the shards.
+    Noun noun() {
+        return entities.filter(source -> supervisors.stream().allMatch(one -> source.runsShards(one.name())))
+                .map(_ -> Noun.SHARD)
+                .orElse(Noun.CHILD);
+    }
+
+    List<String> emptyViews() {
+        List<String> views = new ArrayList<>();
+        if (supervisors.isEmpty()) {
+            views.add("children");
+        }
+        if (registries.isEmpty() && replicated.isEmpty() && groups.isEmpty()) {
+            views.add("names");
+        }
+        if (registries.isEmpty()
+                && supervisors.stream().allMatch(one -> one.quorum().isEmpty())) {
+            views.add("voters");
+        }
+        return views;
+    }
+
     /// The application's checks, or else those of the supervisors that are shown.
     HealthChecks checks() {
         HealthChecks checks = health.orElseGet(() -> {

@@ -6,7 +6,7 @@
 ///   `ChildRows`, `History` and `Timeline`, which know neither processes nor HTTP. `Load` computes the charts' values,
 ///   and `Diagnosis` the list of problems.
 /// - `Api` answers HTTP requests, `EventStream` streams live updates, and `Operator` carries out actions, with
-///   `Draining` and `DeadLetterActions`.
+///   `Draining`, `DeadLetterActions` and `HandlerActions`. `EntityRoutes` has the routes that read entities.
 @NullMarked
 package dev.pando.observer.console;
 

@@ -1,9 +1,10 @@
 package dev.pando.observer.entities;
 
-import dev.pando.DeadLetter;
 import dev.pando.EntityException;
+import dev.pando.Inspection;
 import dev.pando.Pando;
 import dev.pando.entities.internal.admin.Inspector;
+import dev.pando.entities.internal.inspect.DeadLetterCauses;
 import dev.pando.observer.internal.EntitySource;
 import java.util.List;
 import java.util.Locale;
@@ -11,22 +12,34 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// Gives the console the entities of a [Pando].
 record ConsoleSource(Pando pando) implements EntitySource {
 
     @Override
-    public Summary summary() throws Unavailable {
+    public boolean runsShards(String supervisor) {
+        return pando.runtime().inspector().supervisors().stream()
+                .anyMatch(one -> one.name().equals(supervisor));
+    }
+
+    @Override
+    public Summary summary(boolean bounded) throws Unavailable {
         Inspector inspector = pando.runtime().inspector();
-        Inspector.Survey survey = inspector
-                .survey()
-                .orElseThrow(() -> new Unavailable(
-                        inspector.databaseProblem().orElse("the database of the entities has not answered yet")));
+        Inspector.Survey survey = inspector.survey().orElseThrow(this::unavailable);
+        long deadLetters =
+                bounded ? survey.deadLetters() : inspector.countDeadLetters().orElseThrow(this::unavailable);
+        boolean more = bounded && deadLetters >= Inspector.DEAD_LETTERS_COUNTED_MAX;
         Map<String, Long> lateness = new TreeMap<>();
         survey.lateness().forEach((type, late) -> lateness.put(label(type), late.toMillis()));
-        return new Summary(survey.shardsTotal(), nodes(survey), kinds(survey), lateness, survey.deadLetters());
+        return new Summary(survey.shardsTotal(), nodes(survey), kinds(survey), lateness, deadLetters, more);
+    }
+
+    private Unavailable unavailable() {
+        return new Unavailable(pando.runtime()
+                .inspector()
+                .databaseProblem()
+                .orElse("the database of the entities has not answered yet"));
     }
 
     /// A node on the other side of a partition has shards and does not answer.
@@ -54,6 +67,56 @@ record ConsoleSource(Pando pando) implements EntitySource {
     }
 
     @Override
+    public Application application() {
+        return new ApplicationReport(pando).read();
+    }
+
+    @Override
+    public Section<OfCause> causes() {
+        return new ApplicationReport(pando).causes();
+    }
+
+    @Override
+    public Details inspect(String kind, String id, boolean withData) throws Unavailable {
+        return details(ask(() -> pando.runtime().support().inspect(kind, id, false)), withData);
+    }
+
+    @Override
+    public Details endHungHandler(String kind, String id) throws Unavailable {
+        return details(ask(() -> pando.runtime().support().inspect(kind, id, true)), false);
+    }
+
+    private static Details details(Inspection found, boolean withData) {
+        return new Details(
+                found.entity(),
+                withData,
+                found.state().filter(_ -> withData),
+                found.stateBytes(),
+                found.holder(),
+                found.holderAnswers(),
+                found.handler()
+                        .map(one -> new Handler(one.request(), one.runningFor().toMillis(), one.hung(), one.stack())),
+                found.items().stream().map(item -> item(item, withData)).toList(),
+                found.truncated());
+    }
+
+    private static Item item(Inspection.Item item, boolean withData) {
+        return new Item(
+                item.number(),
+                label(item.type()),
+                item.name(),
+                item.content(),
+                item.json().filter(_ -> withData),
+                item.due(),
+                label(item.status()),
+                item.attempts(),
+                item.error(),
+                item.nextAttempt(),
+                item.heldBackBy(),
+                item.reason());
+    }
+
+    @Override
     public List<Letter> deadLetters(long after, int max) throws Unavailable {
         return ask(() -> pando.deadLetters(after, max)).stream()
                 .map(dead -> new Letter(
@@ -78,10 +141,18 @@ record ConsoleSource(Pando pando) implements EntitySource {
         return change(() -> pando.discardDeadLetter(number));
     }
 
-    private boolean change(BooleanSupplier action) throws Unavailable {
-        boolean existed = ask(action::getAsBoolean);
+    @Override
+    public Retried retry(Cause cause) throws Unavailable {
+        var same = new DeadLetterCauses.Cause(cause.kind(), cause.type(), cause.content(), cause.error());
+        DeadLetterCauses.Retried retried =
+                change(() -> pando.runtime().support().retry(same));
+        return new Retried(retried.count(), retried.complete());
+    }
+
+    private <T> T change(Supplier<T> action) throws Unavailable {
+        T result = ask(action);
         pando.runtime().inspector().expireSurvey();
-        return existed;
+        return result;
     }
 
     private static <T> T ask(Supplier<T> query) throws Unavailable {
@@ -92,7 +163,7 @@ record ConsoleSource(Pando pando) implements EntitySource {
         }
     }
 
-    static String label(DeadLetter.Type type) {
-        return type.name().toLowerCase(Locale.ROOT);
+    static String label(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -11,6 +11,7 @@ import dev.pando.observer.http.HealthProblem.Severity;
 import dev.pando.observer.http.ReadinessCheck;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -57,7 +58,7 @@ final class EntityChecks {
                         Severity.WARNING,
                         () -> describe(
                                 inspector.problems(Problems.Type.HUNG),
-                                "The log has the stack. Deleting an entity ends its handler"))
+                                "The entity's page in the console has the stack, and can end the handler"))
                 .check(
                         "entities.overloaded",
                         Severity.WARNING,
@@ -112,7 +113,10 @@ final class EntityChecks {
             return Optional.empty();
         }
         List<String> entities = survey.deadLetterEntities();
-        return Optional.of((count == 1 ? "1 dead letter waits" : count + " dead letters wait")
+        String number = count < Inspector.DEAD_LETTERS_COUNTED_MAX
+                ? String.valueOf(count)
+                : String.format(Locale.ROOT, "%,d or more", Inspector.DEAD_LETTERS_COUNTED_MAX);
+        return Optional.of((count == 1 ? "1 dead letter waits" : number + " dead letters wait")
                 + (entities.isEmpty() ? "" : (count == 1 ? " for " : ", the first for ") + String.join(", ", entities))
                 + ". Fix the cause, then retry or discard " + (count == 1 ? "it" : "them"));
     }

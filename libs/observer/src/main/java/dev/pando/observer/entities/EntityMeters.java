@@ -94,7 +94,12 @@ final class EntityMeters implements MeterBinder {
                     .tags(tags.and("type", ConsoleSource.label(type)))
                     .register(registry);
         }
-        Gauge.builder("pando.entities.dead.letters", () -> surveyed(Survey::deadLetters))
+        Gauge.builder(
+                        "pando.entities.dead.letters",
+                        () -> inspector
+                                .countDeadLetters()
+                                .map(Long::doubleValue)
+                                .orElse(Double.NaN))
                 .description("dead letters of the cluster")
                 .tags(tags)
                 .register(registry);

@@ -62,7 +62,7 @@ public final class EntityObserver implements Function<Pando, Supervisable> {
     }
 
     /// Serves the console and the meters only to clients with one of these tokens. Actions, such as the retry of a
-    /// dead letter, need the role [Role#OPERATE].
+    /// dead letter, and the states of entities need the role [Role#OPERATE].
     public EntityObserver tokens(Tokens<Role> needed) {
         return new EntityObserver(address, requireNonNull(needed, "needed"), ownChecks);
     }
@@ -146,7 +146,7 @@ public final class EntityObserver implements Function<Pando, Supervisable> {
         return new EntityMeters(pando);
     }
 
-    /// A console that also shows entities, shards and dead letters. Run it as a child of the node.
+    /// A console that also shows the application, its entities and their dead letters. Run it as a child of the node.
     public static Console console(Pando pando) {
         Console console = Console.of(pando.cluster()).health(checks(pando)).entities(new ConsoleSource(pando));
         for (DistributedSupervisor supervisor : pando.runtime().inspector().supervisors()) {

@@ -62,7 +62,7 @@ final class ClusterChecks {
         try {
             SupervisorMembers members = supervisor.members(TIMEOUT);
             return members.active().isEmpty()
-                    ? Optional.of("all remaining nodes are drained, so no child can start. Undrain one of "
+                    ? Optional.of("all remaining nodes are drained, so nothing can start. Undrain one of "
                             + names(members.drained()))
                     : Optional.empty();
         } catch (ExitException e) {
@@ -76,7 +76,7 @@ final class ClusterChecks {
     static Optional<String> drained(DistributedSupervisor supervisor, NodeName self) {
         return members(supervisor)
                 .filter(members -> members.drained().contains(self))
-                .map(members -> "drained, so children run only on "
+                .map(members -> "drained, so workers and shards run only on "
                         + (members.active().isEmpty() ? "nodes that join later" : names(members.active()))
                         + ". Undrain in the console when the maintenance is over");
     }

@@ -13,8 +13,14 @@ public interface EntitySource {
     ///
     /// @param shards how many there are, also those that no node holds yet
     /// @param latenessMillis by `message`, `timer` and `action`
+    /// @param moreDeadLetters whether a bounded count has stopped at its limit
     record Summary(
-            int shards, List<OnNode> nodes, List<OfKind> kinds, Map<String, Long> latenessMillis, long deadLetters) {}
+            int shards,
+            List<OnNode> nodes,
+            List<OfKind> kinds,
+            Map<String, Long> latenessMillis,
+            long deadLetters,
+            boolean moreDeadLetters) {}
 
     /// The shards and entities of one node.
     ///
@@ -39,6 +45,99 @@ public interface EntitySource {
             Instant time,
             String error) {}
 
+    /// What the application does, on all nodes.
+    ///
+    /// @param minutes how far back each [Traffic] counts
+    record Application(
+            int minutes,
+            Section<OfRequest> requests,
+            Section<OfJob> jobs,
+            Section<Schedules.Schedule> schedules,
+            List<OfSingleton> singletons,
+            Section<OfCause> deadLetters) {}
+
+    /// Rows that may be incomplete.
+    ///
+    /// @param missing a reason for each database or other source that has not answered
+    record Section<T>(List<T> rows, List<String> missing) {
+
+        public static <T> Section<T> missing(String reason) {
+            return new Section<>(List.of(), List.of(reason));
+        }
+    }
+
+    /// Recent requests, or attempts of jobs.
+    record Traffic(long count, long errors, double medianMillis, double p99Millis) {}
+
+    /// One class of request.
+    ///
+    /// @param way `call`, `one-way`, `message` or `timer`
+    record OfRequest(String kind, String request, String way, Traffic traffic) {}
+
+    /// One class of job or action.
+    ///
+    /// @param backlog empty if it is unknown
+    /// @param attempts empty if none has ended recently
+    record OfJob(String name, Optional<Backlog> backlog, Optional<Traffic> attempts) {}
+
+    /// The stored jobs of a class.
+    ///
+    /// @param moreWaiting whether the count has stopped at its limit
+    record Backlog(int waiting, boolean moreWaiting, int running) {}
+
+    /// A singleton.
+    ///
+    /// @param node empty while it runs nowhere
+    record OfSingleton(String name, Optional<String> node, Optional<String> problem) {}
+
+    /// What some dead letters have in common.
+    record Cause(String kind, String type, String content, String error) {}
+
+    /// The dead letters of one cause.
+    ///
+    /// @param more whether older ones were not counted
+    /// @param entity that of the latest one
+    record OfCause(Cause cause, int count, boolean more, Instant latest, String entity) {}
+
+    /// The result of [#retry(Cause)].
+    ///
+    /// @param complete false if it has stopped at its timeout
+    record Retried(int count, boolean complete) {}
+
+    /// One entity, as in `dev.pando.Inspection`. JSON stays text, because a browser would round its large numbers.
+    ///
+    /// @param withData whether the state and the JSON of the items are included
+    record Details(
+            String entity,
+            boolean withData,
+            Optional<String> state,
+            long stateBytes,
+            Optional<String> holder,
+            boolean holderAnswers,
+            Optional<Handler> handler,
+            List<Item> items,
+            boolean truncated) {}
+
+    /// A handler that is running.
+    record Handler(String request, long runningMillis, boolean hung, String stack) {}
+
+    /// A stored message, timer, job or action.
+    ///
+    /// @param status `ready`, `running`, `scheduled`, `retrying`, `held-back` or `dead`
+    record Item(
+            long number,
+            String type,
+            String name,
+            String content,
+            Optional<String> json,
+            Instant due,
+            String status,
+            int attempts,
+            Optional<String> error,
+            Optional<Instant> nextAttempt,
+            Optional<Long> heldBackBy,
+            String reason) {}
+
     /// The database cannot be reached. The message says why.
     final class Unavailable extends Exception {
 
@@ -49,7 +148,25 @@ public interface EntitySource {
         }
     }
 
-    Summary summary() throws Unavailable;
+    /// Whether the children of a distributed supervisor are shards.
+    boolean runsShards(String supervisor);
+
+    /// @param bounded whether the count of dead letters, which costs a row each, stops at a limit
+    Summary summary(boolean bounded) throws Unavailable;
+
+    /// Reads a bounded number of rows, and returns within a few seconds whatever fails.
+    Application application();
+
+    /// The dead letters of the [#application].
+    Section<OfCause> causes();
+
+    /// @param withData whether to include personal data
+    Details inspect(String kind, String id, boolean withData) throws Unavailable;
+
+    /// Returns the entity as it was before, without personal data.
+    Details endHungHandler(String kind, String id) throws Unavailable;
+
+    Retried retry(Cause cause) throws Unavailable;
 
     /// The dead letters with numbers above `after`, in ascending order.
     List<Letter> deadLetters(long after, int max) throws Unavailable;

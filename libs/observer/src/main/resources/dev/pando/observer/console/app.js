@@ -1,702 +1,756 @@
-var ce,Dr,ec,ln,Ys,Zo,Rr,jo,Nr,Qs,Js,tc,wo=Symbol.for("pv"),Xo={},es=[],nc=/^m(i|n|o|s|text|space)$/,$r=Array.isArray,Ir=es.slice,xn=Object.assign;function kn(e){
-e&&e.parentNode&&e.remove()}function Yo(e,t,n,o,s){var i={type:e,props:t,key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:wo,__v:s||++Dr,__i:-1,__u:0};return!s&&ce.vnode&&ce.
-vnode(i),i}function pe(e){return e.children}function Jo(e,t){this.props=e,this.context=t,this.__g=0}function Tn(e,t){if(t!=null){for(var n;t<e.__k.length;t++)if((n=e.__k[t])&&
-n.__e)return n.__e;if(typeof e.type!="function"||e.props.__P)return null}return e.__&&Tn(e.__,e.__i+1)}function Ar(e){(8&e.__g||(e.__g|=8,ln.push(e),Zo++))&&Ys==
-ce.debounceRendering||((Ys=ce.debounceRendering)||queueMicrotask)(Or)}function Or(){try{for(var e,t,n,o,s,i,a,u=1;ln.length;)if(ce.__k&&ce.__k(),ln.length>u&&ln.
-sort(Rr),e=ln.shift(),u=ln.length,e&&8&e.__g&&(s=e.__P)&&(o=(t=e.__v).__e,i=[],a=[],(n=xn({constructor:wo},t)).__v=t.__v+1,ce.vnode&&ce.vnode(n),Zs(s,n,t,e.__n,
-s.namespaceURI,32&t.__u?[o]:null,i,o||Tn(t),32&t.__u,a),n.__v=t.__v,n.__.__k[n.__i]=n,Ur(i,n,a),t.__=t.__e=null,n.__e!=o))for(;(n=n.__)&&n.__c&&!n.props.__P;)n.
-__e=null,n.__k.some(function(f){return f&&(n.__e=f.__e)})}finally{(Zo=ln.length)&&(Ys||queueMicrotask)(Or)}}function Fr(e,t,n,o,s,i,a,u,f,p,h){var y,v,g,w,k,C,L,
-S=o.__k||es;for($r(t)||(t=[t]),f=oc(n,t,S,f,C=t.length),y=0;y<C;y++)(g=n.__k[y])!=null&&(v=~g.__i&&S[g.__i]||Xo,g.__i=y,L=Zs(e,g,v,s,i,a,u,f,p,h),w=g.__e,(v.ref!=
-g.ref||8&v.__u)&&(v.ref&&Xs(v.ref,null,g,v),g.ref&&h.push(g.ref,g.__c||w,g)),k=k||w,!(4&g.__u)||g.__v&&f&&f==v.__e&&typeof g.type=="function"?typeof g.type=="fu\
-nction"&&L!==void 0?f=L:w&&(f=w.nextSibling):f=Hr(g,f,e,!v.__v),v.__&&(v.__=v.__e=null),g.__u&=-21);return n.__e=k,f}function oc(e,t,n,o,s){var i,a,u,f,p,h,y,v,
-g,w=n.length,k=w,C=0,L=0,S=e.__k=Array(s);for(i=0;i<s;i++)(a=t[i])!=null&&typeof a!="boolean"&&typeof a!="function"?(typeof a!="object"||a.constructor===String?
-a=S[i]=Yo(null,a):$r(a)?a=S[i]=Yo(pe,{children:a}):a.constructor===wo&&a.__b?a=S[i]=Yo(a.type,a.props,a.key,a.ref,a.__v):S[i]=a,f=i+C,a.__=e,a.__b=e.__b+1,u=null,
-~(p=a.__i=sc(a,n,f,k))&&(k--,(u=n[p])&&(u.__u|=2)),u&&u.__v?(a.__u|=16,p==f-1?C--:p==f+1?C++:p!=f&&(p>f?C--:C++,L=1)):(~p||(s>w?C--:s<w&&C++),typeof a.type!="fu\
-nction"&&(a.__u|=4))):S[i]=null;if(L){for(h=[],y=[],i=0;i<s;i++)if((a=S[i])&&16&a.__u){for(C=0,v=h.length;C<v;)h[g=C+v>>1]<a.__i?C=g+1:v=g;h[C]=a.__i,y[i]=C+1}for(C=
-h.length;i--;)y[i]&&(y[i]==C?C--:S[i].__u|=4)}if(k)for(i=0;i<w;i++)!(u=n[i])||2&u.__u||(u.__e==o&&(o=Tn(u)),el(u,u));return o}function Hr(e,t,n,o){var s,i,a,u,f;
-if(typeof e.type=="function"){if(e.props.__P)return t;if(s=e.__k)for(i=0;i<s.length;i++)(a=s[i])&&(a.__=e,t=Hr(a,t,n,!1));return t}for(t&&!t.parentNode&&(t=Tn(e))&&
+var fe,Ul,gc,ln,lr,is,zl,os,Wl,ar,ir,_c,Co=Symbol.for("pv"),as={},us=[],yc=/^m(i|n|o|s|text|space)$/,Kl=Array.isArray,Bl=us.slice,Cn=Object.assign;function Tn(e){
+e&&e.parentNode&&e.remove()}function ss(e,t,n,o,s){var l={type:e,props:t,key:n,ref:o,__k:null,__:null,__b:0,__e:null,__c:null,constructor:Co,__v:s||++Ul,__i:-1,__u:0};return!s&&fe.vnode&&fe.
+vnode(l),l}function ne(e){return e.children}function rs(e,t){this.props=e,this.context=t,this.__g=0}function Mn(e,t){if(t!=null){for(var n;t<e.__k.length;t++)if((n=e.__k[t])&&
+n.__e)return n.__e;if(typeof e.type!="function"||e.props.__P)return null}return e.__&&Mn(e.__,e.__i+1)}function Vl(e){(8&e.__g||(e.__g|=8,ln.push(e),is++))&&lr==
+fe.debounceRendering||((lr=fe.debounceRendering)||queueMicrotask)(Gl)}function Gl(){try{for(var e,t,n,o,s,l,a,u=1;ln.length;)if(fe.__k&&fe.__k(),ln.length>u&&ln.
+sort(zl),e=ln.shift(),u=ln.length,e&&8&e.__g&&(s=e.__P)&&(o=(t=e.__v).__e,l=[],a=[],(n=Cn({constructor:Co},t)).__v=t.__v+1,fe.vnode&&fe.vnode(n),ur(s,n,t,e.__n,
+s.namespaceURI,32&t.__u?[o]:null,l,o||Mn(t),32&t.__u,a),n.__v=t.__v,n.__.__k[n.__i]=n,Ql(l,n,a),t.__=t.__e=null,n.__e!=o))for(;(n=n.__)&&n.__c&&!n.props.__P;)n.
+__e=null,n.__k.some(function(f){return f&&(n.__e=f.__e)})}finally{(is=ln.length)&&(lr||queueMicrotask)(Gl)}}function jl(e,t,n,o,s,l,a,u,f,p,h){var _,b,g,w,k,M,L,
+S=o.__k||us;for(Kl(t)||(t=[t]),f=bc(n,t,S,f,M=t.length),_=0;_<M;_++)(g=n.__k[_])!=null&&(b=~g.__i&&S[g.__i]||as,g.__i=_,L=ur(e,g,b,s,l,a,u,f,p,h),w=g.__e,(b.ref!=
+g.ref||8&b.__u)&&(b.ref&&cr(b.ref,null,g,b),g.ref&&h.push(g.ref,g.__c||w,g)),k=k||w,!(4&g.__u)||g.__v&&f&&f==b.__e&&typeof g.type=="function"?typeof g.type=="fu\
+nction"&&L!==void 0?f=L:w&&(f=w.nextSibling):f=Yl(g,f,e,!b.__v),b.__&&(b.__=b.__e=null),g.__u&=-21);return n.__e=k,f}function bc(e,t,n,o,s){var l,a,u,f,p,h,_,b,
+g,w=n.length,k=w,M=0,L=0,S=e.__k=Array(s);for(l=0;l<s;l++)(a=t[l])!=null&&typeof a!="boolean"&&typeof a!="function"?(typeof a!="object"||a.constructor===String?
+a=S[l]=ss(null,a):Kl(a)?a=S[l]=ss(ne,{children:a}):a.constructor===Co&&a.__b?a=S[l]=ss(a.type,a.props,a.key,a.ref,a.__v):S[l]=a,f=l+M,a.__=e,a.__b=e.__b+1,u=null,
+~(p=a.__i=vc(a,n,f,k))&&(k--,(u=n[p])&&(u.__u|=2)),u&&u.__v?(a.__u|=16,p==f-1?M--:p==f+1?M++:p!=f&&(p>f?M--:M++,L=1)):(~p||(s>w?M--:s<w&&M++),typeof a.type!="fu\
+nction"&&(a.__u|=4))):S[l]=null;if(L){for(h=[],_=[],l=0;l<s;l++)if((a=S[l])&&16&a.__u){for(M=0,b=h.length;M<b;)h[g=M+b>>1]<a.__i?M=g+1:b=g;h[M]=a.__i,_[l]=M+1}for(M=
+h.length;l--;)_[l]&&(_[l]==M?M--:S[l].__u|=4)}if(k)for(l=0;l<w;l++)!(u=n[l])||2&u.__u||(u.__e==o&&(o=Mn(u)),fr(u,u));return o}function Yl(e,t,n,o){var s,l,a,u,f;
+if(typeof e.type=="function"){if(e.props.__P)return t;if(s=e.__k)for(l=0;l<s.length;l++)(a=s[l])&&(a.__=e,t=Yl(a,t,n,!1));return t}for(t&&!t.parentNode&&(t=Mn(e))&&
 !t.parentNode&&(t=null),u=e.__e,f=t;f&&f.nodeType==8;)f=f.nextSibling;for(u!=f&&(!o&&n.moveBefore&&u.parentNode?n.moveBefore(u,t):n.insertBefore(u,t||null)),t=u;(t=
-t&&t.nextSibling)&&t.nodeType==8&&!t.data.startsWith("$s"););return t}function sc(e,t,n,o){var s,i=e.key,a=e.type,u=t[n],f=u&&!(2&u.__u);if(u===null&&i==null||f&&i==u.key&&a==u.type)return n;if(o>(f?1:0)){for(s=n-1;s>=0;s--)if((u=
-t[s])&&!(2&u.__u)&&i==u.key&&a==u.type)return s;for(s=n+1;s<t.length;s++)if((u=t[s])&&!(2&u.__u)&&i==u.key&&a==u.type)return s}return-1}function Lr(e,t,n){n==null&&
-(n=""),t[0]=="-"?e.setProperty(t,n):e[t]=n}function Go(e,t,n,o,s){var i,a;if(t=="style")if(typeof n=="string")e.style.cssText=n;else{if(typeof o=="string"&&(e.style.
-cssText=o=""),o)for(t in o)n&&t in n||Lr(e.style,t);if(n)for(t in n)o&&n[t]===o[t]||Lr(e.style,t,n[t])}else if(t[0]=="o"&&t[1]=="n")typeof n!="function"&&(n=null),
-(e.__e||(e.__e={}))[t]=n,n&&typeof o=="function"||(a=Js[t]||(Js[t]=lc(t)),(e.__a||(e.__a={}))[t]=Qs,i=t!=(t=t.replace(Nr,"$1")),(t=t.slice(2))[0]<"a"&&(t=t.toLowerCase()),
-n?e.addEventListener(t,a,i):e.removeEventListener(t,a,i));else{if(s=="http://www.w3.org/2000/svg")t=t.replace(/xlink(H|:h)/,"h").replace(/sName$/,"s");else if(t!=
+t&&t.nextSibling)&&t.nodeType==8&&!t.data.startsWith("$s"););return t}function vc(e,t,n,o){var s,l=e.key,a=e.type,u=t[n],f=u&&!(2&u.__u);if(u===null&&l==null||f&&l==u.key&&a==u.type)return n;if(o>(f?1:0)){for(s=n-1;s>=0;s--)if((u=
+t[s])&&!(2&u.__u)&&l==u.key&&a==u.type)return s;for(s=n+1;s<t.length;s++)if((u=t[s])&&!(2&u.__u)&&l==u.key&&a==u.type)return s}return-1}function ql(e,t,n){n==null&&
+(n=""),t[0]=="-"?e.setProperty(t,n):e[t]=n}function ns(e,t,n,o,s){var l,a;if(t=="style")if(typeof n=="string")e.style.cssText=n;else{if(typeof o=="string"&&(e.style.
+cssText=o=""),o)for(t in o)n&&t in n||ql(e.style,t);if(n)for(t in n)o&&n[t]===o[t]||ql(e.style,t,n[t])}else if(t[0]=="o"&&t[1]=="n")typeof n!="function"&&(n=null),
+(e.__e||(e.__e={}))[t]=n,n&&typeof o=="function"||(a=ir[t]||(ir[t]=wc(t)),(e.__a||(e.__a={}))[t]=ar,l=t!=(t=t.replace(Wl,"$1")),(t=t.slice(2))[0]<"a"&&(t=t.toLowerCase()),
+n?e.addEventListener(t,a,l):e.removeEventListener(t,a,l));else{if(s=="http://www.w3.org/2000/svg")t=t.replace(/xlink(H|:h)/,"h").replace(/sName$/,"s");else if(t!=
 "width"&&t!="height"&&t!="href"&&t!="list"&&t!="form"&&t!="tabIndex"&&t!="download"&&t!="rowSpan"&&t!="colSpan"&&t!="role"&&t!="popover"&&t in e)try{return void(e[t]=
-n??"")}catch{}if(typeof n=="function")return;n==null||n===!1&&t[4]!="-"?e.removeAttribute(t):e.setAttribute(t,t=="popover"&&n==1?"":n)}}function lc(e){return function(t){
-var n=this.__e;if(n){if(n=n[e],t[jo]==null)t[jo]=Qs++;else if(t[jo]<this.__a[e])return;return n(ce.event?ce.event(t):t)}}}function Zs(e,t,n,o,s,i,a,u,f,p){var h,
-y,v,g,w,k,C,L,S,A,T,G,D,j,q,Z,W,P,K=t.type;if(t.constructor!==wo)return null;128&n.__u&&(f=32&n.__u,h=n.__c.__z)&&(t.__u|=f,y=i=[],h.nodeType==8?u=Qo(h,i):i.push(
-h),u=i[0]||u),(h=ce.__b)&&h(t);e:if(typeof K=="function"){v=a.length;try{if(L=t.props,S=(h=K.prototype)&&h.render,A=(h=K.contextType)&&o[h.__c],T=h?A?A.props.value:
-h.__:o,(g=n.__c)?(t.__c=g,2&g.__g&&(g.__g|=1)):(S?t.__c=g=new K(L,T):(t.__c=g=new Jo(L,T),g.constructor=K,g.render=ic),A&&A.sub(g),g.state||(g.state={}),g.__n=o,
-g.__g|=8,g.__h=[],g.__k=[]),S&&(g.__s||(g.__s=g.state),K.getDerivedStateFromProps&&(g.__s==g.state&&(g.__s=xn({},g.__s)),xn(g.__s,K.getDerivedStateFromProps(L,g.
-__s)))),w=g.props,k=g.state,g.__v=t,n.__c){if(L!==w&&S&&!K.getDerivedStateFromProps&&g.componentWillReceiveProps&&g.componentWillReceiveProps(L,T),t.__v==n.__v&&
+n??"")}catch{}if(typeof n=="function")return;n==null||n===!1&&t[4]!="-"?e.removeAttribute(t):e.setAttribute(t,t=="popover"&&n==1?"":n)}}function wc(e){return function(t){
+var n=this.__e;if(n){if(n=n[e],t[os]==null)t[os]=ar++;else if(t[os]<this.__a[e])return;return n(fe.event?fe.event(t):t)}}}function ur(e,t,n,o,s,l,a,u,f,p){var h,
+_,b,g,w,k,M,L,S,A,T,j,D,Y,K,ee,W,P,B=t.type;if(t.constructor!==Co)return null;128&n.__u&&(f=32&n.__u,h=n.__c.__z)&&(t.__u|=f,_=l=[],h.nodeType==8?u=ls(h,l):l.push(
+h),u=l[0]||u),(h=fe.__b)&&h(t);e:if(typeof B=="function"){b=a.length;try{if(L=t.props,S=(h=B.prototype)&&h.render,A=(h=B.contextType)&&o[h.__c],T=h?A?A.props.value:
+h.__:o,(g=n.__c)?(t.__c=g,2&g.__g&&(g.__g|=1)):(S?t.__c=g=new B(L,T):(t.__c=g=new rs(L,T),g.constructor=B,g.render=kc),A&&A.sub(g),g.state||(g.state={}),g.__n=o,
+g.__g|=8,g.__h=[],g.__k=[]),S&&(g.__s||(g.__s=g.state),B.getDerivedStateFromProps&&(g.__s==g.state&&(g.__s=Cn({},g.__s)),Cn(g.__s,B.getDerivedStateFromProps(L,g.
+__s)))),w=g.props,k=g.state,g.__v=t,n.__c){if(L!==w&&S&&!B.getDerivedStateFromProps&&g.componentWillReceiveProps&&g.componentWillReceiveProps(L,T),t.__v==n.__v&&
 !(8&g.__g)||!(4&g.__g)&&g.shouldComponentUpdate&&g.shouldComponentUpdate(L,g.__s,T)===!1){t.__v!=n.__v&&(g.props=L,g.state=g.__s,g.__g&=-9),t.__e=n.__e,t.__k=n.
-__k,t.__k.some(function(N){N&&(N.__=t)}),es.push.apply(g.__h,g.__k),g.__k=[],g.__h.length&&a.push(g),u=Tn(n);break e}g.componentWillUpdate&&g.componentWillUpdate(
-L,g.__s,T),S&&g.componentDidUpdate&&g.__h.push(function(){g.componentDidUpdate(w,k,C)})}else S&&!K.getDerivedStateFromProps&&g.componentWillMount&&g.componentWillMount(),
-S&&g.componentDidMount&&g.__h.push(g.componentDidMount);g.context=T,g.props=L,g.__P=e,g.__g&=-5,G=ce.__r,D=S?1:25;do g.__g&=-9,G&&G(t),h=g.render(g.props,g.state=
-g.__s,g.context);while(8&g.__g&&--D);S&&(es.push.apply(g.__h,g.__k),g.__k=[]),g.state=g.__s,g.getChildContext&&(o=xn({},o,g.getChildContext())),S&&n.__c&&g.getSnapshotBeforeUpdate&&
-(C=g.getSnapshotBeforeUpdate(w,k)),j=h&&h.type===pe&&h.key==null?h.props.children:h,L.__P&&(h=u,s=(e=L.__P).namespaceURI,f=i=null,n.props&&n.props.__P!=e&&(n.__k.
-some(function(N){N&&el(N,N)}),n.__k=null),u=n.__k&&Tn(n,0)),u=Fr(e,j,t,n,o,s,i,a,u,f,p),L.__P&&(t.__e=null,u=h),t.__u&=-161,y&&y.some(kn),g.__h.length&&a.push(g),
-1&g.__g&&(g.__g&=-4)}catch(N){if(a.length=v,t.__v=null,f||i)if(N&&N.then){if(t.__u|=128|f,i){for(~(W=i.indexOf(u||void 0))||(W=i.length);(P=i[W-1])&&P.nodeType==
-8;)W--;for(;W<i.length;W++)if(P=i[W])if(i[W]=null,q){if(P==Z)break}else{if(P.nodeType!=8)break;P.data.startsWith("$s")&&(Z=Qo(q=P))}}if(!q){for(;u&&u.nodeType==
-8&&u.nextSibling;)u=u.nextSibling;q=u}(h=Qo(q=t.__c.__z||(t.__c.__z=q)))?(t.__e=q,u=h):t.__e=u,u=u&&u.nextSibling}else i&&i.some(kn);else t.__e=n.__e;t.__k||(t.
-__k=n.__k||[]),t.__k.some(function(R){R&&(R.__=t)}),N&&N.then||Vr(t),(h=n.__c)&&h.__v!=t&&((t.__c=h).__v=t),ce.__e(N,t,n)}}else u=t.__e=rc(n.__e,t,n,o,s,i,a,f,p,
-e);return(h=ce.diffed)&&h(t),u}function Qo(e,t){if(e&&e.nodeType==8&&e.data.startsWith("$s"))for(var n=1;e=e.nextSibling;){if(e.nodeType==8){if(e.data.startsWith(
-"$s"))n++;else if(e.data.startsWith("/$s")&&!--n)return e}t&&t.push(e)}}function Vr(e){e&&(e.__c&&(e.__c.__g|=4),e.__k&&e.__k.some(Vr))}function Ur(e,t,n){for(var o=0;o<
-n.length;)Xs(n[o++],n[o++],n[o++]);ce.__c&&ce.__c(t,e),e.some(function(s){try{e=s.__h,s.__h=[],e.some(function(i){i.call(s)})}catch(i){ce.__e(i,s.__v)}})}function rc(e,t,n,o,s,i,a,u,f,p){
-var h,y,v,g,w,k,C,L,S=n.props||Xo,A=t.props,T=t.type;if(T=="svg"?s="http://www.w3.org/2000/svg":T=="math"?s="http://www.w3.org/1998/Math/MathML":s||(s="http://w\
-ww.w3.org/1999/xhtml"),i){for(h=0;h<i.length;h++)if((w=i[h])&&(T?w.localName==T:w.nodeType==3)){e=w,i[h]=null;break}}if(!e){if(L=p.ownerDocument||document,!T)return L.
-createTextNode(A);e=L.createElementNS(s,T,A.is?A:p),u&&(ce.__m&&ce.__m(t,i),u=!1),i=null}if(T){if(p=T=="template"&&e.content||e,i=T=="textarea"&&A.defaultValue!=
-null?null:i&&Ir.call(p.childNodes),!u&&i)for(S={},h=0;h<e.attributes.length;h++)S[(w=e.attributes[h]).name]=w.value;for(h in S)w=S[h],h=="dangerouslySetInnerHTM\
-L"?v=w:h=="children"||h in A||h=="value"&&"defaultValue"in A||h=="checked"&&"defaultChecked"in A||Go(e,h,null,w,s);for(h in A)w=A[h],h=="children"?g=w:h=="dange\
-rouslySetInnerHTML"?y=w:h=="value"?k=w:h=="checked"?C=w:u&&typeof w!="function"||S[h]===w||Go(e,h,w,S[h],s);y?(u||v&&(y.__html==v.__html||y.__html==e.innerHTML)||
-(e.innerHTML=y.__html),t.__k=[]):(v&&(e.textContent=""),(T=="foreignObject"||s=="http://www.w3.org/1998/Math/MathML"&&nc.test(T))&&(s="http://www.w3.org/1999/xh\
-tml"),Fr(p,g,t,n,o,s,i,a,i?i[0]:n.__k&&Tn(n,0),u,f),i&&i.some(kn)),u&&T!="textarea"||(h="value",T=="progress"&&k==null?e.removeAttribute(h):k==null||k===e[h]&&(T!=
-"progress"||k)||Go(e,h,k,S[h],s),h="checked",C!=null&&C!=e[h]&&Go(e,h,C,S[h],s))}else S===A||u&&e.data==A||(e.data=A);return e}function Xs(e,t,n,o){try{typeof e==
-"function"?t?t.__x=e(t)||1:o&&(o=o.__c||o.__e)&&(t=o.__x)&&(o.__x=null,typeof t=="function"?t():e(null)):e.current=t}catch(s){ce.__e(s,n)}}function el(e,t,n){var o,
-s,i,a;if(ce.unmount&&ce.unmount(e),!(o=e.ref)||o.current&&o.current!=e.__e||Xs(o,null,t,e),o=e.__c){if(o.componentWillUnmount)try{o.componentWillUnmount()}catch(u){
-ce.__e(u,t)}o.__P=o.__n=null}if(o=e.__k)for(a=0;a<o.length;a++)o[a]&&el(o[a],t,typeof e.type!="function"||n&&!e.props.__P);n||((o=e.__c)&&(o=o.__z)&&(s=Qo(o,i=[]))&&
-(o==e.__e&&i.some(kn),kn(s),kn(o)),kn(e.__e)),e.__e=e.__c=e.__=null}function ic(e,t,n){return this.constructor(e,n)}function zr(e,t){var n,o,s,i;ce.__&&ce.__(e,
-t),t.nodeType==9&&(t=t.documentElement),o=(n=e&&32&e.__u)?null:t.__k,t.__k=Yo(pe,{children:[e]}),s=[],i=[],Zs(t,t.__k,o||Xo,Xo,t.namespaceURI,o?null:t.firstChild?
-Ir.call(t.childNodes):null,s,o?o.__e:t.firstChild,n,i),Ur(s,t.__k,i),t.__k.props.children=null}ce={__e:function(e,t,n,o){for(var s,i,a;t=t.__;)if((s=t.__c)&&(t=s.__v)&&!(1&s.__g)){s.__g|=4;try{if((a=(i=s.constructor)&&i.getDerivedStateFromError)&&s.setState(
-i.getDerivedStateFromError(e)),s.componentDidCatch&&(s.componentDidCatch(e,o||{}),a=1),a&&8&s.__g)return void(s.__g|=2)}catch(u){e=u}}throw Zo=0,e}},Dr=0,ec=function(e){
-return e!=null&&e.constructor===wo},Jo.prototype.setState=function(e,t){var n=this.__s;n&&n!=this.state||(n=this.__s=xn({},this.state)),typeof e=="function"&&(e=
-e(xn({},n),this.props)),e&&(xn(n,e),this.__v&&(t&&this.__k.push(t),Ar(this)))},Jo.prototype.forceUpdate=function(e){this.__v&&(this.__g|=4,e&&this.__h.push(e),Ar(
-this))},Jo.prototype.render=pe,ln=[],Zo=0,Rr=function(e,t){return e.__v.__b-t.__v.__b},jo=Symbol(),Nr=/(PointerCapture)$|Capture$/i,Qs=0,Js={},tc=0;var Jr,at,Wr,tl=Object.is,ts=0,Qr=[],ns=[],Be=ce,qr=Be.__r,Kr=Be.diffed,Br=Be.__c,Gr=Be.unmount;function ko(e){var t=Jr++;Be.__h&&Be.__h(at,t,ts||e),ts=0;var n=at.
-__H||(at.__H={__:[],__h:[]});return n.__[t]||(n.__[t]={})}function oe(e){return ts=1,ol(ei,e)}function ol(e,t,n){var o,s=ko(2);return s.t=e,s.__c||(s.__=[n?n(t):
-ei(void 0,t),function(i){var a=(s.__N||s.__)[0],u=s.t(a,i);tl(a,u)||(s.__N=[u,s.__[1]],s.__c.setState({}))}],s.__c=at,at.__f||(at.__f=!0,at.shouldComponentUpdate=
-(o=at.shouldComponentUpdate,function(i,a,u){var f=this.__H;if(!f)return!0;var p=!1,h=this.props!=i;if(f.__.some(function(v){v.__N&&(p=!0,tl(v.__[0],v.__N[0])||(h=
-!0))}),o){var y=o.call(this,i,a,u);return p?y||h:y}return!p||h}))),s.__}function me(e,t){var n=ko(3);!Be.__s&&sl(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,at.__H.__h.push(
-n))}function os(e,t){var n=ko(4);!Be.__s&&sl(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,at.__h.push(n))}function Ze(e){return ts=5,rn(function(){return{current:e}},[])}function rn(e,t){var n=ko(7);return sl(n.__H,t)&&(n.__=e(),n.__H=t),n.__}function Zr(){for(var e=ko(11),t=at.__v;!e.__;){var n=t.__c||t,o=n.__m||!t.__&&(n.__m=["P0",0]);o&&(e.__=o[0]+"-"+o[1]++),t=t.__}return e.__}function Xr(e){for(var t,
-n=[],o=function(){try{So(t)}catch(s){e?Be.__e(s,{__:(t=t.__P)&&t.__v}):(t.__c=function(){throw s},n.push(t))}};t=ns.shift();)o();ns=n}function ac(){var e;do for(Xr(
-1);e=Qr.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(So),t.__h.some(nl),t.__h=[]}catch(n){t.__h=[],Be.__e(n,e.__v)}}while(ns.length)}Be.__k=Xr,Be.__r=function(e){
-qr&&qr(e);var t=e.__c,n=t.__H;n&&(at==t?t.__h=[]:(n.__h.some(So),n.__h.some(nl)),n.__h=[],n.__.some(function(o){o.__N&&(o.__=o.__N),o.u=o.__N=void 0})),at=t,Jr=
-0},Be.diffed=function(e){Kr&&Kr(e);var t=e.__c;t&&t.__H&&(t.__H.__h.length&&Yr(Qr.push(t)),t.__H.__.some(function(n){n.u&&(n.__H=n.u)})),at=null},Be.__c=function(e,t){
-t.some(function(n){try{n.__h.some(So),n.__h=n.__h.filter(function(o){return!o.__||nl(o)})}catch(o){n.__h=[function(){throw o}]}}),Br&&Br(e,t)},Be.unmount=function(e){
-Gr&&Gr(e);var t,n,o=e.__c;o&&o.__H&&(o.__H.__.some(function(s){try{if(s.__P&&s.__c){if(n===void 0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;n=n&&n.__c}s.__P=n,
-Yr(ns.push(s))}else So(s)}catch(i){t=i}}),o.__H=void 0,t&&Be.__e(t,o.__v))};var jr=typeof requestAnimationFrame=="function";function uc(e){var t=function(){clearTimeout(
-n),jr&&cancelAnimationFrame(o),setTimeout(e)},n=setTimeout(t,35),o=jr&&requestAnimationFrame(t)}function Yr(e){e!=1&&Wr==Be.requestAnimationFrame||((Wr=Be.requestAnimationFrame)||
-uc)(ac)}function So(e){var t=e.__c;typeof t=="function"&&(e.__c=void 0,t())}function nl(e){e.__c=e.__()}function sl(e,t){return!e||e.length!=t.length||t.some(function(n,o){
-return!tl(n,e[o])})}function ei(e,t){return typeof t=="function"?t(e):t}var ll="pando.token";var ss=class e extends Error{constructor(n,o,s){super(o);this.status=n;this.field=s}status;field;static of(n,o){let s=`the server answered ${n}`;try{let{error:i,
-detail:a,field:u}=JSON.parse(o);return new e(n,i??a??s,u)}catch{return new e(n,o===""||o.startsWith("<")?s:o)}}},ti=()=>Promise.reject(new Error("nobody can be \
-asked for a token")),rl;function ni(e){ti=e}async function cc(e){for(;;){let t=sessionStorage.getItem(ll);try{return await e(t?`Bearer ${t}`:void 0)}catch(n){if(!(n instanceof ss&&n.status===401))throw n}
-t===sessionStorage.getItem(ll)&&(rl??=ti(t!==null).finally(()=>rl=void 0),sessionStorage.setItem(ll,await rl))}}function xo(e,t,n,o=15e3){return cc(async s=>{let i=new Headers(
-t.headers);s&&i.set("Authorization",s);let a=new AbortController,u=t.signal?AbortSignal.any([t.signal,a.signal]):a.signal,f=setTimeout(()=>a.abort(new Error("th\
-e server does not answer")),o);try{let p=await fetch(e,{...t,headers:i,signal:u,cache:"no-store"});if(!p.ok)throw ss.of(p.status,await p.text());return await n(
-p)}catch(p){throw p instanceof TypeError?new Error("the server cannot be reached"):p}finally{clearTimeout(f)}})}function Mn(e){return xo(e,{},t=>t.json())}var fc=Symbol.for("pv"),dc=0;function l(e,t,n,o,s,i){t||(t={});var a,u,f=t;if("ref"in f&&typeof e!="function")for(u in f={},t)u=="ref"?a=t[u]:f[u]=t[u];var p={type:e,props:f,key:n,ref:a,__k:null,
-__:null,__b:0,__e:null,__c:null,constructor:fc,__v:--dc,__i:-1,__u:0};return(s||i)&&(p.__source=s,p.__self=i),ce.vnode&&ce.vnode(p),p}function oi({closed:e,giver:t,verb:n}){let[o,s]=oe(),i=Ze(null);return os(()=>ni(u=>new Promise(f=>s({refused:u,answer:f}))),[]),me(()=>{o&&i.current.showModal()},
-[o]),o?l("dialog",{ref:i,class:"login","aria-labelledby":"login-title",onClose:()=>i.current?.showModal(),children:l("form",{method:"dialog",onSubmit:u=>{u.preventDefault();
-let f=new FormData(u.currentTarget).get("token");s(void 0),o.answer(f.trim())},children:[l("h2",{id:"login-title",children:"Sign in"}),l("p",{id:"login-problem",
-children:[o.refused?"That token was refused.":e," ",t," can give you one."]}),l("label",{children:["Token",l("input",{name:"token",type:"password",required:!0,autocomplete:"\
-off",pattern:"\\s*[!-~]+\\s*",title:"Letters, digits and signs without spaces","aria-describedby":"login-problem"})]}),l("p",{class:"quiet",children:"The browse\
-r forgets it when you close this tab."}),l("div",{class:"buttons",children:l("button",{type:"submit",class:"primary",children:n})})]})}):null}var si=new Map;function il(){let[e="",t]=location.hash.replace(/^#\/?/,"").split("?");return si.set(e,location.hash),{view:e,params:new URLSearchParams(t)}}function li(){
-let[e,t]=oe(il);return me(()=>{let n=()=>t(il());return addEventListener("hashchange",n),()=>removeEventListener("hashchange",n)},[]),e}function ri(e){return si.
-get(e)??`#/${e}`}function Yt(e,t={}){let n=new URLSearchParams(t).toString();return`#/${e}${n&&`?${n}`}`}function Me(e){let{view:t,params:n}=il();for(let[o,s]of Object.
-entries(e))s?n.set(o,s):n.delete(o);history.replaceState(null,"",Yt(t,Object.fromEntries(n))),dispatchEvent(new HashChangeEvent("hashchange"))}var pc=25e3,ii=250,mc=5e3;async function ai(e,t,n=new AbortController().signal){let o=ii,s;for(;!n.aborted;){try{await hc(e,s,n,{...t,message(i){s=i.id??s,o=ii,
-t.message(i)}})}catch(i){if(n.aborted)return;t.failed(i instanceof TypeError?"the connection broke":i.message)}await new Promise(i=>setTimeout(i,o)),o=Math.min(
-2*o,mc)}}async function hc(e,t,n,o){let s=new AbortController,i=()=>setTimeout(()=>s.abort(new Error("the server is silent")),pc),u=await xo(e,{headers:t===void 0?
-{}:{"Last-Event-ID":t},signal:AbortSignal.any([s.signal,n])},async p=>p);o.opened();let f=i();try{let p=gc(o.message),h=u.body.pipeThrough(new TextDecoderStream).
-getReader();for(let y=await h.read();!y.done;y=await h.read())clearTimeout(f),f=i(),p(y.value)}finally{clearTimeout(f)}}function gc(e){let t="",n={event:"messag\
-e",data:""};return o=>{let s=(t+o).split(/\r?\n/);t=s.pop();for(let i of s){let a=i.indexOf(":"),u=a<0?i:i.slice(0,a),f=a<0?"":i.slice(a+1).replace(/^ /,"");i===
+__k,t.__k.some(function(R){R&&(R.__=t)}),us.push.apply(g.__h,g.__k),g.__k=[],g.__h.length&&a.push(g),u=Mn(n);break e}g.componentWillUpdate&&g.componentWillUpdate(
+L,g.__s,T),S&&g.componentDidUpdate&&g.__h.push(function(){g.componentDidUpdate(w,k,M)})}else S&&!B.getDerivedStateFromProps&&g.componentWillMount&&g.componentWillMount(),
+S&&g.componentDidMount&&g.__h.push(g.componentDidMount);g.context=T,g.props=L,g.__P=e,g.__g&=-5,j=fe.__r,D=S?1:25;do g.__g&=-9,j&&j(t),h=g.render(g.props,g.state=
+g.__s,g.context);while(8&g.__g&&--D);S&&(us.push.apply(g.__h,g.__k),g.__k=[]),g.state=g.__s,g.getChildContext&&(o=Cn({},o,g.getChildContext())),S&&n.__c&&g.getSnapshotBeforeUpdate&&
+(M=g.getSnapshotBeforeUpdate(w,k)),Y=h&&h.type===ne&&h.key==null?h.props.children:h,L.__P&&(h=u,s=(e=L.__P).namespaceURI,f=l=null,n.props&&n.props.__P!=e&&(n.__k.
+some(function(R){R&&fr(R,R)}),n.__k=null),u=n.__k&&Mn(n,0)),u=jl(e,Y,t,n,o,s,l,a,u,f,p),L.__P&&(t.__e=null,u=h),t.__u&=-161,_&&_.some(Tn),g.__h.length&&a.push(g),
+1&g.__g&&(g.__g&=-4)}catch(R){if(a.length=b,t.__v=null,f||l)if(R&&R.then){if(t.__u|=128|f,l){for(~(W=l.indexOf(u||void 0))||(W=l.length);(P=l[W-1])&&P.nodeType==
+8;)W--;for(;W<l.length;W++)if(P=l[W])if(l[W]=null,K){if(P==ee)break}else{if(P.nodeType!=8)break;P.data.startsWith("$s")&&(ee=ls(K=P))}}if(!K){for(;u&&u.nodeType==
+8&&u.nextSibling;)u=u.nextSibling;K=u}(h=ls(K=t.__c.__z||(t.__c.__z=K)))?(t.__e=K,u=h):t.__e=u,u=u&&u.nextSibling}else l&&l.some(Tn);else t.__e=n.__e;t.__k||(t.
+__k=n.__k||[]),t.__k.some(function($){$&&($.__=t)}),R&&R.then||Jl(t),(h=n.__c)&&h.__v!=t&&((t.__c=h).__v=t),fe.__e(R,t,n)}}else u=t.__e=Sc(n.__e,t,n,o,s,l,a,f,p,
+e);return(h=fe.diffed)&&h(t),u}function ls(e,t){if(e&&e.nodeType==8&&e.data.startsWith("$s"))for(var n=1;e=e.nextSibling;){if(e.nodeType==8){if(e.data.startsWith(
+"$s"))n++;else if(e.data.startsWith("/$s")&&!--n)return e}t&&t.push(e)}}function Jl(e){e&&(e.__c&&(e.__c.__g|=4),e.__k&&e.__k.some(Jl))}function Ql(e,t,n){for(var o=0;o<
+n.length;)cr(n[o++],n[o++],n[o++]);fe.__c&&fe.__c(t,e),e.some(function(s){try{e=s.__h,s.__h=[],e.some(function(l){l.call(s)})}catch(l){fe.__e(l,s.__v)}})}function Sc(e,t,n,o,s,l,a,u,f,p){
+var h,_,b,g,w,k,M,L,S=n.props||as,A=t.props,T=t.type;if(T=="svg"?s="http://www.w3.org/2000/svg":T=="math"?s="http://www.w3.org/1998/Math/MathML":s||(s="http://w\
+ww.w3.org/1999/xhtml"),l){for(h=0;h<l.length;h++)if((w=l[h])&&(T?w.localName==T:w.nodeType==3)){e=w,l[h]=null;break}}if(!e){if(L=p.ownerDocument||document,!T)return L.
+createTextNode(A);e=L.createElementNS(s,T,A.is?A:p),u&&(fe.__m&&fe.__m(t,l),u=!1),l=null}if(T){if(p=T=="template"&&e.content||e,l=T=="textarea"&&A.defaultValue!=
+null?null:l&&Bl.call(p.childNodes),!u&&l)for(S={},h=0;h<e.attributes.length;h++)S[(w=e.attributes[h]).name]=w.value;for(h in S)w=S[h],h=="dangerouslySetInnerHTM\
+L"?b=w:h=="children"||h in A||h=="value"&&"defaultValue"in A||h=="checked"&&"defaultChecked"in A||ns(e,h,null,w,s);for(h in A)w=A[h],h=="children"?g=w:h=="dange\
+rouslySetInnerHTML"?_=w:h=="value"?k=w:h=="checked"?M=w:u&&typeof w!="function"||S[h]===w||ns(e,h,w,S[h],s);_?(u||b&&(_.__html==b.__html||_.__html==e.innerHTML)||
+(e.innerHTML=_.__html),t.__k=[]):(b&&(e.textContent=""),(T=="foreignObject"||s=="http://www.w3.org/1998/Math/MathML"&&yc.test(T))&&(s="http://www.w3.org/1999/xh\
+tml"),jl(p,g,t,n,o,s,l,a,l?l[0]:n.__k&&Mn(n,0),u,f),l&&l.some(Tn)),u&&T!="textarea"||(h="value",T=="progress"&&k==null?e.removeAttribute(h):k==null||k===e[h]&&(T!=
+"progress"||k)||ns(e,h,k,S[h],s),h="checked",M!=null&&M!=e[h]&&ns(e,h,M,S[h],s))}else S===A||u&&e.data==A||(e.data=A);return e}function cr(e,t,n,o){try{typeof e==
+"function"?t?t.__x=e(t)||1:o&&(o=o.__c||o.__e)&&(t=o.__x)&&(o.__x=null,typeof t=="function"?t():e(null)):e.current=t}catch(s){fe.__e(s,n)}}function fr(e,t,n){var o,
+s,l,a;if(fe.unmount&&fe.unmount(e),!(o=e.ref)||o.current&&o.current!=e.__e||cr(o,null,t,e),o=e.__c){if(o.componentWillUnmount)try{o.componentWillUnmount()}catch(u){
+fe.__e(u,t)}o.__P=o.__n=null}if(o=e.__k)for(a=0;a<o.length;a++)o[a]&&fr(o[a],t,typeof e.type!="function"||n&&!e.props.__P);n||((o=e.__c)&&(o=o.__z)&&(s=ls(o,l=[]))&&
+(o==e.__e&&l.some(Tn),Tn(s),Tn(o)),Tn(e.__e)),e.__e=e.__c=e.__=null}function kc(e,t,n){return this.constructor(e,n)}function Zl(e,t){var n,o,s,l;fe.__&&fe.__(e,
+t),t.nodeType==9&&(t=t.documentElement),o=(n=e&&32&e.__u)?null:t.__k,t.__k=ss(ne,{children:[e]}),s=[],l=[],ur(t,t.__k,o||as,as,t.namespaceURI,o?null:t.firstChild?
+Bl.call(t.childNodes):null,s,o?o.__e:t.firstChild,n,l),Ql(s,t.__k,l),t.__k.props.children=null}fe={__e:function(e,t,n,o){for(var s,l,a;t=t.__;)if((s=t.__c)&&(t=s.__v)&&!(1&s.__g)){s.__g|=4;try{if((a=(l=s.constructor)&&l.getDerivedStateFromError)&&s.setState(
+l.getDerivedStateFromError(e)),s.componentDidCatch&&(s.componentDidCatch(e,o||{}),a=1),a&&8&s.__g)return void(s.__g|=2)}catch(u){e=u}}throw is=0,e}},Ul=0,gc=function(e){
+return e!=null&&e.constructor===Co},rs.prototype.setState=function(e,t){var n=this.__s;n&&n!=this.state||(n=this.__s=Cn({},this.state)),typeof e=="function"&&(e=
+e(Cn({},n),this.props)),e&&(Cn(n,e),this.__v&&(t&&this.__k.push(t),Vl(this)))},rs.prototype.forceUpdate=function(e){this.__v&&(this.__g|=4,e&&this.__h.push(e),Vl(
+this))},rs.prototype.render=ne,ln=[],is=0,zl=function(e,t){return e.__v.__b-t.__v.__b},os=Symbol(),Wl=/(PointerCapture)$|Capture$/i,ar=0,ir={},_c=0;var li,ut,Xl,dr=Object.is,cs=0,ii=[],fs=[],je=fe,ei=je.__r,ti=je.diffed,ni=je.__c,oi=je.unmount;function Eo(e){var t=li++;je.__h&&je.__h(ut,t,cs||e),cs=0;var n=ut.
+__H||(ut.__H={__:[],__h:[]});return n.__[t]||(n.__[t]={})}function oe(e){return cs=1,ds(ci,e)}function ds(e,t,n){var o,s=Eo(2);return s.t=e,s.__c||(s.__=[n?n(t):
+ci(void 0,t),function(l){var a=(s.__N||s.__)[0],u=s.t(a,l);dr(a,u)||(s.__N=[u,s.__[1]],s.__c.setState({}))}],s.__c=ut,ut.__f||(ut.__f=!0,ut.shouldComponentUpdate=
+(o=ut.shouldComponentUpdate,function(l,a,u){var f=this.__H;if(!f)return!0;var p=!1,h=this.props!=l;if(f.__.some(function(b){b.__N&&(p=!0,dr(b.__[0],b.__N[0])||(h=
+!0))}),o){var _=o.call(this,l,a,u);return p?_||h:_}return!p||h}))),s.__}function de(e,t){var n=Eo(3);!je.__s&&mr(n.__H,t)&&(n.__P=!0,n.__=e,n.u=t,ut.__H.__h.push(
+n))}function ps(e,t){var n=Eo(4);!je.__s&&mr(n.__H,t)&&(n.__P=!1,n.__=e,n.u=t,ut.__h.push(n))}function Xe(e){return cs=5,an(function(){return{current:e}},[])}function an(e,t){var n=Eo(7);return mr(n.__H,t)&&(n.__=e(),n.__H=t),n.__}function ai(){for(var e=Eo(11),t=ut.__v;!e.__;){var n=t.__c||t,o=n.__m||!t.__&&(n.__m=["P0",0]);o&&(e.__=o[0]+"-"+o[1]++),t=t.__}return e.__}function ui(e){for(var t,
+n=[],o=function(){try{Mo(t)}catch(s){e?je.__e(s,{__:(t=t.__P)&&t.__v}):(t.__c=function(){throw s},n.push(t))}};t=fs.shift();)o();fs=n}function xc(){var e;do for(ui(
+1);e=ii.shift();){var t=e.__H;if(e.__P&&t)try{t.__h.some(Mo),t.__h.some(pr),t.__h=[]}catch(n){t.__h=[],je.__e(n,e.__v)}}while(fs.length)}je.__k=ui,je.__r=function(e){
+ei&&ei(e);var t=e.__c,n=t.__H;n&&(ut==t?t.__h=[]:(n.__h.some(Mo),n.__h.some(pr)),n.__h=[],n.__.some(function(o){o.__N&&(o.__=o.__N),o.u=o.__N=void 0})),ut=t,li=
+0},je.diffed=function(e){ti&&ti(e);var t=e.__c;t&&t.__H&&(t.__H.__h.length&&ri(ii.push(t)),t.__H.__.some(function(n){n.u&&(n.__H=n.u)})),ut=null},je.__c=function(e,t){
+t.some(function(n){try{n.__h.some(Mo),n.__h=n.__h.filter(function(o){return!o.__||pr(o)})}catch(o){n.__h=[function(){throw o}]}}),ni&&ni(e,t)},je.unmount=function(e){
+oi&&oi(e);var t,n,o=e.__c;o&&o.__H&&(o.__H.__.some(function(s){try{if(s.__P&&s.__c){if(n===void 0){for(n=e.__;n&&(!n.__c||!n.__c.__P);)n=n.__;n=n&&n.__c}s.__P=n,
+ri(fs.push(s))}else Mo(s)}catch(l){t=l}}),o.__H=void 0,t&&je.__e(t,o.__v))};var si=typeof requestAnimationFrame=="function";function Tc(e){var t=function(){clearTimeout(
+n),si&&cancelAnimationFrame(o),setTimeout(e)},n=setTimeout(t,35),o=si&&requestAnimationFrame(t)}function ri(e){e!=1&&Xl==je.requestAnimationFrame||((Xl=je.requestAnimationFrame)||
+Tc)(xc)}function Mo(e){var t=e.__c;typeof t=="function"&&(e.__c=void 0,t())}function pr(e){e.__c=e.__()}function mr(e,t){return!e||e.length!=t.length||t.some(function(n,o){
+return!dr(n,e[o])})}function ci(e,t){return typeof t=="function"?t(e):t}var hr="pando.token";var ms=class e extends Error{constructor(n,o,s){super(o);this.status=n;this.field=s}status;field;static of(n,o){let s=`the server answered ${n}`;try{let{error:l,
+detail:a,field:u}=JSON.parse(o);return new e(n,l??a??s,u)}catch{return new e(n,o===""||o.startsWith("<")?s:o)}}},fi=()=>Promise.reject(new Error("nobody can be \
+asked for a token")),gr;function di(e){fi=e}async function Cc(e){for(;;){let t=sessionStorage.getItem(hr);try{return await e(t?`Bearer ${t}`:void 0)}catch(n){if(!(n instanceof ms&&n.status===401))throw n}
+t===sessionStorage.getItem(hr)&&(gr??=fi(t!==null).finally(()=>gr=void 0),sessionStorage.setItem(hr,await gr))}}function Po(e,t,n,o=15e3){return Cc(async s=>{let l=new Headers(
+t.headers);s&&l.set("Authorization",s);let a=new AbortController,u=t.signal?AbortSignal.any([t.signal,a.signal]):a.signal,f=setTimeout(()=>a.abort(new Error("th\
+e server does not answer")),o);try{let p=await fetch(e,{...t,headers:l,signal:u,cache:"no-store"});if(!p.ok)throw ms.of(p.status,await p.text());return await n(
+p)}catch(p){throw p instanceof TypeError?new Error("the server cannot be reached"):p}finally{clearTimeout(f)}})}function En(e){return Po(e,{},t=>t.json())}var Mc=Symbol.for("pv"),Ec=0;function r(e,t,n,o,s,l){t||(t={});var a,u,f=t;if("ref"in f&&typeof e!="function")for(u in f={},t)u=="ref"?a=t[u]:f[u]=t[u];var p={type:e,props:f,key:n,ref:a,__k:null,
+__:null,__b:0,__e:null,__c:null,constructor:Mc,__v:--Ec,__i:-1,__u:0};return(s||l)&&(p.__source=s,p.__self=l),fe.vnode&&fe.vnode(p),p}function pi({closed:e,giver:t,verb:n}){let[o,s]=oe(),l=Xe(null);return ps(()=>di(u=>new Promise(f=>s({refused:u,answer:f}))),[]),de(()=>{o&&l.current.showModal()},
+[o]),o?r("dialog",{ref:l,class:"login","aria-labelledby":"login-title",onClose:()=>l.current?.showModal(),children:r("form",{method:"dialog",onSubmit:u=>{u.preventDefault();
+let f=new FormData(u.currentTarget).get("token");s(void 0),o.answer(f.trim())},children:[r("h2",{id:"login-title",children:"Sign in"}),r("p",{id:"login-problem",
+children:[o.refused?"That token was refused.":e," ",t," can give you one."]}),r("label",{children:["Token",r("input",{name:"token",type:"password",required:!0,autocomplete:"\
+off",pattern:"\\s*[!-~]+\\s*",title:"Letters, digits and signs without spaces","aria-describedby":"login-problem"})]}),r("p",{class:"quiet",children:"The browse\
+r forgets it when you close this tab."}),r("div",{class:"buttons",children:r("button",{type:"submit",class:"primary",children:n})})]})}):null}var mi=new Map;function _r(){let[e="",t]=location.hash.replace(/^#\/?/,"").split("?");return mi.set(e,location.hash),{view:e,params:new URLSearchParams(t)}}function hi(){
+let[e,t]=oe(_r);return de(()=>{let n=()=>t(_r());return addEventListener("hashchange",n),()=>removeEventListener("hashchange",n)},[]),e}function gi(e){return mi.
+get(e)??`#/${e}`}function gt(e,t={}){let n=new URLSearchParams(t).toString();return`#/${e}${n&&`?${n}`}`}function Me(e){let{view:t,params:n}=_r();for(let[o,s]of Object.
+entries(e))s?n.set(o,s):n.delete(o);history.replaceState(null,"",gt(t,Object.fromEntries(n))),dispatchEvent(new HashChangeEvent("hashchange"))}var Pc=25e3,_i=250,Ac=5e3;async function yi(e,t,n=new AbortController().signal){let o=_i,s;for(;!n.aborted;){try{await Lc(e,s,n,{...t,message(l){s=l.id??s,o=_i,
+t.message(l)}})}catch(l){if(n.aborted)return;t.failed(l instanceof TypeError?"the connection broke":l.message)}await new Promise(l=>setTimeout(l,o)),o=Math.min(
+2*o,Ac)}}async function Lc(e,t,n,o){let s=new AbortController,l=()=>setTimeout(()=>s.abort(new Error("the server is silent")),Pc),u=await Po(e,{headers:t===void 0?
+{}:{"Last-Event-ID":t},signal:AbortSignal.any([s.signal,n])},async p=>p);o.opened();let f=l();try{let p=Dc(o.message),h=u.body.pipeThrough(new TextDecoderStream).
+getReader();for(let _=await h.read();!_.done;_=await h.read())clearTimeout(f),f=l(),p(_.value)}finally{clearTimeout(f)}}function Dc(e){let t="",n={event:"messag\
+e",data:""};return o=>{let s=(t+o).split(/\r?\n/);t=s.pop();for(let l of s){let a=l.indexOf(":"),u=a<0?l:l.slice(0,a),f=a<0?"":l.slice(a+1).replace(/^ /,"");l===
 ""?(n.data&&e(n),n={event:"message",data:""}):u==="data"?n.data+=n.data?`
-${f}`:f:u==="event"?n.event=f:u==="id"&&(n.id=f)}}}var _c=new Intl.NumberFormat("en"),yc=new Intl.DateTimeFormat("en-GB",{hour:"2-digit",minute:"2-digit",second:"2-digit"}),vc=new Intl.DateTimeFormat("en-GB",{day:"\
-numeric",month:"short",hour:"2-digit",minute:"2-digit"});function J(e){return e===void 0?"–":_c.format(e)}function Se(e,t,n=`${t}s`){return`${J(e)} ${e===1?t:
-n}`}function zt(e){let t=["B","kB","MB","GB","TB"],n=0;for(;e>=999.5&&n<t.length-1;)e/=1e3,n++;return`${e>=10||n===0?Math.round(e):e.toFixed(1)} ${t[n]}`}function To(e){
-return`${Math.round(100*e)} %`}function ls(e){return`${e<9.95?Math.max(.1,e).toFixed(1):J(Math.round(e))} ms`}function Jt(e){let t=Math.max(0,Math.round(e/1e3));
-return t<100?`${t} s`:t<6e3?`${Math.round(t/60)} min`:t<48*3600?`${Math.round(t/3600)} h`:`${Math.round(t/86400)} days`}function Ge(e){if(!e)return"–";let t=new Date(
-e);return t.toDateString()===new Date().toDateString()?yc.format(t):vc.format(t)}var al=new Set;function ui(e){let t=new Set;al=new Set;for(let n of e.map(ci))(t.
-has(n)?al:t).add(n)}function ee(e){let t=ci(e);return t&&!al.has(t)?t:e}function ci(e){return e.split("@")[0]}var an={DOWN:"not running",TAKEN_OVER:"taken over",
-DRAINED:"handed over",MOVED:"moved",REDISTRIBUTED:"redistributed",STARTED:"started"},Mo=Object.keys(an),fi={PENDING:"Its start failed, and is tried again",CRASHED:"\
+${f}`:f:u==="event"?n.event=f:u==="id"&&(n.id=f)}}}var $c=new Intl.NumberFormat("en"),Rc=new Intl.DateTimeFormat("en-GB",{hour:"2-digit",minute:"2-digit",second:"2-digit"}),Nc=new Intl.DateTimeFormat("en-GB",{day:"\
+numeric",month:"short",hour:"2-digit",minute:"2-digit"});function J(e){return e===void 0?"–":$c.format(e)}function ke(e,t,n=`${t}s`){return`${J(e)} ${e===1?t:
+n}`}function Ct(e){let t=["B","kB","MB","GB","TB"],n=0;for(;e>=999.5&&n<t.length-1;)e/=1e3,n++;return`${e>=10||n===0?Math.round(e):e.toFixed(1)} ${t[n]}`}function Ao(e){
+return`${Math.round(100*e)} %`}function Pn(e){return`${e<9.95?Math.max(.1,e).toFixed(1):J(Math.round(e))} ms`}function ct(e){let t=Math.max(0,Math.round(e/1e3));
+return t<100?`${t} s`:t<6e3?`${Math.round(t/60)} min`:t<48*3600?`${Math.round(t/3600)} h`:`${Math.round(t/86400)} days`}function ye(e){if(!e)return"–";let t=new Date(
+e);return t.toDateString()===new Date().toDateString()?Rc.format(t):Nc.format(t)}var yr=new Set;function bi(e){let t=new Set;yr=new Set;for(let n of e.map(vi))(t.
+has(n)?yr:t).add(n)}function Z(e){let t=vi(e);return t&&!yr.has(t)?t:e}function vi(e){return e.split("@")[0]}var un={DOWN:"not running",TAKEN_OVER:"taken over",
+DRAINED:"handed over",MOVED:"moved",REDISTRIBUTED:"redistributed",STARTED:"started"},Lo=Object.keys(un),wi={PENDING:"Its start failed, and is tried again",CRASHED:"\
 It crashed too often, and starts again on demand after a pause",SUSPENDED:"Stopped: its node sees no majority",LOST_OWNER:"Its node is lost, and no other has ta\
-ken it over yet"};function kt(e){return e.state&&fi[e.state]?"DOWN":e.cause??"STARTED"}function Xn(e){let t=e.state&&fi[e.state];if(t)return t;let n=e.from&&ee(
-e.from);switch(e.cause){case"STARTED":return"Started on request";case"TAKEN_OVER":return`Taken over: ${n??"its former node"} was lost or stopped`;case"DRAINED":
-return`Handed over by ${n??"its former node"} before it stopped`;case"MOVED":return`Moved${n?` from ${n}`:""} on request`;case"REDISTRIBUTED":return`Redistribut\
-ed${n?` from ${n}`:""}`;default:return"Unknown"}}var bc=6,wc=1800,Sc=5e3,kc=20,ul=class{constructor(t){this.supervisor=t}supervisor;byId=new Map;version=0;#e=[];#n=-1;#t=new Map;change({reset:t,changed:n=[],gone:o=[]}){
-t&&(this.#t=new Map(this.byId),this.byId.clear());for(let s of n){let i=this.byId.get(s.id)??this.#t.get(s.id);this.byId.set(s.id,xc(i,s))}for(let s of o)this.byId.
+ken it over yet"};function Mt(e){return e.state&&wi[e.state]?"DOWN":e.cause??"STARTED"}function no(e){let t=e.state&&wi[e.state];if(t)return t;let n=e.from&&Z(e.
+from);switch(e.cause){case"STARTED":return"Started on request";case"TAKEN_OVER":return`Taken over: ${n??"its former node"} was lost or stopped`;case"DRAINED":return`\
+Handed over by ${n??"its former node"} before it stopped`;case"MOVED":return`Moved${n?` from ${n}`:""} on request`;case"REDISTRIBUTED":return`Redistributed${n?`\
+ from ${n}`:""}`;default:return"Unknown"}}function Do(e,t){return`${J(e)}${t?" or more":""}`}function Nt(e){return e.charAt(0).toUpperCase()+e.slice(1)}function oo(e){
+return e.replace(/%([0-9a-f]{4})/g,(t,n)=>String.fromCharCode(parseInt(n,16)))}function $o(e){return e.slice(e.lastIndexOf("$")+1)||e}var Ic=6,Oc=1800,Fc=5e3,Hc=20,br=class{constructor(t){this.supervisor=t}supervisor;byId=new Map;version=0;#e=[];#n=-1;#t=new Map;change({reset:t,changed:n=[],gone:o=[]}){
+t&&(this.#t=new Map(this.byId),this.byId.clear());for(let s of n){let l=this.byId.get(s.id)??this.#t.get(s.id);this.byId.set(s.id,Vc(l,s))}for(let s of o)this.byId.
 delete(s);this.version++}all(){return this.#n!==this.version&&(this.#e=[...this.byId.values()].sort((t,n)=>t.order<n.order?-1:t.order>n.order?1:0),this.#n=this.
-version),this.#e}};function xc(e,t){let n=e?.order??t.id.replace(/\d+/g,u=>u.padStart(12,"0")).toLowerCase(),s=e&&e.node===t.node&&e.since===t.since?e.former:e,
-i={...t,order:n,...s&&{former:s}},a=i;for(let u=0;a&&u<kc;u++)a=a.former;return a&&delete a.former,i}function fl(e,t){return e.from===t&&e.node!==t}function dl(e){
-return e.kind==="child-started"||e.kind==="child-ended"}function di(e,t){return{time:Date.parse(e)/1e3,nodes:new Map(t)}}function pi(e,t,n,o){let[s,i]=[e,t].map(
-a=>{let u=a?.nodes.find(p=>p.name===n),f=u?.links?.find(p=>p.peer===o);return f&&{sent:f.sentBytes,seconds:Date.parse(u.reportedAt??a.time)/1e3}});if(!(!s||!i||
-i.sent<s.sent||i.seconds<=s.seconds))return(i.sent-s.sent)/(i.seconds-s.seconds)}var cl=class{session;cluster;recent=[];history=[];supervisors=new Map;events=[];connected=!1;problem;#e=new Set;#n=0;#t=!1;#s=0;listen(t){
-return this.#e.add(t),()=>this.#e.delete(t)}start(){ai("api/live",{opened:()=>{this.connected=!0,Mn("api/session").then(t=>this.#o(()=>this.session=t),t=>this.#o(
-()=>this.problem=t.message)),Mn("api/history").then(t=>this.#o(()=>this.#a(t)),()=>{})},message:t=>this.#o(()=>this.#r(t)),failed:t=>this.#o(()=>{this.connected=
-!1,this.problem=t})})}now(){return this.cluster?Date.parse(this.cluster.time)+performance.now()-this.#s:Date.now()}node(t){return this.cluster?.nodes.find(n=>n.
-name===t)}up(){return this.cluster?.nodes.filter(t=>t.state==="up")??[]}childrenOn(t){let n=0;for(let{byId:o}of this.supervisors.values())for(let s of o.values())
-s.node===t&&n++;return n}childrenFrom(t){let n=0;for(let{byId:o}of this.supervisors.values())for(let s of o.values())fl(s,t)&&n++;return n}takenOverSince(t){let n=new Date(
-t).toISOString(),o=0;for(let{byId:s}of this.supervisors.values())for(let i of s.values())i.cause==="TAKEN_OVER"&&(i.since??"")>=n&&o++;return o}#r({event:t,data:n}){
-t==="cluster"?this.#i(JSON.parse(n)):t==="children"?this.#u(JSON.parse(n)):t==="event"&&this.#c(JSON.parse(n))}#i(t){this.cluster=t,ui(t.nodes.map(o=>o.name)),this.#s=
-performance.now(),this.#l([di(t.time,t.nodes.flatMap(o=>o.load?[[o.name,o.load]]:[]))]),this.recent.push(t),this.recent.length>bc&&this.recent.shift();let n=t.supervisors?.
-map(o=>o.name);if(n)for(let o of this.supervisors.keys())n.includes(o)||this.supervisors.delete(o)}#a({samples:t}){this.#l(t.map(({time:n,nodes:o})=>di(n,Object.
-entries(o))))}#l(t){let n=new Map([...this.history,...t].map(o=>[o.time,o]));this.history=[...n.values()].sort((o,s)=>o.time-s.time).slice(-wc)}#u(t){let n=this.
-supervisors.get(t.supervisor);n||this.supervisors.set(t.supervisor,n=new ul(t.supervisor)),n.change(t)}#c(t){if(t.id<=this.#n&&(this.events=[]),this.#n=t.id,this.
-events.splice(this.events.findLastIndex(n=>n.time<=t.time)+1,0,t),this.events.length>Sc){let n=this.events.findIndex(dl);this.events.splice(Math.max(0,n),1)}}#o(t){
-t(),!this.#t&&(this.#t=!0,requestAnimationFrame(()=>{this.#t=!1;for(let n of this.#e)n()}))}},le=new cl;function Wt(){let[,e]=ol(t=>t+1,0);return me(()=>le.listen(()=>e(void 0)),[]),le}function Lt(e,t=2e3){let[n,o]=oe({});return me(()=>{if(e===void 0)return;let s,
-i=!1,a=async()=>{if(!document.hidden){let u=await Mn(e).then(f=>({value:f}),f=>({problem:f.message}));if(i)return;o({...u,path:e})}s=setTimeout(a,t)};return a(),
-()=>{i=!0,clearTimeout(s)}},[e,t]),n.path===e?n:{}}var Tc=1e4,mi=()=>{};function pl(e){mi(e)}function hi(){let[e,t]=oe("");return mi=t,me(()=>{let n=setTimeout(()=>t(""),Tc);return()=>clearTimeout(n)},[e]),l("di\
-v",{role:"status",class:"said",children:e&&l("p",{children:e})})}function ml(e,t,n){let o={method:"POST",headers:{"Content-Type":"application/json"},body:JSON.stringify(t)};return xo(`api/actions/${e}${n?"?dry-run=true":""}`,
-o,s=>s.json())}var gi=()=>{};function st({action:e,label:t=`${e.verb}…`}){return le.session?.role!=="operate"?null:l("button",{type:"button",class:"action",onClick:()=>gi(e),
-children:t})}function _i(){let[e,t]=oe();return me(()=>{gi=o=>{pl(""),t(o)}},[]),l(pe,{children:[e&&l(Mc,{action:e,closed:o=>{t(void 0),pl(o)}}),l(hi,{})]})}function Mc({
-action:e,closed:t}){let n=Ze(null),[o,s]=oe(e.choice?.options[0]?.value??""),[i,a]=oe(),[u,f]=oe(),[p,h]=oe(!1),y=Ze(""),v=e.choice?{...e.body,[e.choice.field]:o}:
-e.body;return me(()=>n.current.showModal(),[]),me(()=>{let w=!1;return a(void 0),f(void 0),ml(e.name,v,!0).then(k=>!w&&a(k),k=>!w&&f(k.message)),()=>{w=!0}},[o]),
-l("dialog",{ref:n,class:"confirmation","aria-labelledby":"action-title",onClose:()=>t(y.current),children:l("form",{method:"dialog",onSubmit:async w=>{w.preventDefault(),
-h(!0);try{y.current=`Done: ${(await ml(e.name,v,!1)).text}`,n.current?.close()}catch(k){f(k.message),h(!1)}},children:[l("h2",{id:"action-title",children:e.title}),
-e.choice&&l("label",{children:[e.choice.label,l("select",{value:o,onChange:w=>s(w.currentTarget.value),children:e.choice.options.map(w=>l("option",{value:w.value,
-children:w.text},w.value))})]}),l("div",{class:"plan","aria-live":"polite",children:[u&&l("p",{class:"problem",children:u}),!u&&(i?l("p",{children:i.text}):l("p",
-{class:"quiet",children:"Asking what would happen…"}))]}),l("div",{class:"buttons",children:[l("button",{type:"button",onClick:()=>n.current.close(),children:"\
-Cancel"}),l("button",{type:"submit",class:"danger",disabled:p||!i||u!==void 0,children:p?"Working…":e.verb})]})]})})}function Co(e,t){return e.state==="up"?e.sees?.includes(t.name):void 0}function yi(e){let t=e.nodes.filter(n=>e.nodes.some(o=>o!==n&&Co(o,n)));return t.flatMap(
-(n,o)=>t.slice(o+1).filter(s=>Co(n,s)===!1||Co(s,n)===!1).map(s=>[n,s]))}var hl=4;function vi(){let{cluster:e,connected:t,problem:n}=le,o=!t&&n,s=e?.problems??[],i=e&&Ec(e),a=o||i?"critical":s[0]?.severity;return l("div",{class:a?`no\
-tice ${a}`:"unseen",role:"status",children:[o&&l("p",{class:"headline",children:["No connection: ",n,".",e&&` You see the state of ${Ge(e.time)}.`," Try another\
- node's console."]}),!o&&s[0]&&l("p",{class:"headline",children:Cc(e,s)}),i&&l("p",{children:i}),s.map(({check:u,reason:f,nodes:p})=>l("p",{children:[l("strong",
-{children:[u!=="node"&&`${u} on `,bi(p.map(ee),"other node"),":"]})," ",f,"."]},`${u} ${f}`))]})}function Cc({nodes:e},t){let n=e.filter(s=>s.state!=="left").length,
-o=e.filter(s=>s.ready).length;return o===0?"Outage: no node in reach is ready, so requests fail.":t.every(({severity:s,check:i})=>s==="info"||i==="zones")?"All \
-nodes are ready.":`Degraded: ${o} of ${Se(n,"node")} ready to serve requests.`}function Ec(e){let t=yi(e).map(([n,o])=>`${ee(n.name)} and ${ee(o.name)}`);return t.
-length>0?`A partition: ${bi(t,"other pair")} do not see each other.`:void 0}function bi(e,t){return e.slice(0,hl).join(", ")+(e.length>hl?`, and ${Se(e.length-hl,
-t)}`:"")}function rs({title:e,onClose:t,children:n}){let o=Ze(null),s=()=>{o.current.contains(document.activeElement)&&document.querySelector(".list")?.focus(),t()};return me(
-()=>{let i=a=>{a.key==="Escape"&&!document.querySelector("dialog[open]")&&s()};return addEventListener("keydown",i),()=>removeEventListener("keydown",i)},[t]),l(
-"aside",{ref:o,class:"panel card","aria-label":e,children:[l("header",{children:[l("h2",{children:e}),l("button",{type:"button",class:"close","aria-label":"Clos\
-e",onClick:s,children:"✕"})]}),n]})}function Eo({node:e,pid:t}){return l("a",{href:Yt("processes",{node:e,pid:t}),onClick:n=>n.stopPropagation(),children:t})}function wi({child:e,supervisor:t}){let n=[];for(let s=e;s;s=s.former)n.push(s);let o=le.events.filter(s=>s.subject===e.id);return l(rs,{title:e.id,onClose:()=>Me(
-{child:""}),children:[l("dl",{class:"facts rows",children:[l("div",{children:[l("dt",{children:"Node"}),l("dd",{children:e.node})]}),l("div",{children:[l("dt",{
-children:"Since"}),l("dd",{children:Ge(e.since)})]}),e.pid&&l("div",{children:[l("dt",{children:"Process"}),l("dd",{children:l(Eo,{node:e.node,pid:e.pid})})]})]}),
-l("h3",{children:"Where it has been"}),l("ol",{class:"moves",children:n.map(s=>l("li",{class:`fate-${kt(s)}`,children:[l("strong",{children:ee(s.node)}),", sinc\
-e ",Ge(s.since),l("br",{}),Xn(s)]},`${s.node} ${s.since}`))}),l("p",{class:"quiet",children:"The list begins with the last move before this page was opened."}),
-o.length>0&&l(pe,{children:[l("h3",{children:"Events"}),l("ol",{class:"moves",children:o.map(s=>l("li",{children:[Ge(s.time),": ",s.text]},s.id))})]}),l(Pc,{child:e,
-supervisor:t})]})}function Pc({child:e,supervisor:t}){let n={supervisor:t,child:e.id},o=le.up().filter(i=>i.name!==e.node),s=o.map(i=>({value:i.name,text:i.name}));
-return l("div",{class:"buttons",children:[o.length>0&&l(st,{action:{name:"move",verb:"Move",title:`Move ${e.id}`,body:n,choice:{field:"to",label:"To",options:s}}}),
-l(st,{action:{name:"restart",verb:"Restart",title:`Restart ${e.id}`,body:n}})]})}function Cn(e){let[t,n]=oe(()=>matchMedia(e).matches);return me(()=>{let o=matchMedia(e),s=()=>n(o.matches);return o.addEventListener("change",s),()=>o.removeEventListener(
-"change",s)},[e]),t}function is(e){let[t,n]=oe(e);return me(()=>{let o=setTimeout(()=>n(e),150);return()=>clearTimeout(o)},[e]),t}var as="(max-width: 44rem)";function eo(){
-let e=Ze(null),[t,n]=oe({width:0,height:0});return os(()=>{let o=e.current,s=()=>n({width:o.clientWidth,height:o.clientHeight}),i=new ResizeObserver(s);return i.
-observe(o),s(),()=>i.disconnect()},[]),{ref:e,...t}}var Si=8,gl=34,Ac=34,Lc=56;function un({label:e,kind:t,columns:n,count:o,row:s,sorted:i,onSort:a,selected:u,onSelect:f,branch:p,onShow:h,empty:y}){let v=Zr(),g=Cn(
-as)?Lc:Ac,{ref:w,height:k}=eo(),[C,L]=oe(0),[S,A]=oe(-1),T=Math.max(0,Math.min(Math.floor(C/g),o-1)-Si),G=Math.min(o,Math.ceil((C+k)/g)+Si),D=Math.min(S,o-1);me(
-()=>h?.(T,G),[T,G]);let j=R=>{let F=Math.max(0,Math.min(o-1,R)),Q=w.current;A(F);let V=F*g,$e=V+g-(Q.clientHeight-gl);V<Q.scrollTop?Q.scrollTop=V:$e>Q.scrollTop&&
-(Q.scrollTop=$e)},q=R=>{let F=D<0?void 0:p?.(D);F?.open===!R&&F.toggle()},Z=()=>{D>=0&&f?.(D)},W=Math.max(1,Math.floor((k-gl)/g)-1),P={ArrowDown:()=>j(D+1),ArrowUp:()=>j(
-D-1),PageDown:()=>j(D+W),PageUp:()=>j(D-W),Home:()=>j(0),End:()=>j(o-1),Enter:Z," ":Z,...p&&{ArrowRight:()=>q(!0),ArrowLeft:()=>q(!1)}},K=R=>{let F=R.ctrlKey||R.
-altKey||R.metaKey?void 0:P[R.key];!F||o===0||R.target!==R.currentTarget||(R.preventDefault(),F())},N=[];for(let R=T;R<G;R++){let F=p?.(R),[Q,...V]=s(R);N.push(l(
-"div",{id:`${v}-${R}`,role:"row","aria-rowindex":R+2,"aria-selected":f&&(u?.(R)??!1),"aria-level":F?.level,"aria-expanded":F?.open,class:R===D?"row cursor":"row",
-style:{height:`${g}px`},onClick:()=>{A(R),f?.(R)},children:[l("div",{role:"gridcell",class:"cell",children:Q}),l("div",{role:"presentation",class:"rest",children:V.
-map(($e,be)=>l("div",{role:"gridcell",class:"cell",children:$e},be))})]},R))}return l("div",{ref:w,class:`list ${t} ${f?"selectable":""}`,role:p?"treegrid":"gri\
-d","aria-label":e,"aria-rowcount":o+1,"aria-activedescendant":D>=T&&D<G?`${v}-${D}`:void 0,tabIndex:0,onKeyDown:K,onScroll:R=>L(R.currentTarget.scrollTop),children:[
-l("div",{role:"rowgroup",class:"head",style:{height:`${gl}px`},children:l("div",{role:"row","aria-rowindex":1,class:"row",children:n.map(R=>l(Dc,{column:R,sorted:i,
-onSort:a},R.title))})}),l("div",{role:"rowgroup",class:"body",children:[o===0&&l("div",{role:"row",children:l("div",{role:"gridcell",class:"empty",children:y})}),
-l("div",{role:"presentation",style:{height:`${o*g}px`},children:l("div",{role:"presentation",style:{transform:`translateY(${T*g}px)`},children:N})})]})]})}function Dc({
-column:e,sorted:t,onSort:n}){let o=t!==void 0&&t.by===e.sort,s=t?.down?"descending":"ascending";return l("div",{role:"columnheader",class:"cell","aria-sort":o?s:
-void 0,children:e.sort&&n?l("button",{type:"button",class:"sort",onClick:()=>n(e.sort),children:[e.title,l("span",{"aria-hidden":"true",children:o?t.down?" ↓":
-" ↑":""})]}):e.title})}function ki({label:e,children:t,total:n,matches:o,version:s,onPick:i}){let{ref:a,width:u}=eo(),f=Cn("(prefers-color-scheme: dark)"),p=Cn(as),h=Rc(n)-(p?2:0),y=Math.
-max(1,Math.floor(u/h)),v=Math.max(1,Math.ceil(t.length/y))*h;me(()=>{let w=a.current.querySelector("canvas"),k=devicePixelRatio;w.width=u*k,w.height=v*k;let C=w.
-getContext("2d");C.scale(k,k);let L=getComputedStyle(w),S=Object.fromEntries(Object.keys(an).map(A=>[A,L.getPropertyValue(`--fate-${A}`)]));t.forEach((A,T)=>{C.
-fillStyle=S[kt(A)],C.globalAlpha=o(A)?1:.15,C.fillRect(T%y*h,Math.floor(T/y)*h,h-1,h-1)})},[s,u,v,f]);let g=w=>{let k=Math.min(y-1,Math.floor(w.offsetX/h));return t[Math.
-floor(w.offsetY/h)*y+k]};return l("div",{ref:a,class:"map",children:l("canvas",{role:"img","aria-label":e,style:{height:`${v}px`,width:`${u}px`},onMouseMove:w=>{
-let k=g(w);w.currentTarget.title=k?`${k.id}: ${Xn(k)}`:""},onClick:w=>{let k=g(w);k&&i(k)}})})}function Rc(e){return e>12e3?4:e>4e3?5:e>800?8:12}function xi({children:e,matches:t,filter:n,chosen:o}){let s=rn(()=>Object.groupBy(Nc(e.all()),a=>a.node),[e,e.version]),i=[...new Set([...le.up().map(a=>a.name),
-...Object.keys(s)])].sort();return l("div",{class:"maps",children:i.map(a=>{let u=s[a]??[];return l("section",{class:o===a?"chosen":"",children:[l("h2",{children:l(
-"button",{type:"button","aria-pressed":o===a,title:a,onClick:()=>Me({node:o===a?"":a}),children:[ee(a)," ",l("span",{class:"quiet",children:J(u.length)})]})}),l(
-ki,{label:`${Se(u.length,"child","children")} on ${ee(a)}: ${$c(u)}`,children:u,total:e.byId.size,matches:t,version:`${e.version} ${n}`,onPick:f=>Me({child:f.id})})]},
-a)})})}function Nc(e){let t=Object.groupBy(e,kt);return Mo.flatMap(n=>t[n]??[])}function $c(e){let t=Object.groupBy(e,kt);return Mo.flatMap(n=>t[n]?`${J(t[n].length)}\
- ${an[n]}`:[]).join(", ")}function cn({what:e,value:t,onChange:n}){return l("input",{type:"search","aria-label":e,placeholder:e,value:t,onInput:o=>{n(o.currentTarget.value),Me({search:o.
-currentTarget.value})}})}var Ic=[{title:"Child",sort:"id"},{title:"Node",sort:"node"},{title:"Since",sort:"since"},{title:"Why there",sort:"why"}];function Mi({params:e}){let{supervisors:t,
-cluster:n}=Wt(),o=n?.supervisors?.map(a=>a.name)??[...t.keys()],s=e.get("supervisor")??o[0],i=s===void 0?void 0:t.get(s);return l(pe,{children:[o.length>1&&l("l\
-abel",{class:"field",children:["Supervisor",l("select",{value:s,onChange:a=>Me({supervisor:a.currentTarget.value,child:""}),children:o.map(a=>l("option",{children:a},
-a))})]}),i?l(Oc,{children:i,params:e},s):l("p",{class:"quiet",children:n&&o.length===0?"No distributed supervisor runs here.":"Waiting for the children…"})]})}
-function Oc({children:e,params:t}){let[n,o]=oe(t.get("search")??""),[s,i,a]=["node","from","why"].map(k=>t.get(k)??""),u=t.get("sort")??"id",f=t.get("down")==="\
-yes",p=JSON.stringify([n,s,i,a]),h=n.toLowerCase(),y=k=>(!s||k.node===s)&&(!i||fl(k,i))&&(!a||kt(k)===a)&&(!h||k.id.toLowerCase().includes(h)),v=rn(()=>Fc(e.all().
-filter(y),u,f),[e.version,p,u,f]),g=Se(e.byId.size,"child","children"),w=e.byId.get(t.get("child")??"");return l("div",{class:`split ${w?"open":""}`,children:[l(
-"div",{class:"main",children:[l("div",{class:"filters",children:[l(cn,{what:"Search for a child",value:n,onChange:o}),l(Vc,{children:e,chosen:a})]}),l(xi,{children:e,
-matches:y,filter:p,chosen:s}),l("div",{class:"found",children:[l("p",{role:"status",children:v.length===e.byId.size?g:`${J(v.length)} of ${g}`}),s&&l(Ti,{name:"\
-node",text:`on ${ee(s)}`}),i&&l(Ti,{name:"from",text:`from ${ee(i)}`})]}),l(un,{label:"Children",kind:"children",columns:Ic,count:v.length,row:k=>Hc(v[k]),sorted:{
-by:u,down:f},onSort:k=>Me({sort:k,down:k===u&&!f?"yes":""}),selected:k=>v[k]===w,onSelect:k=>Me({child:v[k].id}),empty:"No child matches."})]}),w&&l(wi,{child:w,
-supervisor:e.supervisor})]})}function Fc(e,t,n){if(t!=="id"){let o=s=>t==="why"?an[kt(s)]:s[t]??"";e.sort((s,i)=>o(s)<o(i)?-1:o(s)>o(i)?1:0)}return n?e.reverse():
-e}function Hc(e){return[e.id,l("span",{title:e.node,children:ee(e.node)}),Ge(e.since),l("span",{class:`why fate-${kt(e)}`,children:Xn(e)})]}function Vc({children:e,
-chosen:t}){let n=rn(()=>Object.groupBy(e.byId.values(),kt),[e.version]);return l("div",{class:"fates",role:"group","aria-label":"Why they run there",children:Mo.
-filter(o=>n[o]||o===t).map(o=>l("button",{type:"button",class:`chip fate-${o}`,"aria-pressed":t===o,onClick:()=>Me({why:t===o?"":o}),children:[an[o]," ",J(n[o]?.
-length??0)]},o))})}function Ti({name:e,text:t}){return l("button",{type:"button",class:"chip","aria-label":`${t}: remove this filter`,onClick:()=>Me({[e]:""}),children:[
-t," ✕"]})}var Uc="uplot",zc="u-hz",Wc="u-vt",qc="u-title",Kc="u-wrap",Bc="u-under",Gc="u-over",jc="u-axis",An="u-off",Yc="u-select",Jc="u-cursor-x",Qc="u-cursor-y",Zc="u-\
-cursor-pt",Xc="u-legend",ef="u-live",tf="u-inline",nf="u-series",of="u-marker",Ci="u-label",sf="u-value",Ao="width",Lo="height";var Ei="bottom",to="left",_l="right",Nl="#000",Pi=Nl+"0",yl="mousemove",Ai="mousedown",vl="mouseup",Li="mouseenter",Di="mouseleave",Ri="dblclick",lf="resize",rf="\
-scroll",Ni="change",ps="dppxchange",$l="--",ao=typeof window<"u",xl=ao?document:null,oo=ao?window:null,af=ao?navigator:null,fe,us;function Tl(){let e=devicePixelRatio;
-fe!=e&&(fe=e,us&&Cl(Ni,us,Tl),us=matchMedia(`(min-resolution: ${fe-.001}dppx) and (max-resolution: ${fe+.001}dppx)`),Ln(Ni,us,Tl),oo.dispatchEvent(new CustomEvent(
-ps)))}function mt(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add(t)}}function Ml(e,t){let n=e.classList;n.contains(t)&&n.remove(t)}function Ce(e,t,n){
-e.style[t]=n+"px"}function Dt(e,t,n,o){let s=xl.createElement(e);return t!=null&&mt(s,t),n?.insertBefore(s,o),s}function xt(e,t){return Dt("div",e,t)}var $i=new WeakMap;
-function qt(e,t,n,o,s){let i="translate("+t+"px,"+n+"px)",a=$i.get(e);i!=a&&(e.style.transform=i,$i.set(e,i),t<0||n<0||t>o||n>s?mt(e,An):Ml(e,An))}var Ii=new WeakMap;
-function Oi(e,t,n){let o=t+n,s=Ii.get(e);o!=s&&(Ii.set(e,o),e.style.background=t,e.style.borderColor=n)}var Fi=new WeakMap;function Hi(e,t,n,o){let s=t+""+n,i=Fi.
-get(e);s!=i&&(Fi.set(e,s),e.style.height=n+"px",e.style.width=t+"px",e.style.marginLeft=o?-t/2+"px":0,e.style.marginTop=o?-n/2+"px":0)}var Il={passive:!0},uf={...Il,
-capture:!0};function Ln(e,t,n,o){t.addEventListener(e,n,o?uf:Il)}function Cl(e,t,n,o){t.removeEventListener(e,n,Il)}ao&&Tl();function Rt(e,t,n,o){let s;n=n||0,o=
-o||t.length-1;let i=o<=2147483647;for(;o-n>1;)s=i?n+o>>1:ht((n+o)/2),t[s]<e?n=s:o=s;return e-t[n]<=t[o]-e?n:o}function pa(e){return(n,o,s)=>{let i=-1,a=-1;for(let u=o;u<=
-s;u++)if(e(n[u])){i=u;break}for(let u=s;u>=o;u--)if(e(n[u])){a=u;break}return[i,a]}}var ma=e=>e!=null,ha=e=>e!=null&&e>0,gs=pa(ma),cf=pa(ha);function ff(e,t,n,o=0,s=!1){
-let i=s?cf:gs,a=s?ha:ma;[t,n]=i(e,t,n);let u=e[t],f=e[t];if(t>-1)if(o==1)u=e[t],f=e[n];else if(o==-1)u=e[n],f=e[t];else for(let p=t;p<=n;p++){let h=e[p];a(h)&&(h<
-u?u=h:h>f&&(f=h))}return[u??ye,f??-ye]}function _s(e,t,n,o){let s=zi(e),i=zi(t);e==t&&(s==-1?(e*=n,t/=n):(e/=n,t*=n));let a=n==10?Qt:ga,u=s==1?ht:Tt,f=i==1?Tt:ht,
-p=u(a(He(e))),h=f(a(He(t))),y=so(n,p),v=so(n,h);return n==10&&(p<0&&(y=ve(y,-p)),h<0&&(v=ve(v,-h))),o||n==2?(e=y*s,t=v*i):(e=ba(e,y),t=ys(t,v)),[e,t]}function Ol(e,t,n,o){
-let s=_s(e,t,n,o);return e==0&&(s[0]=0),t==0&&(s[1]=0),s}var Fl=.1,Vi={mode:3,pad:Fl},Ro={pad:0,soft:null,mode:0},df={min:Ro,max:Ro};function ms(e,t,n,o){return vs(
-n)?Ui(e,t,n):(Ro.pad=n,Ro.soft=o?0:null,Ro.mode=o?3:0,Ui(e,t,df))}function ae(e,t){return e??t}function pf(e,t,n){for(t=ae(t,0),n=ae(n,e.length-1);t<=n;){if(e[t]!=
-null)return!0;t++}return!1}function Ui(e,t,n){let o=n.min,s=n.max,i=ae(o.pad,0),a=ae(s.pad,0),u=ae(o.hard,-ye),f=ae(s.hard,ye),p=ae(o.soft,ye),h=ae(s.soft,-ye),
-y=ae(o.mode,0),v=ae(s.mode,0),g=t-e,w=Qt(g),k=lt(He(e),He(t)),C=Qt(k),L=He(C-w);(g<1e-24||L>10)&&(g=0,(e==0||t==0)&&(g=1e-24,y==2&&p!=ye&&(i=0),v==2&&h!=-ye&&(a=
-0)));let S=g||k||1e3,A=Qt(S),T=so(10,ht(A)),G=S*(g==0?e==0?.1:1:i),D=ve(ba(e-G,T/10),24),j=e>=p&&(y==1||y==3&&D<=p||y==2&&D>=p)?p:ye,q=lt(u,D<j&&e>=j?j:Nt(j,D)),
-Z=S*(g==0?t==0?.1:1:a),W=ve(ys(t+Z,T/10),24),P=t<=h&&(v==1||v==3&&W>=h||v==2&&W<=h)?h:-ye,K=Nt(f,W>P&&t<=P?P:lt(P,W));return q==K&&q==0&&(K=100),[q,K]}var mf=new Intl.
-NumberFormat(ao?af.language:"en-US"),Hl=e=>mf.format(e),gt=Math,ds=gt.PI,He=gt.abs,ht=gt.floor,Fe=gt.round,Tt=gt.ceil,Nt=gt.min,lt=gt.max,so=gt.pow,zi=gt.sign,Qt=gt.
-log10,ga=gt.log2,hf=(e,t=1)=>gt.sinh(e)*t,bl=(e,t=1)=>gt.asinh(e/t),ye=1/0;function Wi(e){return(Qt((e^e>>31)-(e>>31))|0)+1}function El(e,t,n){return Nt(lt(e,t),
-n)}function _a(e){return typeof e=="function"}function se(e){return _a(e)?e:()=>e}var gf=()=>{},ya=e=>e,va=(e,t)=>t,_f=e=>null,qi=e=>!0,Ki=(e,t)=>e==t,yf=/\.\d*?(?=9{6,}|0{6,})/gm,
-Dn=e=>{if(Sa(e)||dn.has(e))return e;let t=`${e}`,n=t.match(yf);if(n==null)return e;let o=n[0].length-1;if(t.indexOf("e-")!=-1){let[s,i]=t.split("e");return+`${Dn(
-s)}e${i}`}return ve(e,o)};function En(e,t){return Dn(ve(Dn(e/t))*t)}function ys(e,t){return Dn(Tt(Dn(e/t))*t)}function ba(e,t){return Dn(ht(Dn(e/t))*t)}function ve(e,t=0){
-if(Sa(e))return e;let n=10**t,o=e*n*(1+Number.EPSILON);return Fe(o)/n}var dn=new Map;function wa(e){return((""+e).split(".")[1]||"").length}function $o(e,t,n,o){
-let s=[],i=o.map(wa);for(let a=t;a<n;a++){let u=He(a),f=ve(so(e,a),u);for(let p=0;p<o.length;p++){let h=e==10?+`${o[p]}e${a}`:o[p]*f,y=(a>=0?0:u)+(a>=i[p]?0:i[p]),
-v=e==10?h:ve(h,y);s.push(v),dn.set(v,y)}}return s}var No={},Vl=[],lo=[null,null],fn=Array.isArray,Sa=Number.isInteger,vf=e=>e===void 0;function Bi(e){return typeof e==
-"string"}function vs(e){let t=!1;if(e!=null){let n=e.constructor;t=n==null||n==Object}return t}function bf(e){return e!=null&&typeof e=="object"}var wf=Object.getPrototypeOf(
-Uint8Array),ka="__proto__";function ro(e,t=vs){let n;if(fn(e)){let o=e.find(s=>s!=null);if(fn(o)||t(o)){n=Array(e.length);for(let s=0;s<e.length;s++)n[s]=ro(e[s],
-t)}else n=e.slice()}else if(e instanceof wf)n=e.slice();else if(t(e)){n={};for(let o in e)o!=ka&&(n[o]=ro(e[o],t))}else n=e;return n}function Ne(e){let t=arguments;
-for(let n=1;n<t.length;n++){let o=t[n];for(let s in o)s!=ka&&(vs(e[s])?Ne(e[s],ro(o[s])):e[s]=ro(o[s]))}return e}var Sf=0,kf=1,xf=2;function Tf(e,t,n){for(let o=0,
-s,i=-1;o<t.length;o++){let a=t[o];if(a>i){for(s=a-1;s>=0&&e[s]==null;)e[s--]=null;for(s=a+1;s<n&&e[s]==null;)e[i=s++]=null}}}function Mf(e,t){if(Pf(e)){let a=e[0].
-slice();for(let u=1;u<e.length;u++)a.push(...e[u].slice(1));return Af(a[0])||(a=Ef(a)),a}let n=new Set;for(let a=0;a<e.length;a++){let f=e[a][0],p=f.length;for(let h=0;h<
-p;h++)n.add(f[h])}let o=[Array.from(n).sort((a,u)=>a-u)],s=o[0].length,i=new Map;for(let a=0;a<s;a++)i.set(o[0][a],a);for(let a=0;a<e.length;a++){let u=e[a],f=u[0];
-for(let p=1;p<u.length;p++){let h=u[p],y=Array(s).fill(void 0),v=t?t[a][p]:kf,g=[];for(let w=0;w<h.length;w++){let k=h[w],C=i.get(f[w]);k===null?v!=Sf&&(y[C]=k,
-v==xf&&g.push(C)):y[C]=k}Tf(y,g,s),o.push(y)}}return o}var Cf=typeof queueMicrotask>"u"?e=>Promise.resolve().then(e):queueMicrotask;function Ef(e){let t=e[0],n=t.
-length,o=Array(n);for(let i=0;i<o.length;i++)o[i]=i;o.sort((i,a)=>t[i]-t[a]);let s=[];for(let i=0;i<e.length;i++){let a=e[i],u=Array(n);for(let f=0;f<n;f++)u[f]=
-a[o[f]];s.push(u)}return s}function Pf(e){let t=e[0][0],n=t.length;for(let o=1;o<e.length;o++){let s=e[o][0];if(s.length!=n)return!1;if(s!=t){for(let i=0;i<n;i++)
-if(s[i]!=t[i])return!1}}return!0}function Af(e,t=100){let n=e.length;if(n<=1)return!0;let o=0,s=n-1;for(;o<=s&&e[o]==null;)o++;for(;s>=o&&e[s]==null;)s--;if(s<=
-o)return!0;let i=lt(1,ht((s-o+1)/t));for(let a=e[o],u=o+i;u<=s;u+=i){let f=e[u];if(f!=null){if(f<=a)return!1;a=f}}return!0}var xa=["January","February","March",
-"April","May","June","July","August","September","October","November","December"],Ta=["Sunday","Monday","Tuesday","Wednesday","Thursday","Friday","Saturday"];function Ma(e){
-return e.slice(0,3)}var Lf=Ta.map(Ma),Df=xa.map(Ma),Rf={MMMM:xa,MMM:Df,WWWW:Ta,WWW:Lf};function Po(e){return(e<10?"0":"")+e}function Nf(e){return(e<10?"00":e<100?
-"0":"")+e}var $f={YYYY:e=>e.getFullYear(),YY:e=>(e.getFullYear()+"").slice(2),MMMM:(e,t)=>t.MMMM[e.getMonth()],MMM:(e,t)=>t.MMM[e.getMonth()],MM:e=>Po(e.getMonth()+
-1),M:e=>e.getMonth()+1,DD:e=>Po(e.getDate()),D:e=>e.getDate(),WWWW:(e,t)=>t.WWWW[e.getDay()],WWW:(e,t)=>t.WWW[e.getDay()],HH:e=>Po(e.getHours()),H:e=>e.getHours(),
-h:e=>{let t=e.getHours();return t==0?12:t>12?t-12:t},AA:e=>e.getHours()>=12?"PM":"AM",aa:e=>e.getHours()>=12?"pm":"am",a:e=>e.getHours()>=12?"p":"a",mm:e=>Po(e.
-getMinutes()),m:e=>e.getMinutes(),ss:e=>Po(e.getSeconds()),s:e=>e.getSeconds(),fff:e=>Nf(e.getMilliseconds())};function Ul(e,t){t=t||Rf;let n=[],o=/\{([a-z]+)\}|[^{]+/gi,
-s;for(;s=o.exec(e);)n.push(s[0][0]=="{"?$f[s[1]]:s[0]);return i=>{let a="";for(let u=0;u<n.length;u++)a+=typeof n[u]=="string"?n[u]:n[u](i,t);return a}}var If=new Intl.
-DateTimeFormat().resolvedOptions().timeZone;function Of(e,t){let n;return t=="UTC"||t=="Etc/UTC"?n=new Date(+e+e.getTimezoneOffset()*6e4):t==If?n=e:(n=new Date(
-e.toLocaleString("en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),n}var Ca=e=>e%1==0,hs=[1,2,2.5,5],Ff=$o(10,-32,0,hs),Ea=$o(10,0,32,hs),Hf=Ea.filter(
-Ca),Pn=Ff.concat(Ea),zl=`
-`,Pa="{YYYY}",Gi=zl+Pa,Aa="{M}/{D}",Do=zl+Aa,cs=Do+"/{YY}",La="{aa}",Vf="{h}:{mm}",no=Vf+La,ji=zl+no,Yi=":{ss}",he=null;function Da(e){let t=e*1e3,n=t*60,o=n*60,
-s=o*24,i=s*30,a=s*365,f=(e==1?$o(10,0,3,hs).filter(Ca):$o(10,-3,0,hs)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8,o*12,s,s*2,s*3,s*
-4,s*5,s*6,s*7,s*8,s*9,s*10,s*15,i,i*2,i*3,i*4,i*6,a,a*2,a*5,a*10,a*25,a*50,a*100]),p=[[a,Pa,he,he,he,he,he,he,1],[s*28,"{MMM}",Gi,he,he,he,he,he,1],[s,Aa,Gi,he,
-he,he,he,he,1],[o,"{h}"+La,cs,he,Do,he,he,he,1],[n,no,cs,he,Do,he,he,he,1],[t,Yi,cs+" "+no,he,Do+" "+no,he,ji,he,1],[e,Yi+".{fff}",cs+" "+no,he,Do+" "+no,he,ji,
-he,1]];function h(y){return(v,g,w,k,C,L)=>{let S=[],A=C>=a,T=C>=i&&C<a,G=y(w),D=ve(G*e,3),j=wl(G.getFullYear(),A?0:G.getMonth(),T||A?1:G.getDate()),q=ve(j*e,3);
-if(T||A){let Z=T?C/i:0,W=A?C/a:0,P=D==q?D:ve(wl(j.getFullYear()+W,j.getMonth()+Z,1)*e,3),K=new Date(Fe(P/e)),N=K.getFullYear(),R=K.getMonth();for(let F=0;P<=k;F++){
-let Q=wl(N+W*F,R+Z*F,1),V=Q-y(ve(Q*e,3));P=ve((+Q+V)*e,3),P<=k&&S.push(P)}}else{let Z=C>=s?s:C,W=ht(w)-ht(D),P=q+W+ys(D-q,Z);S.push(P);let K=y(P),N=K.getHours()+
-K.getMinutes()/n+K.getSeconds()/o,R=C/o,F=v.axes[g]._space,Q=L/F;for(;P=ve(P+C,e==1?0:3),!(P>k);)if(R>1){let V=ht(ve(N+R,6))%24,re=y(P).getHours()-V;re>1&&(re=-1),
-P-=re*o,N=(N+R)%24;let ge=S[S.length-1];ve((P-ge)/C,3)*Q>=.7&&S.push(P)}else S.push(P)}return S}}return[f,p,h]}var[Uf,zf,Wf]=Da(1),[qf,Kf,Bf]=Da(.001);$o(2,-53,
-53,[1]);function Ji(e,t){return e.map(n=>n.map((o,s)=>s==0||s==8||o==null?o:t(s==1||n[8]==0?o:n[1]+o)))}function Qi(e,t){return(n,o,s,i,a)=>{let u=t.find(w=>a>=
-w[0])||t[t.length-1],f,p,h,y,v,g;return o.map(w=>{let k=e(w),C=k.getFullYear(),L=k.getMonth(),S=k.getDate(),A=k.getHours(),T=k.getMinutes(),G=k.getSeconds(),D=C!=
-f&&u[2]||L!=p&&u[3]||S!=h&&u[4]||A!=y&&u[5]||T!=v&&u[6]||G!=g&&u[7]||u[1];return f=C,p=L,h=S,y=A,v=T,g=G,D(k)})}}function Gf(e,t){let n=Ul(t);return(o,s,i,a,u)=>s.
-map(f=>n(e(f)))}function wl(e,t,n){return new Date(e,t,n)}function Zi(e,t){return t(e)}var jf="{YYYY}-{MM}-{DD} {h}:{mm}{aa}";function Xi(e,t){return(n,o,s,i)=>i==
-null?$l:t(e(o))}function Yf(e,t){let n=e.series[t];return n.width?n.stroke(e,t):n.points.width?n.points.stroke(e,t):null}function Jf(e,t){return e.series[t].fill(
-e,t)}var Qf={show:!0,live:!0,isolate:!1,mount:gf,markers:{show:!0,width:2,stroke:Yf,fill:Jf,dash:"solid"},idx:null,idxs:null,values:[]};function Zf(e,t){let n=e.
-cursor.points,o=xt(),s=n.size(e,t);Ce(o,Ao,s),Ce(o,Lo,s);let i=s/-2;Ce(o,"marginLeft",i),Ce(o,"marginTop",i);let a=n.width(e,t,s);return a&&Ce(o,"borderWidth",a),
-o}function Xf(e,t){let n=e.series[t].points;return n._fill||n._stroke}function ed(e,t){let n=e.series[t].points;return n._stroke||n._fill}function td(e,t){return e.
-series[t].points.size}var Sl=[0,0];function nd(e,t,n){return Sl[0]=t,Sl[1]=n,Sl}function fs(e,t,n,o=!0){return s=>{s.button==0&&(!o||s.target==t)&&n(s)}}function kl(e,t,n,o=!0){
-return s=>{(!o||s.target==t)&&n(s)}}var od={show:!0,x:!0,y:!0,lock:!1,move:nd,points:{one:!1,show:Zf,size:td,width:0,stroke:ed,fill:Xf},bind:{mousedown:fs,mouseup:fs,
-click:fs,dblclick:fs,mousemove:kl,mouseleave:kl,mouseenter:kl},drag:{setScale:!0,x:!0,y:!1,dist:0,uni:null,click:(e,t)=>{t.stopPropagation(),t.stopImmediatePropagation()},
-_x:!1,_y:!1},focus:{dist:(e,t,n,o,s)=>o-s,prox:-1,bias:0},hover:{skip:[void 0],prox:null,bias:0},left:-10,top:-10,idx:null,dataIdx:null,idxs:null,event:null},Ra={
-show:!0,stroke:"rgba(0,0,0,0.07)",width:2},Wl=Ne({},Ra,{filter:va}),Na=Ne({},Wl,{size:10}),$a=Ne({},Ra,{show:!1}),ql='12px system-ui, -apple-system, "Segoe UI",\
- Roboto, "Helvetica Neue", Arial, "Noto Sans", sans-serif, "Apple Color Emoji", "Segoe UI Emoji", "Segoe UI Symbol", "Noto Color Emoji"',Ia="bold "+ql,Oa=1.5,ea={
-show:!0,scale:"x",stroke:Nl,space:50,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:Ia,side:2,grid:Wl,ticks:Na,border:$a,font:ql,lineGap:Oa,rotate:0},
-sd="Value",ld="Time",ta={show:!0,scale:"x",auto:!1,sorted:1,min:ye,max:-ye,idxs:[]};function rd(e,t,n,o,s){return t.map(i=>i==null?"":Hl(i))}function id(e,t,n,o,s,i,a){
-let u=[],f=dn.get(s)||0;n=a?n:ve(ys(n,s),f);for(let p=n;p<=o;p=ve(p+s,f))u.push(Object.is(p,-0)?0:p);return u}function Pl(e,t,n,o,s,i,a){let u=[],f=e.scales[e.axes[t].
-scale].log,p=f==10?Qt:ga,h=ht(p(n));s=so(f,h),f==10&&(s=Pn[Rt(s,Pn)]);let y=n,v=s*f;f==10&&(v=Pn[Rt(v,Pn)]);do u.push(y),y=y+s,f==10&&!dn.has(y)&&(y=ve(y,dn.get(
-s))),y>=v&&(s=y,v=s*f,f==10&&(v=Pn[Rt(v,Pn)]));while(y<=o);return u}function ad(e,t,n,o,s,i,a){let f=e.scales[e.axes[t].scale].asinh,p=o>f?Pl(e,t,lt(f,n),o,s):[
-f],h=o>=0&&n<=0?[0]:[];return(n<-f?Pl(e,t,lt(f,-o),-n,s):[f]).reverse().map(v=>-v).concat(h,p)}var Fa=/./,ud=/[12357]/,cd=/[125]/,na=/1/,Al=(e,t,n,o)=>e.map((s,i)=>t==
-4&&s==0||i%o==0&&n.test(s.toExponential()[s<0?1:0])?s:null);function fd(e,t,n,o,s){let i=e.axes[n],a=i.scale,u=e.scales[a],f=e.valToPos,p=i._space,h=f(10,a),y=f(
-9,a)-h>=p?Fa:f(7,a)-h>=p?ud:f(5,a)-h>=p?cd:na;if(y==na){let v=He(f(1,a)-h);if(v<p)return Al(t.slice().reverse(),u.distr,y,Tt(p/v)).reverse()}return Al(t,u.distr,
-y,1)}function dd(e,t,n,o,s){let i=e.axes[n],a=i.scale,u=i._space,f=e.valToPos,p=He(f(1,a)-f(2,a));return p<u?Al(t.slice().reverse(),3,Fa,Tt(u/p)).reverse():t}function pd(e,t,n,o){
-return o==null?$l:t==null?"":Hl(t)}var oa={show:!0,scale:"y",stroke:Nl,space:30,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:Ia,side:3,grid:Wl,ticks:Na,
-border:$a,font:ql,lineGap:Oa,rotate:0};function md(e,t){let n=3+(e||1)*2;return ve(n*t,3)}function hd(e,t){let{scale:n,idxs:o}=e.series[0],s=e._data[0],i=e.valToPos(
-s[o[0]],n,!0),a=e.valToPos(s[o[1]],n,!0),u=He(a-i),f=e.series[t],p=u/(f.points.space*fe);return o[1]-o[0]<=p}var sa={scale:null,auto:!0,sorted:0,min:ye,max:-ye},
-Ha=(e,t,n,o,s)=>s,la={show:!0,auto:!0,sorted:0,gaps:Ha,alpha:1,facets:[Ne({},sa,{scale:"x"}),Ne({},sa,{scale:"y"})]},ra={scale:"y",auto:!0,sorted:0,show:!0,spanGaps:!1,
-gaps:Ha,alpha:1,points:{show:hd,filter:null},values:null,min:ye,max:-ye,idxs:[],path:null,clip:null};function gd(e,t,n,o,s){return n/10}var Va={time:!0,auto:!0,
-distr:1,log:10,asinh:1,min:null,max:null,dir:1,ori:0},_d=Ne({},Va,{time:!1,ori:1}),ia={};function Ua(e,t){let n=ia[e];return n||(n={key:e,plots:[],sub(o){n.plots.
-push(o)},unsub(o){n.plots=n.plots.filter(s=>s!=o)},pub(o,s,i,a,u,f,p){for(let h=0;h<n.plots.length;h++)n.plots[h]!=s&&n.plots[h].pub(o,s,i,a,u,f,p)}},e!=null&&(ia[e]=
-n)),n}var io=1,Ll=2;function Rn(e,t,n){let o=e.mode,s=e.series[t],i=o==2?e._data[t]:e._data,a=e.scales,u=e.bbox,f=i[0],p=o==2?i[1]:i[t],h=o==2?a[s.facets[0].scale]:
-a[e.series[0].scale],y=o==2?a[s.facets[1].scale]:a[s.scale],v=u.left,g=u.top,w=u.width,k=u.height,C=e.valToPosH,L=e.valToPosV;return h.ori==0?n(s,f,p,h,y,C,L,v,
-g,w,k,ws,uo,ks,Wa,Ka):n(s,f,p,h,y,L,C,g,v,k,w,Ss,co,Gl,qa,Ba)}function Kl(e,t){let n=0,o=0,s=ae(e.bands,Vl);for(let i=0;i<s.length;i++){let a=s[i];a.series[0]==
-t?n=a.dir:a.series[1]==t&&(a.dir==1?o|=1:o|=2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function yd(e,t,n,o,s){let i=e.mode,a=e.series[t],u=i==2?a.facets[1].scale:a.scale,
-f=e.scales[u];return s==-1?f.min:s==1?f.max:f.distr==3?f.dir==1?f.min:f.max:0}function Zt(e,t,n,o,s,i){return Rn(e,t,(a,u,f,p,h,y,v,g,w,k,C)=>{let L=a.pxRound,S=p.
-dir*(p.ori==0?1:-1),A=p.ori==0?uo:co,T,G;S==1?(T=n,G=o):(T=o,G=n);let D=L(y(u[T],p,k,g)),j=L(v(f[T],h,C,w)),q=L(y(u[G],p,k,g)),Z=L(v(i==1?h.max:h.min,h,C,w)),W=new Path2D(
-s);return A(W,q,Z),A(W,D,Z),A(W,D,j),W})}function bs(e,t,n,o,s,i){let a=null;if(e.length>0){a=new Path2D;let u=t==0?ks:Gl,f=n;for(let y=0;y<e.length;y++){let v=e[y];
-if(v[1]>v[0]){let g=v[0]-f;g>0&&u(a,f,o,g,o+i),f=v[1]}}let p=n+s-f,h=10;p>0&&u(a,f,o-h/2,p,o+i+h)}return a}function vd(e,t,n){let o=e[e.length-1];o&&o[0]==t?o[1]=
-n:e.push([t,n])}function Bl(e,t,n,o,s,i,a){let u=[],f=e.length;for(let p=s==1?n:o;p>=n&&p<=o;p+=s)if(t[p]===null){let y=p,v=p;if(s==1)for(;++p<=o&&t[p]===null;)
-v=p;else for(;--p>=n&&t[p]===null;)v=p;let g=i(e[y]),w=v==y?g:i(e[v]),k=y-s;g=a<=0&&k>=0&&k<f?i(e[k]):g;let L=v+s;w=a>=0&&L>=0&&L<f?i(e[L]):w,w>=g&&u.push([g,w])}
-return u}function aa(e){return e==0?ya:e==1?Fe:t=>En(t,e)}function za(e){let t=e==0?ws:Ss,n=e==0?(s,i,a,u,f,p)=>{s.arcTo(i,a,u,f,p)}:(s,i,a,u,f,p)=>{s.arcTo(a,i,
-f,u,p)},o=e==0?(s,i,a,u,f)=>{s.rect(i,a,u,f)}:(s,i,a,u,f)=>{s.rect(a,i,f,u)};return(s,i,a,u,f,p=0,h=0)=>{p==0&&h==0?o(s,i,a,u,f):(p=Nt(p,u/2,f/2),h=Nt(h,u/2,f/2),
-t(s,i+p,a),n(s,i+u,a,i+u,a+f,p),n(s,i+u,a+f,i,a+f,h),n(s,i,a+f,i,a,h),n(s,i,a,i+u,a,p),s.closePath())}}var ws=(e,t,n)=>{e.moveTo(t,n)},Ss=(e,t,n)=>{e.moveTo(n,t)},
-uo=(e,t,n)=>{e.lineTo(t,n)},co=(e,t,n)=>{e.lineTo(n,t)},ks=za(0),Gl=za(1),Wa=(e,t,n,o,s,i)=>{e.arc(t,n,o,s,i)},qa=(e,t,n,o,s,i)=>{e.arc(n,t,o,s,i)},Ka=(e,t,n,o,s,i,a)=>{
-e.bezierCurveTo(t,n,o,s,i,a)},Ba=(e,t,n,o,s,i,a)=>{e.bezierCurveTo(n,t,s,o,a,i)};function Ga(e){return(t,n,o,s,i)=>Rn(t,n,(a,u,f,p,h,y,v,g,w,k,C)=>{let{pxRound:L,
-points:S}=a,A,T;p.ori==0?(A=ws,T=Wa):(A=Ss,T=qa);let G=ve(S.width*fe,3),D=(S.size-S.width)/2*fe,j=ve(D*2,3),q=new Path2D,Z=new Path2D,{left:W,top:P,width:K,height:N}=t.
-bbox;ks(Z,W-j,P-j,K+j*2,N+j*2);let R=F=>{if(f[F]!=null){let Q=L(y(u[F],p,k,g)),V=L(v(f[F],h,C,w));A(q,Q+D,V),T(q,Q,V,D,0,ds*2)}};if(i)i.forEach(R);else for(let F=o;F<=
-s;F++)R(F);return{stroke:G>0?q:null,fill:q,clip:Z,flags:io|Ll}})}function ja(e){return(t,n,o,s,i,a)=>{o!=s&&(i!=o&&a!=o&&e(t,n,o),i!=s&&a!=s&&e(t,n,s),e(t,n,a))}}
-var bd=ja(uo),wd=ja(co);function Ya(e){let t=ae(e?.alignGaps,0);return(n,o,s,i)=>Rn(n,o,(a,u,f,p,h,y,v,g,w,k,C)=>{[s,i]=gs(f,s,i);let L=a.pxRound,S=N=>L(y(N,p,k,
-g)),A=N=>L(v(N,h,C,w)),T,G;p.ori==0?(T=uo,G=bd):(T=co,G=wd);let D=p.dir*(p.ori==0?1:-1),j={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,flags:io},q=j.
-stroke,Z=!1;if(i-s>=k*4){let N=U=>n.posToVal(U,p.key,!0),R=null,F=null,Q,V,$e,be=S(u[D==1?s:i]),re=S(u[s]),ge=S(u[i]),te=N(D==1?re+1:ge-1);for(let U=D==1?s:i;U>=
-s&&U<=i;U+=D){let Ie=u[U],Ee=(D==1?Ie<te:Ie>te)?be:S(Ie),de=f[U];Ee==be?de!=null?(V=de,R==null?(T(q,Ee,A(V)),Q=R=F=V):V<R?R=V:V>F&&(F=V)):de===null&&(Z=!0):(R!=
-null&&G(q,be,A(R),A(F),A(Q),A(V)),de!=null?(V=de,T(q,Ee,A(V)),R=F=Q=V):(R=F=null,de===null&&(Z=!0)),be=Ee,te=N(be+D))}R!=null&&R!=F&&$e!=be&&G(q,be,A(R),A(F),A(
-Q),A(V))}else for(let N=D==1?s:i;N>=s&&N<=i;N+=D){let R=f[N];R===null?Z=!0:R!=null&&T(q,S(u[N]),A(R))}let[P,K]=Kl(n,o);if(a.fill!=null||P!=0){let N=j.fill=new Path2D(
-q),R=a.fillTo(n,o,a.min,a.max,P),F=A(R),Q=S(u[s]),V=S(u[i]);D==-1&&([V,Q]=[Q,V]),T(N,V,F),T(N,Q,F)}if(!a.spanGaps){let N=[];Z&&N.push(...Bl(u,f,s,i,D,S,t)),j.gaps=
-N=a.gaps(n,o,s,i,N),j.clip=bs(N,p.ori,g,w,k,C)}return K!=0&&(j.band=K==2?[Zt(n,o,s,i,q,-1),Zt(n,o,s,i,q,1)]:Zt(n,o,s,i,q,K)),j})}function Sd(e){let t=ae(e.align,
-1),n=ae(e.ascDesc,!1),o=ae(e.alignGaps,0),s=ae(e.extend,!1);return(i,a,u,f)=>Rn(i,a,(p,h,y,v,g,w,k,C,L,S,A)=>{[u,f]=gs(y,u,f);let T=p.pxRound,{left:G,width:D}=i.
-bbox,j=re=>T(w(re,v,S,C)),q=re=>T(k(re,g,A,L)),Z=v.ori==0?uo:co,W={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,flags:io},P=W.stroke,K=v.dir*(v.ori==
-0?1:-1),N=q(y[K==1?u:f]),R=j(h[K==1?u:f]),F=R,Q=R;s&&t==-1&&(Q=G,Z(P,Q,N)),Z(P,R,N);for(let re=K==1?u:f;re>=u&&re<=f;re+=K){let ge=y[re];if(ge==null)continue;let te=j(
-h[re]),U=q(ge);t==1?Z(P,te,N):Z(P,F,U),Z(P,te,U),N=U,F=te}let V=F;s&&t==1&&(V=G+D,Z(P,V,N));let[$e,be]=Kl(i,a);if(p.fill!=null||$e!=0){let re=W.fill=new Path2D(
-P),ge=p.fillTo(i,a,p.min,p.max,$e),te=q(ge);Z(re,V,te),Z(re,Q,te)}if(!p.spanGaps){let re=[];re.push(...Bl(h,y,u,f,K,j,o));let ge=p.width*fe/2,te=n||t==1?ge:-ge,
-U=n||t==-1?-ge:ge;re.forEach(Ie=>{Ie[0]+=te,Ie[1]+=U}),W.gaps=re=p.gaps(i,a,u,f,re),W.clip=bs(re,v.ori,C,L,S,A)}return be!=0&&(W.band=be==2?[Zt(i,a,u,f,P,-1),Zt(
-i,a,u,f,P,1)]:Zt(i,a,u,f,P,be)),W})}function ua(e,t,n,o,s,i,a=ye){if(e.length>1){let u=null;for(let f=0,p=1/0;f<e.length;f++)if(t[f]!==void 0){if(u!=null){let h=He(
-e[f]-e[u]);h<p&&(p=h,a=He(n(e[f],o,s,i)-n(e[u],o,s,i)))}u=f}}return a}function kd(e){e=e||No;let t=ae(e.size,[.6,ye,1]),n=e.align||0,o=e.gap||0,s=e.radius;s=s==
-null?[0,0]:typeof s=="number"?[s,0]:s;let i=se(s),a=1-t[0],u=ae(t[1],ye),f=ae(t[2],1),p=ae(e.disp,No),h=ae(e.each,g=>{}),{fill:y,stroke:v}=p;return(g,w,k,C)=>Rn(
-g,w,(L,S,A,T,G,D,j,q,Z,W,P)=>{let K=L.pxRound,N=n,R=o*fe,F=u*fe,Q=f*fe,V,$e;T.ori==0?[V,$e]=i(g,w):[$e,V]=i(g,w);let be=T.dir*(T.ori==0?1:-1),re=T.ori==0?ks:Gl,
-ge=T.ori==0?h:(O,we,Oe,On,hn,It,gn)=>{h(O,we,Oe,hn,On,gn,It)},te=ae(g.bands,Vl).find(O=>O.series[0]==w),U=te!=null?te.dir:0,Ie=L.fillTo(g,w,L.min,L.max,U),Xe=K(
-j(Ie,G,P,Z)),Ee,de,Mt,ut=W,Ae=K(L.width*fe),$t=!1,Bt=null,_t=null,Xt=null,Nn=null;y!=null&&(Ae==0||v!=null)&&($t=!0,Bt=y.values(g,w,k,C),_t=new Map,new Set(Bt).
-forEach(O=>{O!=null&&_t.set(O,new Path2D)}),Ae>0&&(Xt=v.values(g,w,k,C),Nn=new Map,new Set(Xt).forEach(O=>{O!=null&&Nn.set(O,new Path2D)})));let{x0:$n,size:po}=p;
-if($n!=null&&po!=null){N=1,S=$n.values(g,w,k,C),$n.unit==2&&(S=S.map(Oe=>g.posToVal(q+Oe*W,T.key,!0)));let O=po.values(g,w,k,C);po.unit==2?de=O[0]*W:de=D(O[0],T,
-W,q)-D(0,T,W,q),ut=ua(S,A,D,T,W,q,ut),Mt=ut-de+R}else ut=ua(S,A,D,T,W,q,ut),Mt=ut*a+R,de=ut-Mt;Mt<1&&(Mt=0),Ae>=de/2&&(Ae=0),Mt<5&&(K=ya);let Oo=Mt>0,pn=ut-Mt-(Oo?
-Ae:0);de=K(El(pn,Q,F)),Ee=(N==0?de/2:N==be?0:de)-N*be*((N==0?R/2:0)+(Oo?Ae/2:0));let et={stroke:null,fill:null,clip:null,band:null,gaps:null,flags:0},In=$t?null:
-new Path2D,Gt=null;if(te!=null)Gt=g.data[te.series[1]];else{let{y0:O,y1:we}=p;O!=null&&we!=null&&(A=we.values(g,w,k,C),Gt=O.values(g,w,k,C))}let mn=V*de,X=$e*de;
-for(let O=be==1?k:C;O>=k&&O<=C;O+=be){let we=A[O];if(we==null)continue;if(Gt!=null){let rt=Gt[O]??0;if(we-rt==0)continue;Xe=j(rt,G,P,Z)}let Oe=T.distr!=2||p!=null?
-S[O]:O,On=D(Oe,T,W,q),hn=j(ae(we,Ie),G,P,Z),It=K(On-Ee),gn=K(lt(hn,Xe)),ct=K(Nt(hn,Xe)),yt=gn-ct;if(we!=null){let rt=we<0?X:mn,Ct=we<0?mn:X;$t?(Ae>0&&Xt[O]!=null&&
-re(Nn.get(Xt[O]),It,ct+ht(Ae/2),de,lt(0,yt-Ae),rt,Ct),Bt[O]!=null&&re(_t.get(Bt[O]),It,ct+ht(Ae/2),de,lt(0,yt-Ae),rt,Ct)):re(In,It,ct+ht(Ae/2),de,lt(0,yt-Ae),rt,
-Ct),ge(g,w,O,It-Ae/2,ct,de+Ae,yt)}}return Ae>0?et.stroke=$t?Nn:In:$t||(et._fill=L.width==0?L._fill:L._stroke??L._fill,et.width=0),et.fill=$t?_t:In,et})}function xd(e,t){
-let n=ae(t?.alignGaps,0);return(o,s,i,a)=>Rn(o,s,(u,f,p,h,y,v,g,w,k,C,L)=>{[i,a]=gs(p,i,a);let S=u.pxRound,A=V=>S(v(V,h,C,w)),T=V=>S(g(V,y,L,k)),G,D,j;h.ori==0?
-(G=ws,j=uo,D=Ka):(G=Ss,j=co,D=Ba);let q=h.dir*(h.ori==0?1:-1),Z=A(f[q==1?i:a]),W=Z,P=[],K=[];for(let V=q==1?i:a;V>=i&&V<=a;V+=q)if(p[V]!=null){let be=f[V],re=A(
-be);P.push(W=re),K.push(T(p[V]))}let N={stroke:e(P,K,G,j,D,S),fill:null,clip:null,band:null,gaps:null,flags:io},R=N.stroke,[F,Q]=Kl(o,s);if(u.fill!=null||F!=0){
-let V=N.fill=new Path2D(R),$e=u.fillTo(o,s,u.min,u.max,F),be=T($e);j(V,W,be),j(V,Z,be)}if(!u.spanGaps){let V=[];V.push(...Bl(f,p,i,a,q,A,n)),N.gaps=V=u.gaps(o,s,
-i,a,V),N.clip=bs(V,h.ori,w,k,C,L)}return Q!=0&&(N.band=Q==2?[Zt(o,s,i,a,R,-1),Zt(o,s,i,a,R,1)]:Zt(o,s,i,a,R,Q)),N})}function Td(e){return xd(Md,e)}function Md(e,t,n,o,s,i){
-let a=e.length;if(a<2)return null;let u=new Path2D;if(n(u,e[0],t[0]),a==2)o(u,e[1],t[1]);else{let f=Array(a),p=Array(a-1),h=Array(a-1),y=Array(a-1);for(let v=0;v<
-a-1;v++)h[v]=t[v+1]-t[v],y[v]=e[v+1]-e[v],p[v]=h[v]/y[v];f[0]=p[0];for(let v=1;v<a-1;v++)p[v]===0||p[v-1]===0||p[v-1]>0!=p[v]>0?f[v]=0:(f[v]=3*(y[v-1]+y[v])/((2*
-y[v]+y[v-1])/p[v-1]+(y[v]+2*y[v-1])/p[v]),isFinite(f[v])||(f[v]=0));f[a-1]=p[a-2];for(let v=0;v<a-1;v++)s(u,e[v]+y[v]/3,t[v]+f[v]*y[v]/3,e[v+1]-y[v]/3,t[v+1]-f[v+
-1]*y[v]/3,e[v+1],t[v+1])}return u}var Dl=new Set;function ca(){for(let e of Dl)e.syncRect(!0)}ao&&(Ln(lf,oo,ca),Ln(rf,oo,ca,!0),Ln(ps,oo,()=>{Je.pxRatio=fe}));var Cd=Ya(),
-Ed=Ga();function fa(e,t,n,o){return(o?[e[0],e[1]].concat(e.slice(2)):[e[0]].concat(e.slice(1))).map((i,a)=>Rl(i,a,t,n))}function Pd(e,t){return e.map((n,o)=>o==
-0?{}:Ne({},t,n))}function Rl(e,t,n,o){return Ne({},t==0?n:o,e)}function Ja(e,t,n){return t==null?lo:[t,n]}var Ad=Ja;function Ld(e,t,n){return t==null?lo:ms(t,n,
-Fl,!0)}function Qa(e,t,n,o){return t==null?lo:_s(t,n,e.scales[o].log,!1)}var Dd=Qa;function Za(e,t,n,o){return t==null?lo:Ol(t,n,e.scales[o].log,!1)}var Rd=Za;function Nd(e,t,n,o,s){
-let i=lt(Wi(e),Wi(t)),a=t-e,u=Rt(s/o*a,n);do{let f=n[u],p=o*f/a;if(p>=s&&i+(f<5?dn.get(f):0)<=17)return[f,p]}while(++u<n.length);return[0,0]}function da(e){let t,
-n;return e=e.replace(/(\d+)px/,(o,s)=>(t=Fe((n=+s)*fe))+"px"),[e,t,n]}function $d(e){e.show&&[e.font,e.labelFont].forEach(t=>{let n=ve(t[2]*fe,1);t[0]=t[0].replace(
-/[0-9.]+px/,n+"px"),t[1]=n})}function Je(e,t,n){let o={mode:ae(e.mode,1)},s=o.mode;function i(r,c,d,m){let _=c.valToPct(r);return m+d*(c.dir==-1?1-_:_)}function a(r,c,d,m){
-let _=c.valToPct(r);return m+d*(c.dir==-1?_:1-_)}function u(r,c,d,m){return c.ori==0?i(r,c,d,m):a(r,c,d,m)}o.valToPosH=i,o.valToPosV=a;let f=!1;o.status=0;let p=o.
-root=xt(Uc);if(e.id!=null&&(p.id=e.id),mt(p,e.class),e.title){let r=xt(qc,p);r.textContent=e.title}let h=Dt("canvas"),y=o.ctx=h.getContext("2d"),v=xt(Kc,p);Ln("\
-click",v,r=>{r.target===w&&(ke!=jn||Pe!=Yn)&&Ye.click(o,r)},!0);let g=o.under=xt(Bc,v);v.appendChild(h);let w=o.over=xt(Gc,v);e=ro(e);let k=+ae(e.pxAlign,1),C=aa(
-k);(e.plugins||[]).forEach(r=>{r.opts&&(e=r.opts(o,e)||e)});let L=e.ms||.001,S=o.series=s==1?fa(e.series||[],ta,ra,!1):Pd(e.series||[null],la),A=o.axes=fa(e.axes||
-[],ea,oa,!0),T=o.scales={},G=o.bands=e.bands||[];G.forEach(r=>{r.fill=se(r.fill||null),r.dir=ae(r.dir,-1)});let D=s==2?S[1].facets[0].scale:S[0].scale,j={axes:Hu,
-series:Nu},q=(e.drawOrder||["axes","series"]).map(r=>j[r]);function Z(r){let c=r.distr==3?d=>Qt(d>0?d:r.clamp(o,d,r.min,r.max,r.key)):r.distr==4?d=>bl(d,r.asinh):
-r.distr==100?d=>r.fwd(d):d=>d;return d=>{let m=c(d),{_min:_,_max:b}=r,x=b-_;return(m-_)/x}}function W(r){let c=T[r];if(c==null){let d=(e.scales||No)[r]||No;if(d.
-from!=null){W(d.from);let m=Ne({},T[d.from],d,{key:r});m.valToPct=Z(m),T[r]=m}else{c=T[r]=Ne({},r==D?Va:_d,d),c.key=r;let m=c.time,_=c.range,b=fn(_);if((r!=D||s==
-2&&!m)&&(b&&(_[0]==null||_[1]==null)&&(_={min:_[0]==null?Vi:{mode:1,hard:_[0],soft:_[0]},max:_[1]==null?Vi:{mode:1,hard:_[1],soft:_[1]}},b=!1),!b&&vs(_))){let x=_;
-_=(M,E,$)=>E==null?lo:ms(E,$,x)}c.range=se(_||(m?Ad:r==D?c.distr==3?Dd:c.distr==4?Rd:Ja:c.distr==3?Qa:c.distr==4?Za:Ld)),c.auto=se(b?!1:c.auto),c.clamp=se(c.clamp||
-gd),c._min=c._max=null,c.valToPct=Z(c)}}}W("x"),W("y"),s==1&&S.forEach(r=>{W(r.scale)}),A.forEach(r=>{W(r.scale)});for(let r in e.scales)W(r);let P=T[D],K=P.distr,
-N,R;P.ori==0?(mt(p,zc),N=i,R=a):(mt(p,Wc),N=a,R=i);let F={};for(let r in T){let c=T[r];(c.min!=null||c.max!=null)&&(F[r]={min:c.min,max:c.max},c.min=c.max=null)}
-let Q=e.tzDate||(r=>new Date(Fe(r/L))),V=e.fmtDate||Ul,$e=L==1?Wf(Q):Bf(Q),be=Qi(Q,Ji(L==1?zf:Kf,V)),re=Xi(Q,Zi(jf,V)),ge=[],te=o.legend=Ne({},Qf,e.legend),U=o.
-cursor=Ne({},od,{drag:{y:s==2}},e.cursor),Ie=te.show,Xe=U.show,Ee=te.markers;te.idxs=ge,Ee.width=se(Ee.width),Ee.dash=se(Ee.dash),Ee.stroke=se(Ee.stroke),Ee.fill=
-se(Ee.fill);let de,Mt,ut,Ae=[],$t=[],Bt,_t=!1,Xt={};if(te.live){let r=S[1]?S[1].values:null;_t=r!=null,Bt=_t?r(o,1,0):{_:0};for(let c in Bt)Xt[c]=$l}if(Ie)if(de=
-Dt("table",Xc,p),ut=Dt("tbody",null,de),te.mount(o,de),_t){Mt=Dt("thead",null,de,ut);let r=Dt("tr",null,Mt);Dt("th",null,r);for(var Nn in Bt)Dt("th",Ci,r).textContent=
-Nn}else mt(de,tf),te.live&&mt(de,ef);let $n={show:!0},po={show:!1};function Oo(r,c){if(c==0&&(_t||!te.live||s==2))return lo;let d=[],m=Dt("tr",nf,ut,ut.childNodes[c]);
-mt(m,r.class),r.show||mt(m,An);let _=Dt("th",null,m);if(Ee.show){let M=xt(of,_);if(c>0){let E=Ee.width(o,c);E&&(M.style.border=E+"px "+Ee.dash(o,c)+" "+Ee.stroke(
-o,c)),M.style.background=Ee.fill(o,c)}}let b=xt(Ci,_);r.label instanceof HTMLElement?b.appendChild(r.label):b.textContent=r.label,c>0&&(Ee.show||(b.style.color=
-r.width>0?Ee.stroke(o,c):Ee.fill(o,c)),et("click",_,M=>{if(U._lock)return;yn(M);let E=S.indexOf(r);if((M.ctrlKey||M.metaKey)!=te.isolate){let $=S.some((I,H)=>H>
-0&&H!=E&&I.show);S.forEach((I,H)=>{H>0&&Ft(H,$?H==E?$n:po:$n,!0,Re.setSeries)})}else Ft(E,{show:!r.show},!0,Re.setSeries)},!1),Hn&&et(Li,_,M=>{U._lock||(yn(M),Ft(
-S.indexOf(r),Qn,!0,Re.setSeries))},!1));for(var x in Bt){let M=Dt("td",sf,m);M.textContent="--",d.push(M)}return[m,d]}let pn=new Map;function et(r,c,d,m=!0){let _=pn.
-get(c)||{},b=U.bind[r](o,c,d,m);b&&(Ln(r,c,_[r]=b),pn.set(c,_))}function In(r,c,d){let m=pn.get(c)||{};for(let _ in m)(r==null||_==r)&&(Cl(_,c,m[_]),delete m[_]);
-r==null&&pn.delete(c)}let Gt=0,mn=0,X=0,O=0,we=0,Oe=0,On=we,hn=Oe,It=X,gn=O,ct=0,yt=0,rt=0,Ct=0;o.bbox={};let Ms=!1,Fo=!1,Fn=!1,_n=!1,Ho=!1,vt=!1;function Cs(r,c,d){
-(d||r!=o.width||c!=o.height)&&er(r,c),qn(!1),Fn=!0,Fo=!0,Kn()}function er(r,c){o.width=Gt=X=r,o.height=mn=O=c,we=Oe=0,Cu(),Eu();let d=o.bbox;ct=d.left=En(we*fe,
-.5),yt=d.top=En(Oe*fe,.5),rt=d.width=En(X*fe,.5),Ct=d.height=En(O*fe,.5)}let xu=3;function Tu(){let r=!1,c=0;for(;!r;){c++;let d=Ou(c),m=Fu(c);r=c==xu||d&&m,r||
-(er(o.width,o.height),Fo=!0)}}function Mu({width:r,height:c}){Cs(r,c)}o.setSize=Mu;function Cu(){let r=!1,c=!1,d=!1,m=!1;A.forEach((_,b)=>{if(_.show&&_._show){let{
-side:x,_size:M}=_,E=x%2,$=_.label!=null?_.labelSize:0,I=M+$;I>0&&(E?(X-=I,x==3?(we+=I,m=!0):d=!0):(O-=I,x==0?(Oe+=I,r=!0):c=!0))}}),vn[0]=r,vn[1]=d,vn[2]=c,vn[3]=
-m,X-=en[1]+en[3],we+=en[3],O-=en[2]+en[0],Oe+=en[0]}function Eu(){let r=we+X,c=Oe+O,d=we,m=Oe;function _(b,x){switch(b){case 1:return r+=x,r-x;case 2:return c+=
-x,c-x;case 3:return d-=x,d+x;case 0:return m-=x,m+x}}A.forEach((b,x)=>{if(b.show&&b._show){let M=b.side;b._pos=_(M,b._size),b.label!=null&&(b._lpos=_(M,b.labelSize))}})}
-if(U.dataIdx==null){let r=U.hover,c=r.skip=new Set(r.skip??[]);c.add(void 0);let d=r.prox=se(r.prox),m=r.bias??=0;U.dataIdx=(_,b,x,M)=>{if(b==0)return x;let E=x,
-$=d(_,b,x,M)??ye,I=$>=0&&$<ye,H=P.ori==0?X:O,Y=U.left,ue=t[0],ie=t[b];if(c.has(ie[x])){E=null;let ne=null,B=null,z;if(m==0||m==-1)for(z=x;ne==null&&z-- >0;)c.has(
-ie[z])||(ne=z);if(m==0||m==1)for(z=x;B==null&&z++<ie.length;)c.has(ie[z])||(B=z);if(ne!=null||B!=null)if(I){let Te=ne==null?-1/0:N(ue[ne],P,H,0),Le=B==null?1/0:
-N(ue[B],P,H,0),Ke=Y-Te,_e=Le-Y;Ke<=_e?Ke<=$&&(E=ne):_e<=$&&(E=B)}else E=B==null?ne:ne==null?B:x-ne<=B-x?ne:B}else I&&He(Y-N(ue[x],P,H,0))>$&&(E=null);return E}}
-let yn=r=>{U.event=r};U.idxs=ge,U._lock=!1;let Qe=U.points;Qe.show=se(Qe.show),Qe.size=se(Qe.size),Qe.stroke=se(Qe.stroke),Qe.width=se(Qe.width),Qe.fill=se(Qe.fill);
-let Ot=o.focus=Ne({},e.focus||{alpha:.3},U.focus),Hn=Ot.prox>=0,Vn=Hn&&Qe.one,bt=[],Un=[],zn=[];function tr(r,c){let d=Qe.show(o,c);if(d instanceof HTMLElement)
-return mt(d,Zc),mt(d,r.class),qt(d,-10,-10,X,O),w.insertBefore(d,bt[c]),d}function nr(r,c){if(s==1||c>0){let d=s==1&&T[r.scale].time,m=r.value;r.value=d?Bi(m)?Xi(
-Q,Zi(m,V)):m||re:m||pd,r.label=r.label||(d?ld:sd)}if(Vn||c>0){r.width=r.width==null?1:r.width,r.paths=r.paths||Cd||_f,r.fillTo=se(r.fillTo||yd),r.pxAlign=+ae(r.
-pxAlign,k),r.pxRound=aa(r.pxAlign),r.stroke=se(r.stroke||null),r.fill=se(r.fill||null),r._stroke=r._fill=r._paths=r._focus=null;let d=md(lt(1,r.width),1),m=r.points=
-Ne({},{size:d,width:lt(1,d*.2),stroke:r.stroke,space:d*2,paths:Ed,_stroke:null,_fill:null},r.points);m.show=se(m.show),m.filter=se(m.filter),m.fill=se(m.fill),m.
-stroke=se(m.stroke),m.paths=se(m.paths),m.pxAlign=r.pxAlign}if(Ie){let d=Oo(r,c);Ae.splice(c,0,d[0]),$t.splice(c,0,d[1]),te.values.push(null)}if(Xe){ge.splice(c,
-0,null);let d=null;Vn?c==0&&(d=tr(r,c)):c>0&&(d=tr(r,c)),bt.splice(c,0,d),Un.splice(c,0,0),zn.splice(c,0,0)}qe("addSeries",c)}function Pu(r,c){c=c??S.length,r=s==
-1?Rl(r,c,ta,ra):Rl(r,c,{},la),S.splice(c,0,r),nr(S[c],c)}o.addSeries=Pu;function Au(r){if(S.splice(r,1),Ie){te.values.splice(r,1),$t.splice(r,1);let c=Ae.splice(
-r,1)[0];In(null,c.firstChild),c.remove()}Xe&&(ge.splice(r,1),bt.splice(r,1)[0].remove(),Un.splice(r,1),zn.splice(r,1)),qe("delSeries",r)}o.delSeries=Au;let vn=[
-!1,!1,!1,!1];function Lu(r,c){if(r._show=r.show,r.show){let d=r.side%2,m=T[r.scale];m==null&&(r.scale=d?S[1].scale:D,m=T[r.scale]);let _=m.time;r.size=se(r.size),
-r.space=se(r.space),r.rotate=se(r.rotate),fn(r.incrs)&&r.incrs.forEach(x=>{!dn.has(x)&&dn.set(x,wa(x))}),r.incrs=se(r.incrs||(m.distr==2?Hf:_?L==1?Uf:qf:Pn)),r.
-splits=se(r.splits||(_&&m.distr==1?$e:m.distr==3?Pl:m.distr==4?ad:id)),r.stroke=se(r.stroke),r.grid.stroke=se(r.grid.stroke),r.ticks.stroke=se(r.ticks.stroke),r.
-border.stroke=se(r.border.stroke);let b=r.values;r.values=fn(b)&&!fn(b[0])?se(b):_?fn(b)?Qi(Q,Ji(b,V)):Bi(b)?Gf(Q,b):b||be:b||rd,r.filter=se(r.filter||(m.distr>=
-3&&m.log==10?fd:m.distr==3&&m.log==2?dd:va)),r.font=da(r.font),r.labelFont=da(r.labelFont),r._size=r.size(o,null,c,0),r._space=r._rotate=r._incrs=r._found=r._splits=
-r._values=null,r._size>0&&(vn[c]=!0,r._el=xt(jc,v))}}function mo(r,c,d,m){let[_,b,x,M]=d,E=c%2,$=0;return E==0&&(M||b)&&($=c==0&&!_||c==2&&!x?Fe(ea.size/3):0),E==
-1&&(_||x)&&($=c==1&&!b||c==3&&!M?Fe(oa.size/2):0),$}let or=o.padding=(e.padding||[mo,mo,mo,mo]).map(r=>se(ae(r,mo))),en=o._padding=or.map((r,c)=>r(o,c,vn,0)),je,
-Ve=null,Ue=null,Vo=s==1?S[0].idxs:null,Et=null,ho=!1;function sr(r,c){if(t=r??[],o.data=o._data=t,s==2){je=0;for(let d=1;d<S.length;d++)je+=t[d][0].length}else{
-t.length==0&&(o.data=o._data=t=[[]]),Et=t[0],je=Et.length;let d=t;if(K==2){d=t.slice();let m=d[0]=Array(je);for(let _=0;_<je;_++)m[_]=_}o._data=t=d}if(qn(!0),qe(
-"setData"),K==2&&(Fn=!0),c!==!1){let d=P;d.auto(o,ho)?Es():nn(D,d.min,d.max),_n=_n||U.left>=0,vt=!0,Kn()}}o.setData=sr;function Es(){ho=!0;let r,c;s==1&&(je>0?(Ve=
-Vo[0]=0,Ue=Vo[1]=je-1,r=t[0][Ve],c=t[0][Ue],K==2?(r=Ve,c=Ue):r==c&&(K==3?[r,c]=_s(r,r,P.log,!1):K==4?[r,c]=Ol(r,r,P.log,!1):P.time?c=r+Fe(86400/L):[r,c]=ms(r,c,
-Fl,!0))):(Ve=Vo[0]=r=null,Ue=Vo[1]=c=null)),nn(D,r,c)}let Uo,Wn,Ps,As,Ls,Ds,Rs,Ns,$s,it;function lr(r,c,d,m,_,b){r??=Pi,d??=Vl,m??="butt",_??=Pi,b??="round",r!=
-Uo&&(y.strokeStyle=Uo=r),_!=Wn&&(y.fillStyle=Wn=_),c!=Ps&&(y.lineWidth=Ps=c),b!=Ls&&(y.lineJoin=Ls=b),m!=Ds&&(y.lineCap=Ds=m),d!=As&&y.setLineDash(As=d)}function rr(r,c,d,m){
-c!=Wn&&(y.fillStyle=Wn=c),r!=Rs&&(y.font=Rs=r),d!=Ns&&(y.textAlign=Ns=d),m!=$s&&(y.textBaseline=$s=m)}function Is(r,c,d,m,_=0){if(m.length>0&&r.auto(o,ho)&&(c==
-null||c.min==null)){let b=ae(Ve,0),x=ae(Ue,m.length-1),M=d.min==null?ff(m,b,x,_,r.distr==3):[d.min,d.max];r.min=Nt(r.min,d.min=M[0]),r.max=lt(r.max,d.max=M[1])}}
-let ir={min:null,max:null};function Du(){for(let m in T){let _=T[m];F[m]==null&&(_.min==null||F[D]!=null&&_.auto(o,ho))&&(F[m]=ir)}for(let m in T){let _=T[m];F[m]==
-null&&_.from!=null&&F[_.from]!=null&&(F[m]=ir)}F[D]!=null&&qn(!0);let r={};for(let m in F){let _=F[m];if(_!=null){let b=r[m]=ro(T[m],bf);if(_.min!=null)Ne(b,_);else if(m!=
-D||s==2)if(je==0&&b.from==null){let x=b.range(o,null,null,m);b.min=x[0],b.max=x[1]}else b.min=ye,b.max=-ye}}if(je>0){S.forEach((m,_)=>{if(s==1){let b=m.scale,x=F[b];
-if(x==null)return;let M=r[b];if(_==0){let E=M.range(o,M.min,M.max,b);M.min=E[0],M.max=E[1],Ve=Rt(M.min,t[0]),Ue=Rt(M.max,t[0]),Ue-Ve>1&&(t[0][Ve]<M.min&&Ve++,t[0][Ue]>
-M.max&&Ue--),m.min=Et[Ve],m.max=Et[Ue]}else m.show&&m.auto&&Is(M,x,m,t[_],m.sorted);m.idxs[0]=Ve,m.idxs[1]=Ue}else if(_>0&&m.show&&m.auto){let[b,x]=m.facets,M=b.
-scale,E=x.scale,[$,I]=t[_],H=r[M],Y=r[E];H!=null&&Is(H,F[M],b,$,b.sorted),Y!=null&&Is(Y,F[E],x,I,x.sorted),m.min=x.min,m.max=x.max}});for(let m in r){let _=r[m],
-b=F[m];if(_.from==null&&(b==null||b.min==null)){let x=_.range(o,_.min==ye?null:_.min,_.max==-ye?null:_.max,m);_.min=x[0],_.max=x[1]}}}for(let m in r){let _=r[m];
-if(_.from!=null){let b=r[_.from];if(b.min==null)_.min=_.max=null;else{let x=_.range(o,b.min,b.max,m);_.min=x[0],_.max=x[1]}}}let c={},d=!1;for(let m in r){let _=r[m],
-b=T[m];if(b.min!=_.min||b.max!=_.max){b.min=_.min,b.max=_.max;let x=b.distr;b._min=x==3?Qt(b.min):x==4?bl(b.min,b.asinh):x==100?b.fwd(b.min):b.min,b._max=x==3?Qt(
-b.max):x==4?bl(b.max,b.asinh):x==100?b.fwd(b.max):b.max,c[m]=d=!0}}if(d){S.forEach((m,_)=>{s==2?_>0&&c.y&&(m._paths=null):c[m.scale]&&(m._paths=null)});for(let m in c)
-Fn=!0,qe("setScale",m);Xe&&U.left>=0&&(_n=vt=!0)}for(let m in F)F[m]=null}function Ru(r){let c=El(Ve-1,0,je-1),d=El(Ue+1,0,je-1);for(;r[c]==null&&c>0;)c--;for(;r[d]==
-null&&d<je-1;)d++;return[c,d]}function Nu(){if(je>0){let r=S.some(c=>c._focus)&&it!=Ot.alpha;r&&(y.globalAlpha=it=Ot.alpha),S.forEach((c,d)=>{if(d>0&&c.show&&(ar(
-d,!1),ar(d,!0),c._paths==null)){let m=it;it!=c.alpha&&(y.globalAlpha=it=c.alpha);let _=s==2?[0,t[d][0].length-1]:Ru(t[d]);c._paths=c.paths(o,d,_[0],_[1]),it!=m&&
-(y.globalAlpha=it=m)}}),S.forEach((c,d)=>{if(d>0&&c.show){let m=it;it!=c.alpha&&(y.globalAlpha=it=c.alpha),c._paths!=null&&ur(d,!1);{let _=c._paths!=null?c._paths.
-gaps:null,b=c.points.show(o,d,Ve,Ue,_),x=c.points.filter(o,d,b,_);(b||x)&&(c.points._paths=c.points.paths(o,d,Ve,Ue,x),ur(d,!0))}it!=m&&(y.globalAlpha=it=m),qe(
-"drawSeries",d)}}),r&&(y.globalAlpha=it=1)}}function ar(r,c){let d=c?S[r].points:S[r];d._stroke=d.stroke(o,r),d._fill=d.fill(o,r)}function ur(r,c){let d=c?S[r].
-points:S[r],{stroke:m,fill:_,clip:b,flags:x,_stroke:M=d._stroke,_fill:E=d._fill,_width:$=d.width}=d._paths;$=ve($*fe,3);let I=null,H=$%2/2;c&&E==null&&(E=$>0?"#\
-fff":M);let Y=d.pxAlign==1&&H>0;if(Y&&y.translate(H,H),!c){let ue=ct-$/2,ie=yt-$/2,ne=rt+$,B=Ct+$;I=new Path2D,I.rect(ue,ie,ne,B)}c?Os(M,$,d.dash,d.cap,E,m,_,x,
-b):$u(r,M,$,d.dash,d.cap,E,m,_,x,I,b),Y&&y.translate(-H,-H)}function $u(r,c,d,m,_,b,x,M,E,$,I){let H=!1;E!=0&&G.forEach((Y,ue)=>{if(Y.series[0]==r){let ie=S[Y.series[1]],
-ne=t[Y.series[1]],B=(ie._paths||No).band;fn(B)&&(B=Y.dir==1?B[0]:B[1]);let z,Te=null;ie.show&&B&&pf(ne,Ve,Ue)?(Te=Y.fill(o,ue)||b,z=ie._paths.clip):B=null,Os(c,
-d,m,_,Te,x,M,E,$,I,z,B),H=!0}}),H||Os(c,d,m,_,b,x,M,E,$,I)}let cr=io|Ll;function Os(r,c,d,m,_,b,x,M,E,$,I,H){lr(r,c,d,m,_),(E||$||H)&&(y.save(),E&&y.clip(E),$&&
-y.clip($)),H?(M&cr)==cr?(y.clip(H),I&&y.clip(I),Wo(_,x),zo(r,b,c)):M&Ll?(Wo(_,x),y.clip(H),zo(r,b,c)):M&io&&(y.save(),y.clip(H),I&&y.clip(I),Wo(_,x),y.restore(),
-zo(r,b,c)):(Wo(_,x),zo(r,b,c)),(E||$||H)&&y.restore()}function zo(r,c,d){d>0&&(c instanceof Map?c.forEach((m,_)=>{y.strokeStyle=Uo=_,y.stroke(m)}):c!=null&&r&&y.
-stroke(c))}function Wo(r,c){c instanceof Map?c.forEach((d,m)=>{y.fillStyle=Wn=m,y.fill(d)}):c!=null&&r&&y.fill(c)}function Iu(r,c,d,m){let _=A[r],b;if(m<=0)b=[0,
-0];else{let x=_._space=_.space(o,r,c,d,m),M=_._incrs=_.incrs(o,r,c,d,m,x);b=Nd(c,d,M,m,x)}return _._found=b}function Fs(r,c,d,m,_,b,x,M,E,$){let I=x%2/2;k==1&&y.
-translate(I,I),lr(M,x,E,$,M),y.beginPath();let H,Y,ue,ie,ne=_+(m==0||m==3?-b:b);d==0?(Y=_,ie=ne):(H=_,ue=ne);for(let B=0;B<r.length;B++)c[B]!=null&&(d==0?H=ue=r[B]:
-Y=ie=r[B],y.moveTo(H,Y),y.lineTo(ue,ie));y.stroke(),k==1&&y.translate(-I,-I)}function Ou(r){let c=!0;return A.forEach((d,m)=>{if(!d.show)return;let _=T[d.scale];
-if(_.min==null){d._show&&(c=!1,d._show=!1,qn(!1));return}else d._show||(c=!1,d._show=!0,qn(!1));let b=d.side,x=b%2,{min:M,max:E}=_,[$,I]=Iu(m,M,E,x==0?X:O);if(I==
-0)return;let H=_.distr==2,Y=d._splits=d.splits(o,m,M,E,$,I,H),ue=_.distr==2?Y.map(z=>Et[z]):Y,ie=_.distr==2?Et[Y[1]]-Et[Y[0]]:$,ne=d._values=d.values(o,d.filter(
-o,ue,m,I,ie),m,I,ie);d._rotate=b==2?d.rotate(o,ne,m,I):0;let B=d._size;d._size=Tt(d.size(o,ne,m,r)),B!=null&&d._size!=B&&(c=!1)}),c}function Fu(r){let c=!0;return or.
-forEach((d,m)=>{let _=d(o,m,vn,r);_!=en[m]&&(c=!1),en[m]=_}),c}function Hu(){for(let r=0;r<A.length;r++){let c=A[r];if(!c.show||!c._show)continue;let d=c.side,m=d%
-2,_,b,x=c.stroke(o,r),M=d==0||d==3?-1:1,[E,$]=c._found;if(c.label!=null){let nt=c.labelGap*M,pt=Fe((c._lpos+nt)*fe);rr(c.labelFont[0],x,"center",d==2?"top":Ei),
-y.save(),m==1?(_=b=0,y.translate(pt,Fe(yt+Ct/2)),y.rotate((d==3?-ds:ds)/2)):(_=Fe(ct+rt/2),b=pt);let Sn=_a(c.label)?c.label(o,r,E,$):c.label;y.fillText(Sn,_,b),
-y.restore()}if($==0)continue;let I=T[c.scale],H=m==0?rt:Ct,Y=m==0?ct:yt,ue=c._splits,ie=I.distr==2?ue.map(nt=>Et[nt]):ue,ne=I.distr==2?Et[ue[1]]-Et[ue[0]]:E,B=c.
-ticks,z=c.border,Te=B.show?B.size:0,Le=Fe(Te*fe),Ke=Fe((c.alignTo==2?c._size-Te-c.gap:c.gap)*fe),_e=c._rotate*-ds/180,De=C(c._pos*fe),ft=(Le+Ke)*M,tt=De+ft;b=m==
-0?tt:0,_=m==1?tt:0;let wt=c.font[0],Pt=c.align==1?to:c.align==2?_l:_e>0?to:_e<0?_l:m==0?"center":d==3?_l:to,Vt=_e||m==1?"middle":d==2?"top":Ei;rr(wt,x,Pt,Vt);let dt=c.
-font[1]*c.lineGap,St=ue.map(nt=>C(u(nt,I,H,Y))),At=c._values;for(let nt=0;nt<At.length;nt++){let pt=At[nt];if(pt!=null){m==0?_=St[nt]:b=St[nt],pt=""+pt;let Sn=pt.
+version),this.#e}};function Vc(e,t){let n=e?.order??t.id.replace(/\d+/g,u=>u.padStart(12,"0")).toLowerCase(),s=e&&e.node===t.node&&e.since===t.since?e.former:e,
+l={...t,order:n,...s&&{former:s}},a=l;for(let u=0;a&&u<Hc;u++)a=a.former;return a&&delete a.former,l}function wr(e,t){return e.from===t&&e.node!==t}function Sr(e){
+return e.kind==="child-started"||e.kind==="child-ended"}function Si(e,t){return{time:Date.parse(e)/1e3,nodes:new Map(t)}}function ki(e,t,n,o){let[s,l]=[e,t].map(
+a=>{let u=a?.nodes.find(p=>p.name===n),f=u?.links?.find(p=>p.peer===o);return f&&{sent:f.sentBytes,seconds:Date.parse(u.reportedAt??a.time)/1e3}});if(!(!s||!l||
+l.sent<s.sent||l.seconds<=s.seconds))return(l.sent-s.sent)/(l.seconds-s.seconds)}var vr=class{session;cluster;recent=[];history=[];supervisors=new Map;events=[];connected=!1;problem;#e=new Set;#n=0;#t=!1;#s=0;listen(t){
+return this.#e.add(t),()=>this.#e.delete(t)}start(){yi("api/live",{opened:()=>{this.connected=!0,En("api/session").then(t=>this.#o(()=>this.session=t),t=>this.#o(
+()=>this.problem=t.message)),En("api/history").then(t=>this.#o(()=>this.#a(t)),()=>{})},message:t=>this.#o(()=>this.#l(t)),failed:t=>this.#o(()=>{this.connected=
+!1,this.problem=t})})}now(){return this.cluster?Date.parse(this.cluster.time)+performance.now()-this.#s:Date.now()}get noun(){return this.session?.noun??{one:"c\
+hild",many:"children"}}counted(t){return ke(t,this.noun.one,this.noun.many)}node(t){return this.cluster?.nodes.find(n=>n.name===t)}up(){return this.cluster?.nodes.
+filter(t=>t.state==="up")??[]}childrenOn(t){let n=0;for(let{byId:o}of this.supervisors.values())for(let s of o.values())s.node===t&&n++;return n}childrenFrom(t){
+let n=0;for(let{byId:o}of this.supervisors.values())for(let s of o.values())wr(s,t)&&n++;return n}takenOverSince(t){let n=new Date(t).toISOString(),o=0;for(let{
+byId:s}of this.supervisors.values())for(let l of s.values())l.cause==="TAKEN_OVER"&&(l.since??"")>=n&&o++;return o}#l({event:t,data:n}){t==="cluster"?this.#i(JSON.
+parse(n)):t==="children"?this.#u(JSON.parse(n)):t==="event"&&this.#c(JSON.parse(n))}#i(t){this.cluster=t,bi(t.nodes.map(o=>o.name)),this.#s=performance.now(),this.#r(
+[Si(t.time,t.nodes.flatMap(o=>o.load?[[o.name,o.load]]:[]))]),this.recent.push(t),this.recent.length>Ic&&this.recent.shift();let n=t.supervisors?.map(o=>o.name);
+if(n)for(let o of this.supervisors.keys())n.includes(o)||this.supervisors.delete(o)}#a({samples:t}){this.#r(t.map(({time:n,nodes:o})=>Si(n,Object.entries(o))))}#r(t){
+let n=new Map([...this.history,...t].map(o=>[o.time,o]));this.history=[...n.values()].sort((o,s)=>o.time-s.time).slice(-Oc)}#u(t){let n=this.supervisors.get(t.supervisor);
+n||this.supervisors.set(t.supervisor,n=new br(t.supervisor)),n.change(t)}#c(t){if(t.id<=this.#n&&(this.events=[]),this.#n=t.id,this.events.splice(this.events.findLastIndex(
+n=>n.time<=t.time)+1,0,t),this.events.length>Fc){let n=this.events.findIndex(Sr);this.events.splice(Math.max(0,n),1)}}#o(t){t(),!this.#t&&(this.#t=!0,requestAnimationFrame(
+()=>{this.#t=!1;for(let n of this.#e)n()}))}},z=new vr;function Bt(){let[,e]=ds(t=>t+1,0);return de(()=>z.listen(()=>e(void 0)),[]),z}function rt(e,t=2e3){let[n,o]=oe({});return de(()=>{if(e===void 0)return;let s,l=!1,
+a=async()=>{if(!document.hidden){let u=await Ti(e);if(l)return;o({...u,path:e})}s=setTimeout(a,t)};return a(),()=>{l=!0,clearTimeout(s)}},[e,t]),n.path===e?n:{}}
+function xi(e){let[t,n]=ds(l=>l+1,0),[o,s]=oe({});return de(()=>{let l=!1;return Ti(e).then(a=>!l&&s({...a,round:t})),()=>{l=!0}},[e,t]),{...o,busy:o.round!==t,
+reload:()=>n(void 0)}}function Ti(e){return En(e).then(t=>({value:t}),t=>({problem:t.message}))}var qc=1e4,Ci=()=>{};function kr(e){Ci(e)}function Mi(){let[e,t]=oe("");return Ci=t,de(()=>{let n=setTimeout(()=>t(""),qc);return()=>clearTimeout(n)},[e]),r("di\
+v",{role:"status",class:"said",children:e&&r("p",{children:e})})}function xr(e,t,n){let o={method:"POST",headers:{"Content-Type":"application/json"},body:JSON.stringify(t)};return Po(`api/actions/${e}${n?"?dry-run=true":""}`,
+o,s=>s.json())}var Ei=()=>{};function Ne({action:e,label:t=`${e.verb}…`}){return z.session?.role!=="operate"?null:r("button",{type:"button",class:"action",onClick:()=>Ei(e),
+children:t})}function Pi(){let[e,t]=oe();return de(()=>{Ei=o=>{kr(""),t(o)}},[]),r(ne,{children:[e&&r(Uc,{action:e,closed:o=>{t(void 0),kr(o)}}),r(Mi,{})]})}function Uc({
+action:e,closed:t}){let n=Xe(null),[o,s]=oe(e.choice?.options[0]?.value??""),[l,a]=oe(),[u,f]=oe(),[p,h]=oe(!1),_=Xe(""),b=e.choice?{...e.body,[e.choice.field]:o}:
+e.body;return de(()=>n.current.showModal(),[]),de(()=>{let w=!1;return a(void 0),f(void 0),xr(e.name,b,!0).then(k=>!w&&a(k),k=>!w&&f(k.message)),()=>{w=!0}},[o]),
+r("dialog",{ref:n,class:"confirmation","aria-labelledby":"action-title",onClose:()=>t(_.current),children:r("form",{method:"dialog",onSubmit:async w=>{w.preventDefault(),
+h(!0);try{_.current=`Done: ${(await xr(e.name,b,!1)).text}`,e.done?.(),n.current?.close()}catch(k){f(k.message),h(!1)}},children:[r("h2",{id:"action-title",children:e.
+title}),e.choice&&r("label",{children:[e.choice.label,r("select",{value:o,onChange:w=>s(w.currentTarget.value),children:e.choice.options.map(w=>r("option",{value:w.
+value,children:w.text},w.value))})]}),r("div",{class:"plan","aria-live":"polite",children:[u&&r("p",{class:"problem",children:u}),!u&&(l?r("p",{children:l.text}):
+r("p",{class:"quiet",children:"Asking what would happen…"}))]}),r("div",{class:"buttons",children:[r("button",{type:"button",onClick:()=>n.current.close(),children:"\
+Cancel"}),r("button",{type:"submit",class:"danger",disabled:p||!l||u!==void 0,children:p?"Working…":e.verb})]})]})})}function Ro(e,t){return e.state==="up"?e.sees?.includes(t.name):void 0}function Ai(e){let t=e.nodes.filter(n=>e.nodes.some(o=>o!==n&&Ro(o,n)));return t.flatMap(
+(n,o)=>t.slice(o+1).filter(s=>Ro(n,s)===!1||Ro(s,n)===!1).map(s=>[n,s]))}var Tr=4;function Li(){let{cluster:e,connected:t,problem:n}=z,o=!t&&n,s=e?.problems??[],l=e&&Wc(e),a=o||l?"critical":s[0]?.severity;return r("div",{class:a?`not\
+ice ${a}`:"unseen",role:"status",children:[o&&r("p",{class:"headline",children:["No connection: ",n,".",e&&` You see the state of ${ye(e.time)}.`," Try another \
+node's console."]}),!o&&s[0]&&r("p",{class:"headline",children:zc(e,s)}),l&&r("p",{children:l}),s.map(({check:u,reason:f,nodes:p})=>r("p",{children:[r("strong",
+{children:[u!=="node"&&`${u} on `,Di(p.map(Z),"other node"),":"]})," ",f,"."]},`${u} ${f}`))]})}function zc({nodes:e},t){let n=e.filter(s=>s.state!=="left").length,
+o=e.filter(s=>s.ready).length;return o===0?"Outage: no node in reach is ready, so requests fail.":t.every(({severity:s,check:l})=>s==="info"||l==="zones")?"All \
+nodes are ready.":`Degraded: ${o} of ${ke(n,"node")} ready to serve requests.`}function Wc(e){let t=Ai(e).map(([n,o])=>`${Z(n.name)} and ${Z(o.name)}`);return t.
+length>0?`A partition: ${Di(t,"other pair")} do not see each other.`:void 0}function Di(e,t){return e.slice(0,Tr).join(", ")+(e.length>Tr?`, and ${ke(e.length-Tr,
+t)}`:"")}function so({entity:e}){let[t="",...n]=e.split("/");return r("a",{href:gt("entity",{kind:t,id:n.join("/")}),children:oo(e)})}function hs({kind:e="",id:t=""}){let{value:n}=rt("api/entities?bounded=true",5e3),[o,s]=oe(e),[l,a]=oe(t),u=[...new Set([...n?.kinds.map(h=>h.kind)??[],o])].filter(
+Boolean),f=o||u[0];return r("form",{class:"entity-search",role:"search",onSubmit:h=>{h.preventDefault(),f&&(location.hash=gt("entity",{kind:f,id:l}))},children:[
+r("select",{"aria-label":"Kind",value:f,onChange:h=>s(h.currentTarget.value),children:u.map(h=>r("option",{children:h},h))}),r("input",{type:"search","aria-labe\
+l":"Id",placeholder:"Id of an entity",value:l,onInput:h=>a(h.currentTarget.value)}),r("button",{type:"submit",class:"primary",disabled:!f,children:"Find"})]})}function cn({columns:e,numbers:t,rows:n}){let o=t?"number":void 0;return r("table",{children:[r("thead",{children:r("tr",{children:e.map((s,l)=>r("th",{scope:"c\
+ol",class:l>0?o:void 0,children:s},s))})}),r("tbody",{children:n.map(([s,...l],a)=>r("tr",{children:[r("th",{scope:"row",children:s}),l.map((u,f)=>r("td",{class:o,
+"data-title":e[f+1],children:u},f))]},a))})]})}function $i(){let{value:e,problem:t}=rt("api/application");return r(ne,{children:[r(hs,{}),t&&r("p",{class:"problem",children:t}),e?r(Kc,{...e}):!t&&r("p",{class:"\
+quiet",children:"Asking the nodes…"})]})}function Kc({minutes:e,deadLetters:t,requests:n,jobs:o,schedules:s,singletons:l}){let a=`last ${e} minutes`;return r(
+ne,{children:[r(No,{title:"Dead letters",note:"by cause",section:t,children:r("ul",{class:"plain entries",children:t.rows.map(u=>r(Bc,{...u},JSON.stringify(u.cause)))})}),
+r(No,{title:"Requests",note:a,section:n,empty:"No entity has had a request.",children:r(cn,{numbers:!0,columns:["Request","Count","Errors","Median","p99"],rows:n.
+rows.map(Gc)})}),r(No,{title:"Jobs",note:`attempts of the ${a}`,section:o,children:r(cn,{numbers:!0,columns:["Class","Waiting","Running","Attempts","Failures","\
+Median","p99"],rows:o.rows.map(jc)})}),r(No,{title:"Schedules",section:s,children:r(cn,{columns:["Schedule","Last run","Next run"],rows:s.rows.map(Yc)})}),r(No,
+{title:"Singletons",section:{rows:l,missing:[]},children:r(cn,{columns:["Singleton","Node"],rows:l.map(Jc)})})]})}function No({title:e,note:t,section:{rows:n,missing:o},
+empty:s,children:l}){return n.length===0&&o.length===0&&!s?null:r("section",{class:"card","aria-label":e,children:[r("h2",{children:[e," ",r("small",{class:"qui\
+et",children:t})]}),o.map(a=>r("p",{class:"problem",children:["Incomplete: ",a]},a)),n.length>0?l:o.length===0&&r("p",{class:"quiet",children:s})]})}function Bc({
+cause:e,count:t,more:n,latest:o,entity:s}){return r("li",{children:[r("div",{class:"what",children:[r("p",{children:[r("strong",{children:[Do(t,n)," × ",e.kind]}),
+": ",e.type," ",$o(e.content)]}),r("p",{class:"bad",children:e.error}),r("p",{class:"quiet",children:["The latest at ",ye(o),", for ",r(so,{entity:s})]})]}),r(Ne,
+{action:{name:"retry-cause",verb:"Retry",title:"Retry the dead letters of this cause",body:{...e}}})]})}function Gc({kind:e,request:t,way:n,traffic:o}){return[r(
+ne,{children:[r("strong",{children:e})," ",t," ",r("span",{class:"quiet",children:n})]}),...Ri(o)]}function jc({name:e,backlog:t,attempts:n}){return[r("strong",
+{title:e,children:$o(e)}),t?Do(t.waiting,t.moreWaiting):"–",J(t?.running),...n?Ri(n):["0","0","–","–"]]}function Ri({count:e,errors:t,medianMillis:n,p99Millis:o}){
+return[J(e),r("span",{class:t>0?"bad":void 0,children:J(t)}),Pn(n),Pn(o)]}function Yc({name:e,timetable:t,last:n,next:o,problem:s}){return[r(Ni,{name:e,note:t,problem:s}),
+n?`${ye(n.due)} on ${Z(n.node)}, ${n.status}`:"–",ye(o)]}function Jc({name:e,node:t,problem:n}){return[r(Ni,{name:e,problem:n}),t?Z(t):r("span",{class:"bad",children:"\
+none"})]}function Ni({name:e,note:t,problem:n}){return r(ne,{children:[r("strong",{children:e})," ",r("span",{class:"quiet",children:t}),n&&r("p",{class:"bad",children:n})]})}function gs({title:e,onClose:t,children:n}){let o=Xe(null),s=()=>{o.current.contains(document.activeElement)&&document.querySelector(".list")?.focus(),t()};return de(
+()=>{let l=a=>{a.key==="Escape"&&!document.querySelector("dialog[open]")&&s()};return addEventListener("keydown",l),()=>removeEventListener("keydown",l)},[t]),r(
+"aside",{ref:o,class:"panel card","aria-label":e,children:[r("header",{children:[r("h2",{children:e}),r("button",{type:"button",class:"close","aria-label":"Clos\
+e",onClick:s,children:"✕"})]}),n]})}function Io({node:e,pid:t}){return r("a",{href:gt("processes",{node:e,pid:t}),onClick:n=>n.stopPropagation(),children:t})}function Ii({child:e,supervisor:t}){let n=[];for(let s=e;s;s=s.former)n.push(s);let o=z.events.filter(s=>s.subject===e.id);return r(gs,{title:e.id,onClose:()=>Me(
+{child:""}),children:[r("dl",{class:"facts rows",children:[r("div",{children:[r("dt",{children:"Node"}),r("dd",{children:e.node})]}),r("div",{children:[r("dt",{
+children:"Since"}),r("dd",{children:ye(e.since)})]}),e.pid&&r("div",{children:[r("dt",{children:"Process"}),r("dd",{children:r(Io,{node:e.node,pid:e.pid})})]})]}),
+r("h3",{children:"Where it has been"}),r("ol",{class:"moves",children:n.map(s=>r("li",{class:`fate-${Mt(s)}`,children:[r("strong",{children:Z(s.node)}),", since\
+ ",ye(s.since),r("br",{}),no(s)]},`${s.node} ${s.since}`))}),r("p",{class:"quiet",children:"The list begins with the last move before this page was opened."}),o.
+length>0&&r(ne,{children:[r("h3",{children:"Events"}),r("ol",{class:"moves",children:o.map(s=>r("li",{children:[ye(s.time),": ",s.text]},s.id))})]}),r(Qc,{child:e,
+supervisor:t})]})}function Qc({child:e,supervisor:t}){let n={supervisor:t,child:e.id},o=z.up().filter(l=>l.name!==e.node),s=o.map(l=>({value:l.name,text:l.name}));
+return r("div",{class:"buttons",children:[o.length>0&&r(Ne,{action:{name:"move",verb:"Move",title:`Move ${e.id}`,body:n,choice:{field:"to",label:"To",options:s}}}),
+r(Ne,{action:{name:"restart",verb:"Restart",title:`Restart ${e.id}`,body:n}})]})}function An(e){let[t,n]=oe(()=>matchMedia(e).matches);return de(()=>{let o=matchMedia(e),s=()=>n(o.matches);return o.addEventListener("change",s),()=>o.removeEventListener(
+"change",s)},[e]),t}function _s(e){let[t,n]=oe(e);return de(()=>{let o=setTimeout(()=>n(e),150);return()=>clearTimeout(o)},[e]),t}var ys="(max-width: 44rem)";function ro(){
+let e=Xe(null),[t,n]=oe({width:0,height:0});return ps(()=>{let o=e.current,s=()=>n({width:o.clientWidth,height:o.clientHeight}),l=new ResizeObserver(s);return l.
+observe(o),s(),()=>l.disconnect()},[]),{ref:e,...t}}var Oi=8,Cr=34,Zc=34,Xc=56;function fn({label:e,kind:t,columns:n,count:o,row:s,sorted:l,onSort:a,selected:u,onSelect:f,branch:p,onShow:h,empty:_}){let b=ai(),g=An(
+ys)?Xc:Zc,{ref:w,height:k}=ro(),[M,L]=oe(0),[S,A]=oe(-1),T=Math.max(0,Math.min(Math.floor(M/g),o-1)-Oi),j=Math.min(o,Math.ceil((M+k)/g)+Oi),D=Math.min(S,o-1);de(
+()=>h?.(T,j),[T,j]);let Y=$=>{let F=Math.max(0,Math.min(o-1,$)),X=w.current;A(F);let V=F*g,Oe=V+g-(X.clientHeight-Cr);V<X.scrollTop?X.scrollTop=V:Oe>X.scrollTop&&
+(X.scrollTop=Oe)},K=$=>{let F=D<0?void 0:p?.(D);F?.open===!$&&F.toggle()},ee=()=>{D>=0&&f?.(D)},W=Math.max(1,Math.floor((k-Cr)/g)-1),P={ArrowDown:()=>Y(D+1),ArrowUp:()=>Y(
+D-1),PageDown:()=>Y(D+W),PageUp:()=>Y(D-W),Home:()=>Y(0),End:()=>Y(o-1),Enter:ee," ":ee,...p&&{ArrowRight:()=>K(!0),ArrowLeft:()=>K(!1)}},B=$=>{let F=$.ctrlKey||
+$.altKey||$.metaKey?void 0:P[$.key];!F||o===0||$.target!==$.currentTarget||($.preventDefault(),F())},R=[];for(let $=T;$<j;$++){let F=p?.($),[X,...V]=s($);R.push(
+r("div",{id:`${b}-${$}`,role:"row","aria-rowindex":$+2,"aria-selected":f&&(u?.($)??!1),"aria-level":F?.level,"aria-expanded":F?.open,class:$===D?"row cursor":"r\
+ow",style:{height:`${g}px`},onClick:()=>{A($),f?.($)},children:[r("div",{role:"gridcell",class:"cell",children:X}),r("div",{role:"presentation",class:"rest",children:V.
+map((Oe,we)=>r("div",{role:"gridcell",class:"cell",children:Oe},we))})]},$))}return r("div",{ref:w,class:`list ${t} ${f?"selectable":""}`,role:p?"treegrid":"gri\
+d","aria-label":e,"aria-rowcount":o+1,"aria-activedescendant":D>=T&&D<j?`${b}-${D}`:void 0,tabIndex:0,onKeyDown:B,onScroll:$=>L($.currentTarget.scrollTop),children:[
+r("div",{role:"rowgroup",class:"head",style:{height:`${Cr}px`},children:r("div",{role:"row","aria-rowindex":1,class:"row",children:n.map($=>r(ef,{column:$,sorted:l,
+onSort:a},$.title))})}),r("div",{role:"rowgroup",class:"body",children:[o===0&&r("div",{role:"row",children:r("div",{role:"gridcell",class:"empty",children:_})}),
+r("div",{role:"presentation",style:{height:`${o*g}px`},children:r("div",{role:"presentation",style:{transform:`translateY(${T*g}px)`},children:R})})]})]})}function ef({
+column:e,sorted:t,onSort:n}){let o=t!==void 0&&t.by===e.sort,s=t?.down?"descending":"ascending";return r("div",{role:"columnheader",class:"cell","aria-sort":o?s:
+void 0,children:e.sort&&n?r("button",{type:"button",class:"sort",onClick:()=>n(e.sort),children:[e.title,r("span",{"aria-hidden":"true",children:o?t.down?" ↓":
+" ↑":""})]}):e.title})}function Fi({label:e,children:t,total:n,matches:o,version:s,onPick:l}){let{ref:a,width:u}=ro(),f=An("(prefers-color-scheme: dark)"),p=An(ys),h=tf(n)-(p?2:0),_=Math.
+max(1,Math.floor(u/h)),b=Math.max(1,Math.ceil(t.length/_))*h;de(()=>{let w=a.current.querySelector("canvas"),k=devicePixelRatio;w.width=u*k,w.height=b*k;let M=w.
+getContext("2d");M.scale(k,k);let L=getComputedStyle(w),S=Object.fromEntries(Object.keys(un).map(A=>[A,L.getPropertyValue(`--fate-${A}`)]));t.forEach((A,T)=>{M.
+fillStyle=S[Mt(A)],M.globalAlpha=o(A)?1:.15,M.fillRect(T%_*h,Math.floor(T/_)*h,h-1,h-1)})},[s,u,b,f]);let g=w=>{let k=Math.min(_-1,Math.floor(w.offsetX/h));return t[Math.
+floor(w.offsetY/h)*_+k]};return r("div",{ref:a,class:"map",children:r("canvas",{role:"img","aria-label":e,style:{height:`${b}px`,width:`${u}px`},onMouseMove:w=>{
+let k=g(w);w.currentTarget.title=k?`${k.id}: ${no(k)}`:""},onClick:w=>{let k=g(w);k&&l(k)}})})}function tf(e){return e>12e3?4:e>4e3?5:e>800?8:12}function Hi({children:e,matches:t,filter:n,chosen:o}){let s=an(()=>Object.groupBy(nf(e.all()),a=>a.node),[e,e.version]),l=[...new Set([...z.up().map(a=>a.name),
+...Object.keys(s)])].sort();return r("div",{class:"maps",children:l.map(a=>{let u=s[a]??[];return r("section",{class:o===a?"chosen":"",children:[r("h2",{children:r(
+"button",{type:"button","aria-pressed":o===a,title:a,onClick:()=>Me({node:o===a?"":a}),children:[Z(a)," ",r("span",{class:"quiet",children:J(u.length)})]})}),r(
+Fi,{label:`${z.counted(u.length)} on ${Z(a)}: ${of(u)}`,children:u,total:e.byId.size,matches:t,version:`${e.version} ${n}`,onPick:f=>Me({child:f.id})})]},a)})})}
+function nf(e){let t=Object.groupBy(e,Mt);return Lo.flatMap(n=>t[n]??[])}function of(e){let t=Object.groupBy(e,Mt);return Lo.flatMap(n=>t[n]?`${J(t[n].length)} ${un[n]}`:
+[]).join(", ")}function dn({what:e,value:t,onChange:n}){return r("input",{type:"search","aria-label":e,placeholder:e,value:t,onInput:o=>{n(o.currentTarget.value),Me({search:o.
+currentTarget.value})}})}var sf=[{title:"Node",sort:"node"},{title:"Since",sort:"since"},{title:"Why there",sort:"why"}];function qi({params:e}){let{supervisors:t,cluster:n}=Bt(),o=n?.supervisors?.
+map(a=>a.name)??[...t.keys()],s=e.get("supervisor")??o[0],l=s===void 0?void 0:t.get(s);return r(ne,{children:[o.length>1&&r("label",{class:"field",children:["Su\
+pervisor",r("select",{value:s,onChange:a=>Me({supervisor:a.currentTarget.value,child:""}),children:o.map(a=>r("option",{children:a},a))})]}),l?r(rf,{children:l,
+params:e},s):r("p",{class:"quiet",children:n&&o.length===0?"No distributed supervisor runs here.":`Waiting for the ${z.noun.many}…`})]})}function rf({children:e,
+params:t}){let[n,o]=oe(t.get("search")??""),[s,l,a]=["node","from","why"].map(k=>t.get(k)??""),u=t.get("sort")??"id",f=t.get("down")==="yes",p=JSON.stringify([n,
+s,l,a]),h=n.toLowerCase(),_=k=>(!s||k.node===s)&&(!l||wr(k,l))&&(!a||Mt(k)===a)&&(!h||k.id.toLowerCase().includes(h)),b=an(()=>lf(e.all().filter(_),u,f),[e.version,
+p,u,f]),g=z.counted(e.byId.size),w=e.byId.get(t.get("child")??"");return r("div",{class:`split ${w?"open":""}`,children:[r("div",{class:"main",children:[r("div",
+{class:"filters",children:[r(dn,{what:`Search for a ${z.noun.one}`,value:n,onChange:o}),r(uf,{children:e,chosen:a})]}),r(Hi,{children:e,matches:_,filter:p,chosen:s}),
+r("div",{class:"found",children:[r("p",{role:"status",children:b.length===e.byId.size?g:`${J(b.length)} of ${g}`}),s&&r(Vi,{name:"node",text:`on ${Z(s)}`}),l&&r(
+Vi,{name:"from",text:`from ${Z(l)}`})]}),r(fn,{label:Nt(z.noun.many),kind:"children",columns:[{title:Nt(z.noun.one),sort:"id"},...sf],count:b.length,row:k=>af(b[k]),
+sorted:{by:u,down:f},onSort:k=>Me({sort:k,down:k===u&&!f?"yes":""}),selected:k=>b[k]===w,onSelect:k=>Me({child:b[k].id}),empty:`No ${z.noun.one} matches.`})]}),
+w&&r(Ii,{child:w,supervisor:e.supervisor})]})}function lf(e,t,n){if(t!=="id"){let o=s=>t==="why"?un[Mt(s)]:s[t]??"";e.sort((s,l)=>o(s)<o(l)?-1:o(s)>o(l)?1:0)}return n?
+e.reverse():e}function af(e){return[e.id,r("span",{title:e.node,children:Z(e.node)}),ye(e.since),r("span",{class:`why fate-${Mt(e)}`,children:no(e)})]}function uf({
+children:e,chosen:t}){let n=an(()=>Object.groupBy(e.byId.values(),Mt),[e.version]);return r("div",{class:"fates",role:"group","aria-label":"Why they run there",
+children:Lo.filter(o=>n[o]||o===t).map(o=>r("button",{type:"button",class:`chip fate-${o}`,"aria-pressed":t===o,onClick:()=>Me({why:t===o?"":o}),children:[un[o],
+" ",J(n[o]?.length??0)]},o))})}function Vi({name:e,text:t}){return r("button",{type:"button",class:"chip","aria-label":`${t}: remove this filter`,onClick:()=>Me(
+{[e]:""}),children:[t," ✕"]})}var cf="uplot",ff="u-hz",df="u-vt",pf="u-title",mf="u-wrap",hf="u-under",gf="u-over",_f="u-axis",$n="u-off",yf="u-select",bf="u-cursor-x",vf="u-cursor-y",wf="u-\
+cursor-pt",Sf="u-legend",kf="u-live",xf="u-inline",Tf="u-series",Cf="u-marker",Ui="u-label",Mf="u-value",Fo="width",Ho="height";var zi="bottom",lo="left",Mr="right",Wr="#000",Wi=Wr+"0",Er="mousemove",Ki="mousedown",Pr="mouseup",Bi="mouseenter",Gi="mouseleave",ji="dblclick",Ef="resize",Pf="\
+scroll",Yi="change",ks="dppxchange",Kr="--",mo=typeof window<"u",Rr=mo?document:null,ao=mo?window:null,Af=mo?navigator:null,pe,bs;function Nr(){let e=devicePixelRatio;
+pe!=e&&(pe=e,bs&&Or(Yi,bs,Nr),bs=matchMedia(`(min-resolution: ${pe-.001}dppx) and (max-resolution: ${pe+.001}dppx)`),Rn(Yi,bs,Nr),ao.dispatchEvent(new CustomEvent(
+ks)))}function _t(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add(t)}}function Ir(e,t){let n=e.classList;n.contains(t)&&n.remove(t)}function Ee(e,t,n){
+e.style[t]=n+"px"}function It(e,t,n,o){let s=Rr.createElement(e);return t!=null&&_t(s,t),n?.insertBefore(s,o),s}function Et(e,t){return It("div",e,t)}var Ji=new WeakMap;
+function Gt(e,t,n,o,s){let l="translate("+t+"px,"+n+"px)",a=Ji.get(e);l!=a&&(e.style.transform=l,Ji.set(e,l),t<0||n<0||t>o||n>s?_t(e,$n):Ir(e,$n))}var Qi=new WeakMap;
+function Zi(e,t,n){let o=t+n,s=Qi.get(e);o!=s&&(Qi.set(e,o),e.style.background=t,e.style.borderColor=n)}var Xi=new WeakMap;function ea(e,t,n,o){let s=t+""+n,l=Xi.
+get(e);s!=l&&(Xi.set(e,s),e.style.height=n+"px",e.style.width=t+"px",e.style.marginLeft=o?-t/2+"px":0,e.style.marginTop=o?-n/2+"px":0)}var Br={passive:!0},Lf={...Br,
+capture:!0};function Rn(e,t,n,o){t.addEventListener(e,n,o?Lf:Br)}function Or(e,t,n,o){t.removeEventListener(e,n,Br)}mo&&Nr();function Ot(e,t,n,o){let s;n=n||0,o=
+o||t.length-1;let l=o<=2147483647;for(;o-n>1;)s=l?n+o>>1:yt((n+o)/2),t[s]<e?n=s:o=s;return e-t[n]<=t[o]-e?n:o}function Ea(e){return(n,o,s)=>{let l=-1,a=-1;for(let u=o;u<=
+s;u++)if(e(n[u])){l=u;break}for(let u=s;u>=o;u--)if(e(n[u])){a=u;break}return[l,a]}}var Pa=e=>e!=null,Aa=e=>e!=null&&e>0,Cs=Ea(Pa),Df=Ea(Aa);function $f(e,t,n,o=0,s=!1){
+let l=s?Df:Cs,a=s?Aa:Pa;[t,n]=l(e,t,n);let u=e[t],f=e[t];if(t>-1)if(o==1)u=e[t],f=e[n];else if(o==-1)u=e[n],f=e[t];else for(let p=t;p<=n;p++){let h=e[p];a(h)&&(h<
+u?u=h:h>f&&(f=h))}return[u??be,f??-be]}function Ms(e,t,n,o){let s=oa(e),l=oa(t);e==t&&(s==-1?(e*=n,t/=n):(e/=n,t*=n));let a=n==10?Zt:La,u=s==1?yt:Pt,f=l==1?Pt:yt,
+p=u(a(qe(e))),h=f(a(qe(t))),_=uo(n,p),b=uo(n,h);return n==10&&(p<0&&(_=ve(_,-p)),h<0&&(b=ve(b,-h))),o||n==2?(e=_*s,t=b*l):(e=Na(e,_),t=Es(t,b)),[e,t]}function Gr(e,t,n,o){
+let s=Ms(e,t,n,o);return e==0&&(s[0]=0),t==0&&(s[1]=0),s}var jr=.1,ta={mode:3,pad:jr},qo={pad:0,soft:null,mode:0},Rf={min:qo,max:qo};function xs(e,t,n,o){return Ps(
+n)?na(e,t,n):(qo.pad=n,qo.soft=o?0:null,qo.mode=o?3:0,na(e,t,Rf))}function ue(e,t){return e??t}function Nf(e,t,n){for(t=ue(t,0),n=ue(n,e.length-1);t<=n;){if(e[t]!=
+null)return!0;t++}return!1}function na(e,t,n){let o=n.min,s=n.max,l=ue(o.pad,0),a=ue(s.pad,0),u=ue(o.hard,-be),f=ue(s.hard,be),p=ue(o.soft,be),h=ue(s.soft,-be),
+_=ue(o.mode,0),b=ue(s.mode,0),g=t-e,w=Zt(g),k=lt(qe(e),qe(t)),M=Zt(k),L=qe(M-w);(g<1e-24||L>10)&&(g=0,(e==0||t==0)&&(g=1e-24,_==2&&p!=be&&(l=0),b==2&&h!=-be&&(a=
+0)));let S=g||k||1e3,A=Zt(S),T=uo(10,yt(A)),j=S*(g==0?e==0?.1:1:l),D=ve(Na(e-j,T/10),24),Y=e>=p&&(_==1||_==3&&D<=p||_==2&&D>=p)?p:be,K=lt(u,D<Y&&e>=Y?Y:Ft(Y,D)),
+ee=S*(g==0?t==0?.1:1:a),W=ve(Es(t+ee,T/10),24),P=t<=h&&(b==1||b==3&&W>=h||b==2&&W<=h)?h:-be,B=Ft(f,W>P&&t<=P?P:lt(P,W));return K==B&&K==0&&(B=100),[K,B]}var If=new Intl.
+NumberFormat(mo?Af.language:"en-US"),Yr=e=>If.format(e),bt=Math,Ss=bt.PI,qe=bt.abs,yt=bt.floor,Ve=bt.round,Pt=bt.ceil,Ft=bt.min,lt=bt.max,uo=bt.pow,oa=bt.sign,Zt=bt.
+log10,La=bt.log2,Of=(e,t=1)=>bt.sinh(e)*t,Ar=(e,t=1)=>bt.asinh(e/t),be=1/0;function sa(e){return(Zt((e^e>>31)-(e>>31))|0)+1}function Fr(e,t,n){return Ft(lt(e,t),
+n)}function Da(e){return typeof e=="function"}function le(e){return Da(e)?e:()=>e}var Ff=()=>{},$a=e=>e,Ra=(e,t)=>t,Hf=e=>null,ra=e=>!0,la=(e,t)=>e==t,Vf=/\.\d*?(?=9{6,}|0{6,})/gm,
+Nn=e=>{if(Oa(e)||mn.has(e))return e;let t=`${e}`,n=t.match(Vf);if(n==null)return e;let o=n[0].length-1;if(t.indexOf("e-")!=-1){let[s,l]=t.split("e");return+`${Nn(
+s)}e${l}`}return ve(e,o)};function Ln(e,t){return Nn(ve(Nn(e/t))*t)}function Es(e,t){return Nn(Pt(Nn(e/t))*t)}function Na(e,t){return Nn(yt(Nn(e/t))*t)}function ve(e,t=0){
+if(Oa(e))return e;let n=10**t,o=e*n*(1+Number.EPSILON);return Ve(o)/n}var mn=new Map;function Ia(e){return((""+e).split(".")[1]||"").length}function zo(e,t,n,o){
+let s=[],l=o.map(Ia);for(let a=t;a<n;a++){let u=qe(a),f=ve(uo(e,a),u);for(let p=0;p<o.length;p++){let h=e==10?+`${o[p]}e${a}`:o[p]*f,_=(a>=0?0:u)+(a>=l[p]?0:l[p]),
+b=e==10?h:ve(h,_);s.push(b),mn.set(b,_)}}return s}var Uo={},Jr=[],co=[null,null],pn=Array.isArray,Oa=Number.isInteger,qf=e=>e===void 0;function ia(e){return typeof e==
+"string"}function Ps(e){let t=!1;if(e!=null){let n=e.constructor;t=n==null||n==Object}return t}function Uf(e){return e!=null&&typeof e=="object"}var zf=Object.getPrototypeOf(
+Uint8Array),Fa="__proto__";function fo(e,t=Ps){let n;if(pn(e)){let o=e.find(s=>s!=null);if(pn(o)||t(o)){n=Array(e.length);for(let s=0;s<e.length;s++)n[s]=fo(e[s],
+t)}else n=e.slice()}else if(e instanceof zf)n=e.slice();else if(t(e)){n={};for(let o in e)o!=Fa&&(n[o]=fo(e[o],t))}else n=e;return n}function Ie(e){let t=arguments;
+for(let n=1;n<t.length;n++){let o=t[n];for(let s in o)s!=Fa&&(Ps(e[s])?Ie(e[s],fo(o[s])):e[s]=fo(o[s]))}return e}var Wf=0,Kf=1,Bf=2;function Gf(e,t,n){for(let o=0,
+s,l=-1;o<t.length;o++){let a=t[o];if(a>l){for(s=a-1;s>=0&&e[s]==null;)e[s--]=null;for(s=a+1;s<n&&e[s]==null;)e[l=s++]=null}}}function jf(e,t){if(Qf(e)){let a=e[0].
+slice();for(let u=1;u<e.length;u++)a.push(...e[u].slice(1));return Zf(a[0])||(a=Jf(a)),a}let n=new Set;for(let a=0;a<e.length;a++){let f=e[a][0],p=f.length;for(let h=0;h<
+p;h++)n.add(f[h])}let o=[Array.from(n).sort((a,u)=>a-u)],s=o[0].length,l=new Map;for(let a=0;a<s;a++)l.set(o[0][a],a);for(let a=0;a<e.length;a++){let u=e[a],f=u[0];
+for(let p=1;p<u.length;p++){let h=u[p],_=Array(s).fill(void 0),b=t?t[a][p]:Kf,g=[];for(let w=0;w<h.length;w++){let k=h[w],M=l.get(f[w]);k===null?b!=Wf&&(_[M]=k,
+b==Bf&&g.push(M)):_[M]=k}Gf(_,g,s),o.push(_)}}return o}var Yf=typeof queueMicrotask>"u"?e=>Promise.resolve().then(e):queueMicrotask;function Jf(e){let t=e[0],n=t.
+length,o=Array(n);for(let l=0;l<o.length;l++)o[l]=l;o.sort((l,a)=>t[l]-t[a]);let s=[];for(let l=0;l<e.length;l++){let a=e[l],u=Array(n);for(let f=0;f<n;f++)u[f]=
+a[o[f]];s.push(u)}return s}function Qf(e){let t=e[0][0],n=t.length;for(let o=1;o<e.length;o++){let s=e[o][0];if(s.length!=n)return!1;if(s!=t){for(let l=0;l<n;l++)
+if(s[l]!=t[l])return!1}}return!0}function Zf(e,t=100){let n=e.length;if(n<=1)return!0;let o=0,s=n-1;for(;o<=s&&e[o]==null;)o++;for(;s>=o&&e[s]==null;)s--;if(s<=
+o)return!0;let l=lt(1,yt((s-o+1)/t));for(let a=e[o],u=o+l;u<=s;u+=l){let f=e[u];if(f!=null){if(f<=a)return!1;a=f}}return!0}var Ha=["January","February","March",
+"April","May","June","July","August","September","October","November","December"],Va=["Sunday","Monday","Tuesday","Wednesday","Thursday","Friday","Saturday"];function qa(e){
+return e.slice(0,3)}var Xf=Va.map(qa),ed=Ha.map(qa),td={MMMM:Ha,MMM:ed,WWWW:Va,WWW:Xf};function Oo(e){return(e<10?"0":"")+e}function nd(e){return(e<10?"00":e<100?
+"0":"")+e}var od={YYYY:e=>e.getFullYear(),YY:e=>(e.getFullYear()+"").slice(2),MMMM:(e,t)=>t.MMMM[e.getMonth()],MMM:(e,t)=>t.MMM[e.getMonth()],MM:e=>Oo(e.getMonth()+
+1),M:e=>e.getMonth()+1,DD:e=>Oo(e.getDate()),D:e=>e.getDate(),WWWW:(e,t)=>t.WWWW[e.getDay()],WWW:(e,t)=>t.WWW[e.getDay()],HH:e=>Oo(e.getHours()),H:e=>e.getHours(),
+h:e=>{let t=e.getHours();return t==0?12:t>12?t-12:t},AA:e=>e.getHours()>=12?"PM":"AM",aa:e=>e.getHours()>=12?"pm":"am",a:e=>e.getHours()>=12?"p":"a",mm:e=>Oo(e.
+getMinutes()),m:e=>e.getMinutes(),ss:e=>Oo(e.getSeconds()),s:e=>e.getSeconds(),fff:e=>nd(e.getMilliseconds())};function Qr(e,t){t=t||td;let n=[],o=/\{([a-z]+)\}|[^{]+/gi,
+s;for(;s=o.exec(e);)n.push(s[0][0]=="{"?od[s[1]]:s[0]);return l=>{let a="";for(let u=0;u<n.length;u++)a+=typeof n[u]=="string"?n[u]:n[u](l,t);return a}}var sd=new Intl.
+DateTimeFormat().resolvedOptions().timeZone;function rd(e,t){let n;return t=="UTC"||t=="Etc/UTC"?n=new Date(+e+e.getTimezoneOffset()*6e4):t==sd?n=e:(n=new Date(
+e.toLocaleString("en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),n}var Ua=e=>e%1==0,Ts=[1,2,2.5,5],ld=zo(10,-32,0,Ts),za=zo(10,0,32,Ts),id=za.filter(
+Ua),Dn=ld.concat(za),Zr=`
+`,Wa="{YYYY}",aa=Zr+Wa,Ka="{M}/{D}",Vo=Zr+Ka,vs=Vo+"/{YY}",Ba="{aa}",ad="{h}:{mm}",io=ad+Ba,ua=Zr+io,ca=":{ss}",he=null;function Ga(e){let t=e*1e3,n=t*60,o=n*60,
+s=o*24,l=s*30,a=s*365,f=(e==1?zo(10,0,3,Ts).filter(Ua):zo(10,-3,0,Ts)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8,o*12,s,s*2,s*3,s*
+4,s*5,s*6,s*7,s*8,s*9,s*10,s*15,l,l*2,l*3,l*4,l*6,a,a*2,a*5,a*10,a*25,a*50,a*100]),p=[[a,Wa,he,he,he,he,he,he,1],[s*28,"{MMM}",aa,he,he,he,he,he,1],[s,Ka,aa,he,
+he,he,he,he,1],[o,"{h}"+Ba,vs,he,Vo,he,he,he,1],[n,io,vs,he,Vo,he,he,he,1],[t,ca,vs+" "+io,he,Vo+" "+io,he,ua,he,1],[e,ca+".{fff}",vs+" "+io,he,Vo+" "+io,he,ua,
+he,1]];function h(_){return(b,g,w,k,M,L)=>{let S=[],A=M>=a,T=M>=l&&M<a,j=_(w),D=ve(j*e,3),Y=Lr(j.getFullYear(),A?0:j.getMonth(),T||A?1:j.getDate()),K=ve(Y*e,3);
+if(T||A){let ee=T?M/l:0,W=A?M/a:0,P=D==K?D:ve(Lr(Y.getFullYear()+W,Y.getMonth()+ee,1)*e,3),B=new Date(Ve(P/e)),R=B.getFullYear(),$=B.getMonth();for(let F=0;P<=k;F++){
+let X=Lr(R+W*F,$+ee*F,1),V=X-_(ve(X*e,3));P=ve((+X+V)*e,3),P<=k&&S.push(P)}}else{let ee=M>=s?s:M,W=yt(w)-yt(D),P=K+W+Es(D-K,ee);S.push(P);let B=_(P),R=B.getHours()+
+B.getMinutes()/n+B.getSeconds()/o,$=M/o,F=b.axes[g]._space,X=L/F;for(;P=ve(P+M,e==1?0:3),!(P>k);)if($>1){let V=yt(ve(R+$,6))%24,ie=_(P).getHours()-V;ie>1&&(ie=-1),
+P-=ie*o,R=(R+$)%24;let ge=S[S.length-1];ve((P-ge)/M,3)*X>=.7&&S.push(P)}else S.push(P)}return S}}return[f,p,h]}var[ud,cd,fd]=Ga(1),[dd,pd,md]=Ga(.001);zo(2,-53,
+53,[1]);function fa(e,t){return e.map(n=>n.map((o,s)=>s==0||s==8||o==null?o:t(s==1||n[8]==0?o:n[1]+o)))}function da(e,t){return(n,o,s,l,a)=>{let u=t.find(w=>a>=
+w[0])||t[t.length-1],f,p,h,_,b,g;return o.map(w=>{let k=e(w),M=k.getFullYear(),L=k.getMonth(),S=k.getDate(),A=k.getHours(),T=k.getMinutes(),j=k.getSeconds(),D=M!=
+f&&u[2]||L!=p&&u[3]||S!=h&&u[4]||A!=_&&u[5]||T!=b&&u[6]||j!=g&&u[7]||u[1];return f=M,p=L,h=S,_=A,b=T,g=j,D(k)})}}function hd(e,t){let n=Qr(t);return(o,s,l,a,u)=>s.
+map(f=>n(e(f)))}function Lr(e,t,n){return new Date(e,t,n)}function pa(e,t){return t(e)}var gd="{YYYY}-{MM}-{DD} {h}:{mm}{aa}";function ma(e,t){return(n,o,s,l)=>l==
+null?Kr:t(e(o))}function _d(e,t){let n=e.series[t];return n.width?n.stroke(e,t):n.points.width?n.points.stroke(e,t):null}function yd(e,t){return e.series[t].fill(
+e,t)}var bd={show:!0,live:!0,isolate:!1,mount:Ff,markers:{show:!0,width:2,stroke:_d,fill:yd,dash:"solid"},idx:null,idxs:null,values:[]};function vd(e,t){let n=e.
+cursor.points,o=Et(),s=n.size(e,t);Ee(o,Fo,s),Ee(o,Ho,s);let l=s/-2;Ee(o,"marginLeft",l),Ee(o,"marginTop",l);let a=n.width(e,t,s);return a&&Ee(o,"borderWidth",a),
+o}function wd(e,t){let n=e.series[t].points;return n._fill||n._stroke}function Sd(e,t){let n=e.series[t].points;return n._stroke||n._fill}function kd(e,t){return e.
+series[t].points.size}var Dr=[0,0];function xd(e,t,n){return Dr[0]=t,Dr[1]=n,Dr}function ws(e,t,n,o=!0){return s=>{s.button==0&&(!o||s.target==t)&&n(s)}}function $r(e,t,n,o=!0){
+return s=>{(!o||s.target==t)&&n(s)}}var Td={show:!0,x:!0,y:!0,lock:!1,move:xd,points:{one:!1,show:vd,size:kd,width:0,stroke:Sd,fill:wd},bind:{mousedown:ws,mouseup:ws,
+click:ws,dblclick:ws,mousemove:$r,mouseleave:$r,mouseenter:$r},drag:{setScale:!0,x:!0,y:!1,dist:0,uni:null,click:(e,t)=>{t.stopPropagation(),t.stopImmediatePropagation()},
+_x:!1,_y:!1},focus:{dist:(e,t,n,o,s)=>o-s,prox:-1,bias:0},hover:{skip:[void 0],prox:null,bias:0},left:-10,top:-10,idx:null,dataIdx:null,idxs:null,event:null},ja={
+show:!0,stroke:"rgba(0,0,0,0.07)",width:2},Xr=Ie({},ja,{filter:Ra}),Ya=Ie({},Xr,{size:10}),Ja=Ie({},ja,{show:!1}),el='12px system-ui, -apple-system, "Segoe UI",\
+ Roboto, "Helvetica Neue", Arial, "Noto Sans", sans-serif, "Apple Color Emoji", "Segoe UI Emoji", "Segoe UI Symbol", "Noto Color Emoji"',Qa="bold "+el,Za=1.5,ha={
+show:!0,scale:"x",stroke:Wr,space:50,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:Qa,side:2,grid:Xr,ticks:Ya,border:Ja,font:el,lineGap:Za,rotate:0},
+Cd="Value",Md="Time",ga={show:!0,scale:"x",auto:!1,sorted:1,min:be,max:-be,idxs:[]};function Ed(e,t,n,o,s){return t.map(l=>l==null?"":Yr(l))}function Pd(e,t,n,o,s,l,a){
+let u=[],f=mn.get(s)||0;n=a?n:ve(Es(n,s),f);for(let p=n;p<=o;p=ve(p+s,f))u.push(Object.is(p,-0)?0:p);return u}function Hr(e,t,n,o,s,l,a){let u=[],f=e.scales[e.axes[t].
+scale].log,p=f==10?Zt:La,h=yt(p(n));s=uo(f,h),f==10&&(s=Dn[Ot(s,Dn)]);let _=n,b=s*f;f==10&&(b=Dn[Ot(b,Dn)]);do u.push(_),_=_+s,f==10&&!mn.has(_)&&(_=ve(_,mn.get(
+s))),_>=b&&(s=_,b=s*f,f==10&&(b=Dn[Ot(b,Dn)]));while(_<=o);return u}function Ad(e,t,n,o,s,l,a){let f=e.scales[e.axes[t].scale].asinh,p=o>f?Hr(e,t,lt(f,n),o,s):[
+f],h=o>=0&&n<=0?[0]:[];return(n<-f?Hr(e,t,lt(f,-o),-n,s):[f]).reverse().map(b=>-b).concat(h,p)}var Xa=/./,Ld=/[12357]/,Dd=/[125]/,_a=/1/,Vr=(e,t,n,o)=>e.map((s,l)=>t==
+4&&s==0||l%o==0&&n.test(s.toExponential()[s<0?1:0])?s:null);function $d(e,t,n,o,s){let l=e.axes[n],a=l.scale,u=e.scales[a],f=e.valToPos,p=l._space,h=f(10,a),_=f(
+9,a)-h>=p?Xa:f(7,a)-h>=p?Ld:f(5,a)-h>=p?Dd:_a;if(_==_a){let b=qe(f(1,a)-h);if(b<p)return Vr(t.slice().reverse(),u.distr,_,Pt(p/b)).reverse()}return Vr(t,u.distr,
+_,1)}function Rd(e,t,n,o,s){let l=e.axes[n],a=l.scale,u=l._space,f=e.valToPos,p=qe(f(1,a)-f(2,a));return p<u?Vr(t.slice().reverse(),3,Xa,Pt(u/p)).reverse():t}function Nd(e,t,n,o){
+return o==null?Kr:t==null?"":Yr(t)}var ya={show:!0,scale:"y",stroke:Wr,space:30,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:Qa,side:3,grid:Xr,ticks:Ya,
+border:Ja,font:el,lineGap:Za,rotate:0};function Id(e,t){let n=3+(e||1)*2;return ve(n*t,3)}function Od(e,t){let{scale:n,idxs:o}=e.series[0],s=e._data[0],l=e.valToPos(
+s[o[0]],n,!0),a=e.valToPos(s[o[1]],n,!0),u=qe(a-l),f=e.series[t],p=u/(f.points.space*pe);return o[1]-o[0]<=p}var ba={scale:null,auto:!0,sorted:0,min:be,max:-be},
+eu=(e,t,n,o,s)=>s,va={show:!0,auto:!0,sorted:0,gaps:eu,alpha:1,facets:[Ie({},ba,{scale:"x"}),Ie({},ba,{scale:"y"})]},wa={scale:"y",auto:!0,sorted:0,show:!0,spanGaps:!1,
+gaps:eu,alpha:1,points:{show:Od,filter:null},values:null,min:be,max:-be,idxs:[],path:null,clip:null};function Fd(e,t,n,o,s){return n/10}var tu={time:!0,auto:!0,
+distr:1,log:10,asinh:1,min:null,max:null,dir:1,ori:0},Hd=Ie({},tu,{time:!1,ori:1}),Sa={};function nu(e,t){let n=Sa[e];return n||(n={key:e,plots:[],sub(o){n.plots.
+push(o)},unsub(o){n.plots=n.plots.filter(s=>s!=o)},pub(o,s,l,a,u,f,p){for(let h=0;h<n.plots.length;h++)n.plots[h]!=s&&n.plots[h].pub(o,s,l,a,u,f,p)}},e!=null&&(Sa[e]=
+n)),n}var po=1,qr=2;function In(e,t,n){let o=e.mode,s=e.series[t],l=o==2?e._data[t]:e._data,a=e.scales,u=e.bbox,f=l[0],p=o==2?l[1]:l[t],h=o==2?a[s.facets[0].scale]:
+a[e.series[0].scale],_=o==2?a[s.facets[1].scale]:a[s.scale],b=u.left,g=u.top,w=u.width,k=u.height,M=e.valToPosH,L=e.valToPosV;return h.ori==0?n(s,f,p,h,_,M,L,b,
+g,w,k,Ls,ho,$s,su,lu):n(s,f,p,h,_,L,M,g,b,k,w,Ds,go,ol,ru,iu)}function tl(e,t){let n=0,o=0,s=ue(e.bands,Jr);for(let l=0;l<s.length;l++){let a=s[l];a.series[0]==
+t?n=a.dir:a.series[1]==t&&(a.dir==1?o|=1:o|=2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function Vd(e,t,n,o,s){let l=e.mode,a=e.series[t],u=l==2?a.facets[1].scale:a.scale,
+f=e.scales[u];return s==-1?f.min:s==1?f.max:f.distr==3?f.dir==1?f.min:f.max:0}function Xt(e,t,n,o,s,l){return In(e,t,(a,u,f,p,h,_,b,g,w,k,M)=>{let L=a.pxRound,S=p.
+dir*(p.ori==0?1:-1),A=p.ori==0?ho:go,T,j;S==1?(T=n,j=o):(T=o,j=n);let D=L(_(u[T],p,k,g)),Y=L(b(f[T],h,M,w)),K=L(_(u[j],p,k,g)),ee=L(b(l==1?h.max:h.min,h,M,w)),W=new Path2D(
+s);return A(W,K,ee),A(W,D,ee),A(W,D,Y),W})}function As(e,t,n,o,s,l){let a=null;if(e.length>0){a=new Path2D;let u=t==0?$s:ol,f=n;for(let _=0;_<e.length;_++){let b=e[_];
+if(b[1]>b[0]){let g=b[0]-f;g>0&&u(a,f,o,g,o+l),f=b[1]}}let p=n+s-f,h=10;p>0&&u(a,f,o-h/2,p,o+l+h)}return a}function qd(e,t,n){let o=e[e.length-1];o&&o[0]==t?o[1]=
+n:e.push([t,n])}function nl(e,t,n,o,s,l,a){let u=[],f=e.length;for(let p=s==1?n:o;p>=n&&p<=o;p+=s)if(t[p]===null){let _=p,b=p;if(s==1)for(;++p<=o&&t[p]===null;)
+b=p;else for(;--p>=n&&t[p]===null;)b=p;let g=l(e[_]),w=b==_?g:l(e[b]),k=_-s;g=a<=0&&k>=0&&k<f?l(e[k]):g;let L=b+s;w=a>=0&&L>=0&&L<f?l(e[L]):w,w>=g&&u.push([g,w])}
+return u}function ka(e){return e==0?$a:e==1?Ve:t=>Ln(t,e)}function ou(e){let t=e==0?Ls:Ds,n=e==0?(s,l,a,u,f,p)=>{s.arcTo(l,a,u,f,p)}:(s,l,a,u,f,p)=>{s.arcTo(a,l,
+f,u,p)},o=e==0?(s,l,a,u,f)=>{s.rect(l,a,u,f)}:(s,l,a,u,f)=>{s.rect(a,l,f,u)};return(s,l,a,u,f,p=0,h=0)=>{p==0&&h==0?o(s,l,a,u,f):(p=Ft(p,u/2,f/2),h=Ft(h,u/2,f/2),
+t(s,l+p,a),n(s,l+u,a,l+u,a+f,p),n(s,l+u,a+f,l,a+f,h),n(s,l,a+f,l,a,h),n(s,l,a,l+u,a,p),s.closePath())}}var Ls=(e,t,n)=>{e.moveTo(t,n)},Ds=(e,t,n)=>{e.moveTo(n,t)},
+ho=(e,t,n)=>{e.lineTo(t,n)},go=(e,t,n)=>{e.lineTo(n,t)},$s=ou(0),ol=ou(1),su=(e,t,n,o,s,l)=>{e.arc(t,n,o,s,l)},ru=(e,t,n,o,s,l)=>{e.arc(n,t,o,s,l)},lu=(e,t,n,o,s,l,a)=>{
+e.bezierCurveTo(t,n,o,s,l,a)},iu=(e,t,n,o,s,l,a)=>{e.bezierCurveTo(n,t,s,o,a,l)};function au(e){return(t,n,o,s,l)=>In(t,n,(a,u,f,p,h,_,b,g,w,k,M)=>{let{pxRound:L,
+points:S}=a,A,T;p.ori==0?(A=Ls,T=su):(A=Ds,T=ru);let j=ve(S.width*pe,3),D=(S.size-S.width)/2*pe,Y=ve(D*2,3),K=new Path2D,ee=new Path2D,{left:W,top:P,width:B,height:R}=t.
+bbox;$s(ee,W-Y,P-Y,B+Y*2,R+Y*2);let $=F=>{if(f[F]!=null){let X=L(_(u[F],p,k,g)),V=L(b(f[F],h,M,w));A(K,X+D,V),T(K,X,V,D,0,Ss*2)}};if(l)l.forEach($);else for(let F=o;F<=
+s;F++)$(F);return{stroke:j>0?K:null,fill:K,clip:ee,flags:po|qr}})}function uu(e){return(t,n,o,s,l,a)=>{o!=s&&(l!=o&&a!=o&&e(t,n,o),l!=s&&a!=s&&e(t,n,s),e(t,n,a))}}
+var Ud=uu(ho),zd=uu(go);function cu(e){let t=ue(e?.alignGaps,0);return(n,o,s,l)=>In(n,o,(a,u,f,p,h,_,b,g,w,k,M)=>{[s,l]=Cs(f,s,l);let L=a.pxRound,S=R=>L(_(R,p,k,
+g)),A=R=>L(b(R,h,M,w)),T,j;p.ori==0?(T=ho,j=Ud):(T=go,j=zd);let D=p.dir*(p.ori==0?1:-1),Y={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,flags:po},K=Y.
+stroke,ee=!1;if(l-s>=k*4){let R=q=>n.posToVal(q,p.key,!0),$=null,F=null,X,V,Oe,we=S(u[D==1?s:l]),ie=S(u[s]),ge=S(u[l]),se=R(D==1?ie+1:ge-1);for(let q=D==1?s:l;q>=
+s&&q<=l;q+=D){let Fe=u[q],Pe=(D==1?Fe<se:Fe>se)?we:S(Fe),me=f[q];Pe==we?me!=null?(V=me,$==null?(T(K,Pe,A(V)),X=$=F=V):V<$?$=V:V>F&&(F=V)):me===null&&(ee=!0):($!=
+null&&j(K,we,A($),A(F),A(X),A(V)),me!=null?(V=me,T(K,Pe,A(V)),$=F=X=V):($=F=null,me===null&&(ee=!0)),we=Pe,se=R(we+D))}$!=null&&$!=F&&Oe!=we&&j(K,we,A($),A(F),A(
+X),A(V))}else for(let R=D==1?s:l;R>=s&&R<=l;R+=D){let $=f[R];$===null?ee=!0:$!=null&&T(K,S(u[R]),A($))}let[P,B]=tl(n,o);if(a.fill!=null||P!=0){let R=Y.fill=new Path2D(
+K),$=a.fillTo(n,o,a.min,a.max,P),F=A($),X=S(u[s]),V=S(u[l]);D==-1&&([V,X]=[X,V]),T(R,V,F),T(R,X,F)}if(!a.spanGaps){let R=[];ee&&R.push(...nl(u,f,s,l,D,S,t)),Y.gaps=
+R=a.gaps(n,o,s,l,R),Y.clip=As(R,p.ori,g,w,k,M)}return B!=0&&(Y.band=B==2?[Xt(n,o,s,l,K,-1),Xt(n,o,s,l,K,1)]:Xt(n,o,s,l,K,B)),Y})}function Wd(e){let t=ue(e.align,
+1),n=ue(e.ascDesc,!1),o=ue(e.alignGaps,0),s=ue(e.extend,!1);return(l,a,u,f)=>In(l,a,(p,h,_,b,g,w,k,M,L,S,A)=>{[u,f]=Cs(_,u,f);let T=p.pxRound,{left:j,width:D}=l.
+bbox,Y=ie=>T(w(ie,b,S,M)),K=ie=>T(k(ie,g,A,L)),ee=b.ori==0?ho:go,W={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,flags:po},P=W.stroke,B=b.dir*(b.ori==
+0?1:-1),R=K(_[B==1?u:f]),$=Y(h[B==1?u:f]),F=$,X=$;s&&t==-1&&(X=j,ee(P,X,R)),ee(P,$,R);for(let ie=B==1?u:f;ie>=u&&ie<=f;ie+=B){let ge=_[ie];if(ge==null)continue;
+let se=Y(h[ie]),q=K(ge);t==1?ee(P,se,R):ee(P,F,q),ee(P,se,q),R=q,F=se}let V=F;s&&t==1&&(V=j+D,ee(P,V,R));let[Oe,we]=tl(l,a);if(p.fill!=null||Oe!=0){let ie=W.fill=
+new Path2D(P),ge=p.fillTo(l,a,p.min,p.max,Oe),se=K(ge);ee(ie,V,se),ee(ie,X,se)}if(!p.spanGaps){let ie=[];ie.push(...nl(h,_,u,f,B,Y,o));let ge=p.width*pe/2,se=n||
+t==1?ge:-ge,q=n||t==-1?-ge:ge;ie.forEach(Fe=>{Fe[0]+=se,Fe[1]+=q}),W.gaps=ie=p.gaps(l,a,u,f,ie),W.clip=As(ie,b.ori,M,L,S,A)}return we!=0&&(W.band=we==2?[Xt(l,a,
+u,f,P,-1),Xt(l,a,u,f,P,1)]:Xt(l,a,u,f,P,we)),W})}function xa(e,t,n,o,s,l,a=be){if(e.length>1){let u=null;for(let f=0,p=1/0;f<e.length;f++)if(t[f]!==void 0){if(u!=
+null){let h=qe(e[f]-e[u]);h<p&&(p=h,a=qe(n(e[f],o,s,l)-n(e[u],o,s,l)))}u=f}}return a}function Kd(e){e=e||Uo;let t=ue(e.size,[.6,be,1]),n=e.align||0,o=e.gap||0,s=e.
+radius;s=s==null?[0,0]:typeof s=="number"?[s,0]:s;let l=le(s),a=1-t[0],u=ue(t[1],be),f=ue(t[2],1),p=ue(e.disp,Uo),h=ue(e.each,g=>{}),{fill:_,stroke:b}=p;return(g,w,k,M)=>In(
+g,w,(L,S,A,T,j,D,Y,K,ee,W,P)=>{let B=L.pxRound,R=n,$=o*pe,F=u*pe,X=f*pe,V,Oe;T.ori==0?[V,Oe]=l(g,w):[Oe,V]=l(g,w);let we=T.dir*(T.ori==0?1:-1),ie=T.ori==0?$s:ol,
+ge=T.ori==0?h:(O,Se,He,Vn,_n,Vt,yn)=>{h(O,Se,He,_n,Vn,yn,Vt)},se=ue(g.bands,Jr).find(O=>O.series[0]==w),q=se!=null?se.dir:0,Fe=L.fillTo(g,w,L.min,L.max,q),et=B(
+Y(Fe,j,P,ee)),Pe,me,At,ft=W,Le=B(L.width*pe),Ht=!1,Yt=null,vt=null,en=null,On=null;_!=null&&(Le==0||b!=null)&&(Ht=!0,Yt=_.values(g,w,k,M),vt=new Map,new Set(Yt).
+forEach(O=>{O!=null&&vt.set(O,new Path2D)}),Le>0&&(en=b.values(g,w,k,M),On=new Map,new Set(en).forEach(O=>{O!=null&&On.set(O,new Path2D)})));let{x0:Fn,size:yo}=p;
+if(Fn!=null&&yo!=null){R=1,S=Fn.values(g,w,k,M),Fn.unit==2&&(S=S.map(He=>g.posToVal(K+He*W,T.key,!0)));let O=yo.values(g,w,k,M);yo.unit==2?me=O[0]*W:me=D(O[0],T,
+W,K)-D(0,T,W,K),ft=xa(S,A,D,T,W,K,ft),At=ft-me+$}else ft=xa(S,A,D,T,W,K,ft),At=ft*a+$,me=ft-At;At<1&&(At=0),Le>=me/2&&(Le=0),At<5&&(B=$a);let Bo=At>0,hn=ft-At-(Bo?
+Le:0);me=B(Fr(hn,X,F)),Pe=(R==0?me/2:R==we?0:me)-R*we*((R==0?$/2:0)+(Bo?Le/2:0));let tt={stroke:null,fill:null,clip:null,band:null,gaps:null,flags:0},Hn=Ht?null:
+new Path2D,Jt=null;if(se!=null)Jt=g.data[se.series[1]];else{let{y0:O,y1:Se}=p;O!=null&&Se!=null&&(A=Se.values(g,w,k,M),Jt=O.values(g,w,k,M))}let gn=V*me,te=Oe*me;
+for(let O=we==1?k:M;O>=k&&O<=M;O+=we){let Se=A[O];if(Se==null)continue;if(Jt!=null){let it=Jt[O]??0;if(Se-it==0)continue;et=Y(it,j,P,ee)}let He=T.distr!=2||p!=null?
+S[O]:O,Vn=D(He,T,W,K),_n=Y(ue(Se,Fe),j,P,ee),Vt=B(Vn-Pe),yn=B(lt(_n,et)),dt=B(Ft(_n,et)),wt=yn-dt;if(Se!=null){let it=Se<0?te:gn,Lt=Se<0?gn:te;Ht?(Le>0&&en[O]!=
+null&&ie(On.get(en[O]),Vt,dt+yt(Le/2),me,lt(0,wt-Le),it,Lt),Yt[O]!=null&&ie(vt.get(Yt[O]),Vt,dt+yt(Le/2),me,lt(0,wt-Le),it,Lt)):ie(Hn,Vt,dt+yt(Le/2),me,lt(0,wt-
+Le),it,Lt),ge(g,w,O,Vt-Le/2,dt,me+Le,wt)}}return Le>0?tt.stroke=Ht?On:Hn:Ht||(tt._fill=L.width==0?L._fill:L._stroke??L._fill,tt.width=0),tt.fill=Ht?vt:Hn,tt})}function Bd(e,t){
+let n=ue(t?.alignGaps,0);return(o,s,l,a)=>In(o,s,(u,f,p,h,_,b,g,w,k,M,L)=>{[l,a]=Cs(p,l,a);let S=u.pxRound,A=V=>S(b(V,h,M,w)),T=V=>S(g(V,_,L,k)),j,D,Y;h.ori==0?
+(j=Ls,Y=ho,D=lu):(j=Ds,Y=go,D=iu);let K=h.dir*(h.ori==0?1:-1),ee=A(f[K==1?l:a]),W=ee,P=[],B=[];for(let V=K==1?l:a;V>=l&&V<=a;V+=K)if(p[V]!=null){let we=f[V],ie=A(
+we);P.push(W=ie),B.push(T(p[V]))}let R={stroke:e(P,B,j,Y,D,S),fill:null,clip:null,band:null,gaps:null,flags:po},$=R.stroke,[F,X]=tl(o,s);if(u.fill!=null||F!=0){
+let V=R.fill=new Path2D($),Oe=u.fillTo(o,s,u.min,u.max,F),we=T(Oe);Y(V,W,we),Y(V,ee,we)}if(!u.spanGaps){let V=[];V.push(...nl(f,p,l,a,K,A,n)),R.gaps=V=u.gaps(o,
+s,l,a,V),R.clip=As(V,h.ori,w,k,M,L)}return X!=0&&(R.band=X==2?[Xt(o,s,l,a,$,-1),Xt(o,s,l,a,$,1)]:Xt(o,s,l,a,$,X)),R})}function Gd(e){return Bd(jd,e)}function jd(e,t,n,o,s,l){
+let a=e.length;if(a<2)return null;let u=new Path2D;if(n(u,e[0],t[0]),a==2)o(u,e[1],t[1]);else{let f=Array(a),p=Array(a-1),h=Array(a-1),_=Array(a-1);for(let b=0;b<
+a-1;b++)h[b]=t[b+1]-t[b],_[b]=e[b+1]-e[b],p[b]=h[b]/_[b];f[0]=p[0];for(let b=1;b<a-1;b++)p[b]===0||p[b-1]===0||p[b-1]>0!=p[b]>0?f[b]=0:(f[b]=3*(_[b-1]+_[b])/((2*
+_[b]+_[b-1])/p[b-1]+(_[b]+2*_[b-1])/p[b]),isFinite(f[b])||(f[b]=0));f[a-1]=p[a-2];for(let b=0;b<a-1;b++)s(u,e[b]+_[b]/3,t[b]+f[b]*_[b]/3,e[b+1]-_[b]/3,t[b+1]-f[b+
+1]*_[b]/3,e[b+1],t[b+1])}return u}var Ur=new Set;function Ta(){for(let e of Ur)e.syncRect(!0)}mo&&(Rn(Ef,ao,Ta),Rn(Pf,ao,Ta,!0),Rn(ks,ao,()=>{Qe.pxRatio=pe}));var Yd=cu(),
+Jd=au();function Ca(e,t,n,o){return(o?[e[0],e[1]].concat(e.slice(2)):[e[0]].concat(e.slice(1))).map((l,a)=>zr(l,a,t,n))}function Qd(e,t){return e.map((n,o)=>o==
+0?{}:Ie({},t,n))}function zr(e,t,n,o){return Ie({},t==0?n:o,e)}function fu(e,t,n){return t==null?co:[t,n]}var Zd=fu;function Xd(e,t,n){return t==null?co:xs(t,n,
+jr,!0)}function du(e,t,n,o){return t==null?co:Ms(t,n,e.scales[o].log,!1)}var ep=du;function pu(e,t,n,o){return t==null?co:Gr(t,n,e.scales[o].log,!1)}var tp=pu;function np(e,t,n,o,s){
+let l=lt(sa(e),sa(t)),a=t-e,u=Ot(s/o*a,n);do{let f=n[u],p=o*f/a;if(p>=s&&l+(f<5?mn.get(f):0)<=17)return[f,p]}while(++u<n.length);return[0,0]}function Ma(e){let t,
+n;return e=e.replace(/(\d+)px/,(o,s)=>(t=Ve((n=+s)*pe))+"px"),[e,t,n]}function op(e){e.show&&[e.font,e.labelFont].forEach(t=>{let n=ve(t[2]*pe,1);t[0]=t[0].replace(
+/[0-9.]+px/,n+"px"),t[1]=n})}function Qe(e,t,n){let o={mode:ue(e.mode,1)},s=o.mode;function l(i,c,d,m){let y=c.valToPct(i);return m+d*(c.dir==-1?1-y:y)}function a(i,c,d,m){
+let y=c.valToPct(i);return m+d*(c.dir==-1?y:1-y)}function u(i,c,d,m){return c.ori==0?l(i,c,d,m):a(i,c,d,m)}o.valToPosH=l,o.valToPosV=a;let f=!1;o.status=0;let p=o.
+root=Et(cf);if(e.id!=null&&(p.id=e.id),_t(p,e.class),e.title){let i=Et(pf,p);i.textContent=e.title}let h=It("canvas"),_=o.ctx=h.getContext("2d"),b=Et(mf,p);Rn("\
+click",b,i=>{i.target===w&&(xe!=Qn||Ae!=Zn)&&Je.click(o,i)},!0);let g=o.under=Et(hf,b);b.appendChild(h);let w=o.over=Et(gf,b);e=fo(e);let k=+ue(e.pxAlign,1),M=ka(
+k);(e.plugins||[]).forEach(i=>{i.opts&&(e=i.opts(o,e)||e)});let L=e.ms||.001,S=o.series=s==1?Ca(e.series||[],ga,wa,!1):Qd(e.series||[null],va),A=o.axes=Ca(e.axes||
+[],ha,ya,!0),T=o.scales={},j=o.bands=e.bands||[];j.forEach(i=>{i.fill=le(i.fill||null),i.dir=ue(i.dir,-1)});let D=s==2?S[1].facets[0].scale:S[0].scale,Y={axes:tc,
+series:Ju},K=(e.drawOrder||["axes","series"]).map(i=>Y[i]);function ee(i){let c=i.distr==3?d=>Zt(d>0?d:i.clamp(o,d,i.min,i.max,i.key)):i.distr==4?d=>Ar(d,i.asinh):
+i.distr==100?d=>i.fwd(d):d=>d;return d=>{let m=c(d),{_min:y,_max:v}=i,x=v-y;return(m-y)/x}}function W(i){let c=T[i];if(c==null){let d=(e.scales||Uo)[i]||Uo;if(d.
+from!=null){W(d.from);let m=Ie({},T[d.from],d,{key:i});m.valToPct=ee(m),T[i]=m}else{c=T[i]=Ie({},i==D?tu:Hd,d),c.key=i;let m=c.time,y=c.range,v=pn(y);if((i!=D||
+s==2&&!m)&&(v&&(y[0]==null||y[1]==null)&&(y={min:y[0]==null?ta:{mode:1,hard:y[0],soft:y[0]},max:y[1]==null?ta:{mode:1,hard:y[1],soft:y[1]}},v=!1),!v&&Ps(y))){let x=y;
+y=(C,E,N)=>E==null?co:xs(E,N,x)}c.range=le(y||(m?Zd:i==D?c.distr==3?ep:c.distr==4?tp:fu:c.distr==3?du:c.distr==4?pu:Xd)),c.auto=le(v?!1:c.auto),c.clamp=le(c.clamp||
+Fd),c._min=c._max=null,c.valToPct=ee(c)}}}W("x"),W("y"),s==1&&S.forEach(i=>{W(i.scale)}),A.forEach(i=>{W(i.scale)});for(let i in e.scales)W(i);let P=T[D],B=P.distr,
+R,$;P.ori==0?(_t(p,ff),R=l,$=a):(_t(p,df),R=a,$=l);let F={};for(let i in T){let c=T[i];(c.min!=null||c.max!=null)&&(F[i]={min:c.min,max:c.max},c.min=c.max=null)}
+let X=e.tzDate||(i=>new Date(Ve(i/L))),V=e.fmtDate||Qr,Oe=L==1?fd(X):md(X),we=da(X,fa(L==1?cd:pd,V)),ie=ma(X,pa(gd,V)),ge=[],se=o.legend=Ie({},bd,e.legend),q=o.
+cursor=Ie({},Td,{drag:{y:s==2}},e.cursor),Fe=se.show,et=q.show,Pe=se.markers;se.idxs=ge,Pe.width=le(Pe.width),Pe.dash=le(Pe.dash),Pe.stroke=le(Pe.stroke),Pe.fill=
+le(Pe.fill);let me,At,ft,Le=[],Ht=[],Yt,vt=!1,en={};if(se.live){let i=S[1]?S[1].values:null;vt=i!=null,Yt=vt?i(o,1,0):{_:0};for(let c in Yt)en[c]=Kr}if(Fe)if(me=
+It("table",Sf,p),ft=It("tbody",null,me),se.mount(o,me),vt){At=It("thead",null,me,ft);let i=It("tr",null,At);It("th",null,i);for(var On in Yt)It("th",Ui,i).textContent=
+On}else _t(me,xf),se.live&&_t(me,kf);let Fn={show:!0},yo={show:!1};function Bo(i,c){if(c==0&&(vt||!se.live||s==2))return co;let d=[],m=It("tr",Tf,ft,ft.childNodes[c]);
+_t(m,i.class),i.show||_t(m,$n);let y=It("th",null,m);if(Pe.show){let C=Et(Cf,y);if(c>0){let E=Pe.width(o,c);E&&(C.style.border=E+"px "+Pe.dash(o,c)+" "+Pe.stroke(
+o,c)),C.style.background=Pe.fill(o,c)}}let v=Et(Ui,y);i.label instanceof HTMLElement?v.appendChild(i.label):v.textContent=i.label,c>0&&(Pe.show||(v.style.color=
+i.width>0?Pe.stroke(o,c):Pe.fill(o,c)),tt("click",y,C=>{if(q._lock)return;vn(C);let E=S.indexOf(i);if((C.ctrlKey||C.metaKey)!=se.isolate){let N=S.some((I,H)=>H>
+0&&H!=E&&I.show);S.forEach((I,H)=>{H>0&&Ut(H,N?H==E?Fn:yo:Fn,!0,Re.setSeries)})}else Ut(E,{show:!i.show},!0,Re.setSeries)},!1),Un&&tt(Bi,y,C=>{q._lock||(vn(C),Ut(
+S.indexOf(i),eo,!0,Re.setSeries))},!1));for(var x in Yt){let C=It("td",Mf,m);C.textContent="--",d.push(C)}return[m,d]}let hn=new Map;function tt(i,c,d,m=!0){let y=hn.
+get(c)||{},v=q.bind[i](o,c,d,m);v&&(Rn(i,c,y[i]=v),hn.set(c,y))}function Hn(i,c,d){let m=hn.get(c)||{};for(let y in m)(i==null||y==i)&&(Or(y,c,m[y]),delete m[y]);
+i==null&&hn.delete(c)}let Jt=0,gn=0,te=0,O=0,Se=0,He=0,Vn=Se,_n=He,Vt=te,yn=O,dt=0,wt=0,it=0,Lt=0;o.bbox={};let Os=!1,Go=!1,qn=!1,bn=!1,jo=!1,St=!1;function Fs(i,c,d){
+(d||i!=o.width||c!=o.height)&&cl(i,c),Gn(!1),qn=!0,Go=!0,jn()}function cl(i,c){o.width=Jt=te=i,o.height=gn=O=c,Se=He=0,zu(),Wu();let d=o.bbox;dt=d.left=Ln(Se*pe,
+.5),wt=d.top=Ln(He*pe,.5),it=d.width=Ln(te*pe,.5),Lt=d.height=Ln(O*pe,.5)}let Vu=3;function qu(){let i=!1,c=0;for(;!i;){c++;let d=Xu(c),m=ec(c);i=c==Vu||d&&m,i||
+(cl(o.width,o.height),Go=!0)}}function Uu({width:i,height:c}){Fs(i,c)}o.setSize=Uu;function zu(){let i=!1,c=!1,d=!1,m=!1;A.forEach((y,v)=>{if(y.show&&y._show){let{
+side:x,_size:C}=y,E=x%2,N=y.label!=null?y.labelSize:0,I=C+N;I>0&&(E?(te-=I,x==3?(Se+=I,m=!0):d=!0):(O-=I,x==0?(He+=I,i=!0):c=!0))}}),wn[0]=i,wn[1]=d,wn[2]=c,wn[3]=
+m,te-=tn[1]+tn[3],Se+=tn[3],O-=tn[2]+tn[0],He+=tn[0]}function Wu(){let i=Se+te,c=He+O,d=Se,m=He;function y(v,x){switch(v){case 1:return i+=x,i-x;case 2:return c+=
+x,c-x;case 3:return d-=x,d+x;case 0:return m-=x,m+x}}A.forEach((v,x)=>{if(v.show&&v._show){let C=v.side;v._pos=y(C,v._size),v.label!=null&&(v._lpos=y(C,v.labelSize))}})}
+if(q.dataIdx==null){let i=q.hover,c=i.skip=new Set(i.skip??[]);c.add(void 0);let d=i.prox=le(i.prox),m=i.bias??=0;q.dataIdx=(y,v,x,C)=>{if(v==0)return x;let E=x,
+N=d(y,v,x,C)??be,I=N>=0&&N<be,H=P.ori==0?te:O,Q=q.left,ce=t[0],ae=t[v];if(c.has(ae[x])){E=null;let re=null,G=null,U;if(m==0||m==-1)for(U=x;re==null&&U-- >0;)c.has(
+ae[U])||(re=U);if(m==0||m==1)for(U=x;G==null&&U++<ae.length;)c.has(ae[U])||(G=U);if(re!=null||G!=null)if(I){let Ce=re==null?-1/0:R(ce[re],P,H,0),De=G==null?1/0:
+R(ce[G],P,H,0),Ge=Q-Ce,_e=De-Q;Ge<=_e?Ge<=N&&(E=re):_e<=N&&(E=G)}else E=G==null?re:re==null?G:x-re<=G-x?re:G}else I&&qe(Q-R(ce[x],P,H,0))>N&&(E=null);return E}}
+let vn=i=>{q.event=i};q.idxs=ge,q._lock=!1;let Ze=q.points;Ze.show=le(Ze.show),Ze.size=le(Ze.size),Ze.stroke=le(Ze.stroke),Ze.width=le(Ze.width),Ze.fill=le(Ze.fill);
+let qt=o.focus=Ie({},e.focus||{alpha:.3},q.focus),Un=qt.prox>=0,zn=Un&&Ze.one,kt=[],Wn=[],Kn=[];function fl(i,c){let d=Ze.show(o,c);if(d instanceof HTMLElement)
+return _t(d,wf),_t(d,i.class),Gt(d,-10,-10,te,O),w.insertBefore(d,kt[c]),d}function dl(i,c){if(s==1||c>0){let d=s==1&&T[i.scale].time,m=i.value;i.value=d?ia(m)?
+ma(X,pa(m,V)):m||ie:m||Nd,i.label=i.label||(d?Md:Cd)}if(zn||c>0){i.width=i.width==null?1:i.width,i.paths=i.paths||Yd||Hf,i.fillTo=le(i.fillTo||Vd),i.pxAlign=+ue(
+i.pxAlign,k),i.pxRound=ka(i.pxAlign),i.stroke=le(i.stroke||null),i.fill=le(i.fill||null),i._stroke=i._fill=i._paths=i._focus=null;let d=Id(lt(1,i.width),1),m=i.
+points=Ie({},{size:d,width:lt(1,d*.2),stroke:i.stroke,space:d*2,paths:Jd,_stroke:null,_fill:null},i.points);m.show=le(m.show),m.filter=le(m.filter),m.fill=le(m.
+fill),m.stroke=le(m.stroke),m.paths=le(m.paths),m.pxAlign=i.pxAlign}if(Fe){let d=Bo(i,c);Le.splice(c,0,d[0]),Ht.splice(c,0,d[1]),se.values.push(null)}if(et){ge.
+splice(c,0,null);let d=null;zn?c==0&&(d=fl(i,c)):c>0&&(d=fl(i,c)),kt.splice(c,0,d),Wn.splice(c,0,0),Kn.splice(c,0,0)}Be("addSeries",c)}function Ku(i,c){c=c??S.length,
+i=s==1?zr(i,c,ga,wa):zr(i,c,{},va),S.splice(c,0,i),dl(S[c],c)}o.addSeries=Ku;function Bu(i){if(S.splice(i,1),Fe){se.values.splice(i,1),Ht.splice(i,1);let c=Le.splice(
+i,1)[0];Hn(null,c.firstChild),c.remove()}et&&(ge.splice(i,1),kt.splice(i,1)[0].remove(),Wn.splice(i,1),Kn.splice(i,1)),Be("delSeries",i)}o.delSeries=Bu;let wn=[
+!1,!1,!1,!1];function Gu(i,c){if(i._show=i.show,i.show){let d=i.side%2,m=T[i.scale];m==null&&(i.scale=d?S[1].scale:D,m=T[i.scale]);let y=m.time;i.size=le(i.size),
+i.space=le(i.space),i.rotate=le(i.rotate),pn(i.incrs)&&i.incrs.forEach(x=>{!mn.has(x)&&mn.set(x,Ia(x))}),i.incrs=le(i.incrs||(m.distr==2?id:y?L==1?ud:dd:Dn)),i.
+splits=le(i.splits||(y&&m.distr==1?Oe:m.distr==3?Hr:m.distr==4?Ad:Pd)),i.stroke=le(i.stroke),i.grid.stroke=le(i.grid.stroke),i.ticks.stroke=le(i.ticks.stroke),i.
+border.stroke=le(i.border.stroke);let v=i.values;i.values=pn(v)&&!pn(v[0])?le(v):y?pn(v)?da(X,fa(v,V)):ia(v)?hd(X,v):v||we:v||Ed,i.filter=le(i.filter||(m.distr>=
+3&&m.log==10?$d:m.distr==3&&m.log==2?Rd:Ra)),i.font=Ma(i.font),i.labelFont=Ma(i.labelFont),i._size=i.size(o,null,c,0),i._space=i._rotate=i._incrs=i._found=i._splits=
+i._values=null,i._size>0&&(wn[c]=!0,i._el=Et(_f,b))}}function bo(i,c,d,m){let[y,v,x,C]=d,E=c%2,N=0;return E==0&&(C||v)&&(N=c==0&&!y||c==2&&!x?Ve(ha.size/3):0),E==
+1&&(y||x)&&(N=c==1&&!v||c==3&&!C?Ve(ya.size/2):0),N}let pl=o.padding=(e.padding||[bo,bo,bo,bo]).map(i=>le(ue(i,bo))),tn=o._padding=pl.map((i,c)=>i(o,c,wn,0)),Ye,
+Ue=null,ze=null,Yo=s==1?S[0].idxs:null,Dt=null,vo=!1;function ml(i,c){if(t=i??[],o.data=o._data=t,s==2){Ye=0;for(let d=1;d<S.length;d++)Ye+=t[d][0].length}else{
+t.length==0&&(o.data=o._data=t=[[]]),Dt=t[0],Ye=Dt.length;let d=t;if(B==2){d=t.slice();let m=d[0]=Array(Ye);for(let y=0;y<Ye;y++)m[y]=y}o._data=t=d}if(Gn(!0),Be(
+"setData"),B==2&&(qn=!0),c!==!1){let d=P;d.auto(o,vo)?Hs():on(D,d.min,d.max),bn=bn||q.left>=0,St=!0,jn()}}o.setData=ml;function Hs(){vo=!0;let i,c;s==1&&(Ye>0?(Ue=
+Yo[0]=0,ze=Yo[1]=Ye-1,i=t[0][Ue],c=t[0][ze],B==2?(i=Ue,c=ze):i==c&&(B==3?[i,c]=Ms(i,i,P.log,!1):B==4?[i,c]=Gr(i,i,P.log,!1):P.time?c=i+Ve(86400/L):[i,c]=xs(i,c,
+jr,!0))):(Ue=Yo[0]=i=null,ze=Yo[1]=c=null)),on(D,i,c)}let Jo,Bn,Vs,qs,Us,zs,Ws,Ks,Bs,at;function hl(i,c,d,m,y,v){i??=Wi,d??=Jr,m??="butt",y??=Wi,v??="round",i!=
+Jo&&(_.strokeStyle=Jo=i),y!=Bn&&(_.fillStyle=Bn=y),c!=Vs&&(_.lineWidth=Vs=c),v!=Us&&(_.lineJoin=Us=v),m!=zs&&(_.lineCap=zs=m),d!=qs&&_.setLineDash(qs=d)}function gl(i,c,d,m){
+c!=Bn&&(_.fillStyle=Bn=c),i!=Ws&&(_.font=Ws=i),d!=Ks&&(_.textAlign=Ks=d),m!=Bs&&(_.textBaseline=Bs=m)}function Gs(i,c,d,m,y=0){if(m.length>0&&i.auto(o,vo)&&(c==
+null||c.min==null)){let v=ue(Ue,0),x=ue(ze,m.length-1),C=d.min==null?$f(m,v,x,y,i.distr==3):[d.min,d.max];i.min=Ft(i.min,d.min=C[0]),i.max=lt(i.max,d.max=C[1])}}
+let _l={min:null,max:null};function ju(){for(let m in T){let y=T[m];F[m]==null&&(y.min==null||F[D]!=null&&y.auto(o,vo))&&(F[m]=_l)}for(let m in T){let y=T[m];F[m]==
+null&&y.from!=null&&F[y.from]!=null&&(F[m]=_l)}F[D]!=null&&Gn(!0);let i={};for(let m in F){let y=F[m];if(y!=null){let v=i[m]=fo(T[m],Uf);if(y.min!=null)Ie(v,y);else if(m!=
+D||s==2)if(Ye==0&&v.from==null){let x=v.range(o,null,null,m);v.min=x[0],v.max=x[1]}else v.min=be,v.max=-be}}if(Ye>0){S.forEach((m,y)=>{if(s==1){let v=m.scale,x=F[v];
+if(x==null)return;let C=i[v];if(y==0){let E=C.range(o,C.min,C.max,v);C.min=E[0],C.max=E[1],Ue=Ot(C.min,t[0]),ze=Ot(C.max,t[0]),ze-Ue>1&&(t[0][Ue]<C.min&&Ue++,t[0][ze]>
+C.max&&ze--),m.min=Dt[Ue],m.max=Dt[ze]}else m.show&&m.auto&&Gs(C,x,m,t[y],m.sorted);m.idxs[0]=Ue,m.idxs[1]=ze}else if(y>0&&m.show&&m.auto){let[v,x]=m.facets,C=v.
+scale,E=x.scale,[N,I]=t[y],H=i[C],Q=i[E];H!=null&&Gs(H,F[C],v,N,v.sorted),Q!=null&&Gs(Q,F[E],x,I,x.sorted),m.min=x.min,m.max=x.max}});for(let m in i){let y=i[m],
+v=F[m];if(y.from==null&&(v==null||v.min==null)){let x=y.range(o,y.min==be?null:y.min,y.max==-be?null:y.max,m);y.min=x[0],y.max=x[1]}}}for(let m in i){let y=i[m];
+if(y.from!=null){let v=i[y.from];if(v.min==null)y.min=y.max=null;else{let x=y.range(o,v.min,v.max,m);y.min=x[0],y.max=x[1]}}}let c={},d=!1;for(let m in i){let y=i[m],
+v=T[m];if(v.min!=y.min||v.max!=y.max){v.min=y.min,v.max=y.max;let x=v.distr;v._min=x==3?Zt(v.min):x==4?Ar(v.min,v.asinh):x==100?v.fwd(v.min):v.min,v._max=x==3?Zt(
+v.max):x==4?Ar(v.max,v.asinh):x==100?v.fwd(v.max):v.max,c[m]=d=!0}}if(d){S.forEach((m,y)=>{s==2?y>0&&c.y&&(m._paths=null):c[m.scale]&&(m._paths=null)});for(let m in c)
+qn=!0,Be("setScale",m);et&&q.left>=0&&(bn=St=!0)}for(let m in F)F[m]=null}function Yu(i){let c=Fr(Ue-1,0,Ye-1),d=Fr(ze+1,0,Ye-1);for(;i[c]==null&&c>0;)c--;for(;i[d]==
+null&&d<Ye-1;)d++;return[c,d]}function Ju(){if(Ye>0){let i=S.some(c=>c._focus)&&at!=qt.alpha;i&&(_.globalAlpha=at=qt.alpha),S.forEach((c,d)=>{if(d>0&&c.show&&(yl(
+d,!1),yl(d,!0),c._paths==null)){let m=at;at!=c.alpha&&(_.globalAlpha=at=c.alpha);let y=s==2?[0,t[d][0].length-1]:Yu(t[d]);c._paths=c.paths(o,d,y[0],y[1]),at!=m&&
+(_.globalAlpha=at=m)}}),S.forEach((c,d)=>{if(d>0&&c.show){let m=at;at!=c.alpha&&(_.globalAlpha=at=c.alpha),c._paths!=null&&bl(d,!1);{let y=c._paths!=null?c._paths.
+gaps:null,v=c.points.show(o,d,Ue,ze,y),x=c.points.filter(o,d,v,y);(v||x)&&(c.points._paths=c.points.paths(o,d,Ue,ze,x),bl(d,!0))}at!=m&&(_.globalAlpha=at=m),Be(
+"drawSeries",d)}}),i&&(_.globalAlpha=at=1)}}function yl(i,c){let d=c?S[i].points:S[i];d._stroke=d.stroke(o,i),d._fill=d.fill(o,i)}function bl(i,c){let d=c?S[i].
+points:S[i],{stroke:m,fill:y,clip:v,flags:x,_stroke:C=d._stroke,_fill:E=d._fill,_width:N=d.width}=d._paths;N=ve(N*pe,3);let I=null,H=N%2/2;c&&E==null&&(E=N>0?"#\
+fff":C);let Q=d.pxAlign==1&&H>0;if(Q&&_.translate(H,H),!c){let ce=dt-N/2,ae=wt-N/2,re=it+N,G=Lt+N;I=new Path2D,I.rect(ce,ae,re,G)}c?js(C,N,d.dash,d.cap,E,m,y,x,
+v):Qu(i,C,N,d.dash,d.cap,E,m,y,x,I,v),Q&&_.translate(-H,-H)}function Qu(i,c,d,m,y,v,x,C,E,N,I){let H=!1;E!=0&&j.forEach((Q,ce)=>{if(Q.series[0]==i){let ae=S[Q.series[1]],
+re=t[Q.series[1]],G=(ae._paths||Uo).band;pn(G)&&(G=Q.dir==1?G[0]:G[1]);let U,Ce=null;ae.show&&G&&Nf(re,Ue,ze)?(Ce=Q.fill(o,ce)||v,U=ae._paths.clip):G=null,js(c,
+d,m,y,Ce,x,C,E,N,I,U,G),H=!0}}),H||js(c,d,m,y,v,x,C,E,N,I)}let vl=po|qr;function js(i,c,d,m,y,v,x,C,E,N,I,H){hl(i,c,d,m,y),(E||N||H)&&(_.save(),E&&_.clip(E),N&&
+_.clip(N)),H?(C&vl)==vl?(_.clip(H),I&&_.clip(I),Zo(y,x),Qo(i,v,c)):C&qr?(Zo(y,x),_.clip(H),Qo(i,v,c)):C&po&&(_.save(),_.clip(H),I&&_.clip(I),Zo(y,x),_.restore(),
+Qo(i,v,c)):(Zo(y,x),Qo(i,v,c)),(E||N||H)&&_.restore()}function Qo(i,c,d){d>0&&(c instanceof Map?c.forEach((m,y)=>{_.strokeStyle=Jo=y,_.stroke(m)}):c!=null&&i&&_.
+stroke(c))}function Zo(i,c){c instanceof Map?c.forEach((d,m)=>{_.fillStyle=Bn=m,_.fill(d)}):c!=null&&i&&_.fill(c)}function Zu(i,c,d,m){let y=A[i],v;if(m<=0)v=[0,
+0];else{let x=y._space=y.space(o,i,c,d,m),C=y._incrs=y.incrs(o,i,c,d,m,x);v=np(c,d,C,m,x)}return y._found=v}function Ys(i,c,d,m,y,v,x,C,E,N){let I=x%2/2;k==1&&_.
+translate(I,I),hl(C,x,E,N,C),_.beginPath();let H,Q,ce,ae,re=y+(m==0||m==3?-v:v);d==0?(Q=y,ae=re):(H=y,ce=re);for(let G=0;G<i.length;G++)c[G]!=null&&(d==0?H=ce=i[G]:
+Q=ae=i[G],_.moveTo(H,Q),_.lineTo(ce,ae));_.stroke(),k==1&&_.translate(-I,-I)}function Xu(i){let c=!0;return A.forEach((d,m)=>{if(!d.show)return;let y=T[d.scale];
+if(y.min==null){d._show&&(c=!1,d._show=!1,Gn(!1));return}else d._show||(c=!1,d._show=!0,Gn(!1));let v=d.side,x=v%2,{min:C,max:E}=y,[N,I]=Zu(m,C,E,x==0?te:O);if(I==
+0)return;let H=y.distr==2,Q=d._splits=d.splits(o,m,C,E,N,I,H),ce=y.distr==2?Q.map(U=>Dt[U]):Q,ae=y.distr==2?Dt[Q[1]]-Dt[Q[0]]:N,re=d._values=d.values(o,d.filter(
+o,ce,m,I,ae),m,I,ae);d._rotate=v==2?d.rotate(o,re,m,I):0;let G=d._size;d._size=Pt(d.size(o,re,m,i)),G!=null&&d._size!=G&&(c=!1)}),c}function ec(i){let c=!0;return pl.
+forEach((d,m)=>{let y=d(o,m,wn,i);y!=tn[m]&&(c=!1),tn[m]=y}),c}function tc(){for(let i=0;i<A.length;i++){let c=A[i];if(!c.show||!c._show)continue;let d=c.side,m=d%
+2,y,v,x=c.stroke(o,i),C=d==0||d==3?-1:1,[E,N]=c._found;if(c.label!=null){let ot=c.labelGap*C,ht=Ve((c._lpos+ot)*pe);gl(c.labelFont[0],x,"center",d==2?"top":zi),
+_.save(),m==1?(y=v=0,_.translate(ht,Ve(wt+Lt/2)),_.rotate((d==3?-Ss:Ss)/2)):(y=Ve(dt+it/2),v=ht);let xn=Da(c.label)?c.label(o,i,E,N):c.label;_.fillText(xn,y,v),
+_.restore()}if(N==0)continue;let I=T[c.scale],H=m==0?it:Lt,Q=m==0?dt:wt,ce=c._splits,ae=I.distr==2?ce.map(ot=>Dt[ot]):ce,re=I.distr==2?Dt[ce[1]]-Dt[ce[0]]:E,G=c.
+ticks,U=c.border,Ce=G.show?G.size:0,De=Ve(Ce*pe),Ge=Ve((c.alignTo==2?c._size-Ce-c.gap:c.gap)*pe),_e=c._rotate*-Ss/180,$e=M(c._pos*pe),pt=(De+Ge)*C,nt=$e+pt;v=m==
+0?nt:0,y=m==1?nt:0;let xt=c.font[0],$t=c.align==1?lo:c.align==2?Mr:_e>0?lo:_e<0?Mr:m==0?"center":d==3?Mr:lo,Wt=_e||m==1?"middle":d==2?"top":zi;gl(xt,x,$t,Wt);let mt=c.
+font[1]*c.lineGap,Tt=ce.map(ot=>M(u(ot,I,H,Q))),Rt=c._values;for(let ot=0;ot<Rt.length;ot++){let ht=Rt[ot];if(ht!=null){m==0?y=Tt[ot]:v=Tt[ot],ht=""+ht;let xn=ht.
 indexOf(`
-`)==-1?[pt]:pt.split(/\n/gm);for(let ot=0;ot<Sn.length;ot++){let Pr=Sn[ot];_e?(y.save(),y.translate(_,b+ot*dt),y.rotate(_e),y.fillText(Pr,0,0),y.restore()):y.fillText(
-Pr,_,b+ot*dt)}}}B.show&&Fs(St,B.filter(o,ie,r,$,ne),m,d,De,Le,ve(B.width*fe,3),B.stroke(o,r),B.dash,B.cap);let Ut=c.grid;Ut.show&&Fs(St,Ut.filter(o,ie,r,$,ne),m,
-m==0?2:1,m==0?yt:ct,m==0?Ct:rt,ve(Ut.width*fe,3),Ut.stroke(o,r),Ut.dash,Ut.cap),z.show&&Fs([De],[1],m==0?1:0,m==0?1:2,m==1?yt:ct,m==1?Ct:rt,ve(z.width*fe,3),z.stroke(
-o,r),z.dash,z.cap)}qe("drawAxes")}function qn(r){S.forEach((c,d)=>{d>0&&(c._paths=null,r&&(s==1?(c.min=null,c.max=null):c.facets.forEach(m=>{m.min=null,m.max=null})))})}
-let qo=!1,Hs=!1,go=[];function Vu(){Hs=!1;for(let r=0;r<go.length;r++)qe(...go[r]);go.length=0}function Kn(){qo||(Cf(fr),qo=!0)}function Uu(r,c=!1){qo=!0,Hs=c,r(
-o),fr(),c&&go.length>0&&queueMicrotask(Vu)}o.batch=Uu;function fr(){if(Ms&&(Du(),Ms=!1),Fn&&(Tu(),Fn=!1),Fo){if(Ce(g,to,we),Ce(g,"top",Oe),Ce(g,Ao,X),Ce(g,Lo,O),
-Ce(w,to,we),Ce(w,"top",Oe),Ce(w,Ao,X),Ce(w,Lo,O),Ce(v,Ao,Gt),Ce(v,Lo,mn),h.width=Fe(Gt*fe),h.height=Fe(mn*fe),A.forEach(({_el:r,_show:c,_size:d,_pos:m,side:_})=>{
-if(r!=null)if(c){let b=_===3||_===0?d:0,x=_%2==1;Ce(r,x?"left":"top",m-b),Ce(r,x?"width":"height",d),Ce(r,x?"top":"left",x?Oe:we),Ce(r,x?"height":"width",x?O:X),
-Ml(r,An)}else mt(r,An)}),Uo=Wn=Ps=Ls=Ds=Rs=Ns=$s=As=null,it=1,vo(!0),we!=On||Oe!=hn||X!=It||O!=gn){qn(!1);let r=X/It,c=O/gn;if(Xe&&!_n&&U.left>=0){U.left*=r,U.top*=
-c,Bn&&qt(Bn,Fe(U.left),0,X,O),Gn&&qt(Gn,0,Fe(U.top),X,O);for(let d=0;d<bt.length;d++){let m=bt[d];m!=null&&(Un[d]*=r,zn[d]*=c,qt(m,Tt(Un[d]),Tt(zn[d]),X,O))}}if(xe.
-show&&!Ho&&xe.left>=0&&xe.width>0){xe.left*=r,xe.width*=r,xe.top*=c,xe.height*=c;for(let d in Ks)Ce(Jn,d,xe[d])}On=we,hn=Oe,It=X,gn=O}qe("setSize"),Fo=!1}Gt>0&&
-mn>0&&(y.clearRect(0,0,h.width,h.height),qe("drawClear"),q.forEach(r=>r()),qe("draw")),xe.show&&Ho&&(Ko(xe),Ho=!1),Xe&&_n&&(wn(null,!0,!1),_n=!1),te.show&&te.live&&
-vt&&(Ws(),vt=!1),f||(f=!0,o.status=1,qe("ready")),ho=!1,qo=!1}o.redraw=(r,c)=>{Fn=c||!1,r!==!1?nn(D,P.min,P.max):Kn()};function Vs(r,c){let d=T[r];if(d.from==null){
-if(je==0){let m=d.range(o,c.min,c.max,r);c.min=m[0],c.max=m[1]}if(c.min>c.max){let m=c.min;c.min=c.max,c.max=m}if(je>1&&c.min!=null&&c.max!=null&&c.max-c.min<1e-16)
-return;r==D&&d.distr==2&&je>0&&(c.min=Rt(c.min,t[0]),c.max=Rt(c.max,t[0]),c.min==c.max&&c.max++),F[r]=c,Ms=!0,Kn()}}o.setScale=Vs;let Us,zs,Bn,Gn,dr,pr,jn,Yn,mr,
-hr,ke,Pe,tn=!1,Ye=U.drag,ze=Ye.x,We=Ye.y;Xe&&(U.x&&(Us=xt(Jc,w)),U.y&&(zs=xt(Qc,w)),P.ori==0?(Bn=Us,Gn=zs):(Bn=zs,Gn=Us),ke=U.left,Pe=U.top);let xe=o.select=Ne(
-{show:!0,over:!0,left:0,width:0,top:0,height:0},e.select),Jn=xe.show?xt(Yc,xe.over?w:g):null;function Ko(r,c){if(xe.show){for(let d in r)xe[d]=r[d],d in Ks&&Ce(
-Jn,d,r[d]);c!==!1&&qe("setSelect")}}o.setSelect=Ko;function zu(r){if(S[r].show)Ie&&Ml(Ae[r],An);else if(Ie&&mt(Ae[r],An),Xe){let d=Vn?bt[0]:bt[r];d!=null&&qt(d,
--10,-10,X,O)}}function nn(r,c,d){Vs(r,{min:c,max:d})}function Ft(r,c,d,m){c.focus!=null&&Gu(r),c.show!=null&&S.forEach((_,b)=>{b>0&&(r==b||r==null)&&(_.show=c.show,
-zu(b),s==2?(nn(_.facets[0].scale,null,null),nn(_.facets[1].scale,null,null)):nn(_.scale,null,null),Kn())}),d!==!1&&qe("setSeries",r,c),m&&bo("setSeries",o,r,c)}
-o.setSeries=Ft;function Wu(r,c){Ne(G[r],c)}function qu(r,c){r.fill=se(r.fill||null),r.dir=ae(r.dir,-1),c=c??G.length,G.splice(c,0,r)}function Ku(r){r==null?G.length=
-0:G.splice(r,1)}o.addBand=qu,o.setBand=Wu,o.delBand=Ku;function Bu(r,c){S[r].alpha=c,Xe&&bt[r]!=null&&(bt[r].style.opacity=c),Ie&&Ae[r]&&(Ae[r].style.opacity=c)}
-let jt,on,bn,Qn={focus:!0};function Gu(r){if(r!=bn){let c=r==null,d=Ot.alpha!=1;S.forEach((m,_)=>{if(s==1||_>0){let b=c||_==0||_==r;m._focus=c?null:b,d&&Bu(_,b?
-1:Ot.alpha)}}),bn=r,d&&Kn()}}Ie&&Hn&&et(Di,de,r=>{U._lock||(yn(r),bn!=null&&Ft(null,Qn,!0,Re.setSeries))});function Ht(r,c,d){let m=T[c];d&&(r=r/fe-(m.ori==1?Oe:
-we));let _=X;m.ori==1&&(_=O,r=_-r),m.dir==-1&&(r=_-r);let b=m._min,x=m._max,M=r/_,E=b+(x-b)*M,$=m.distr;return $==3?so(10,E):$==4?hf(E,m.asinh):$==100?m.bwd(E):
-E}function ju(r,c){let d=Ht(r,D,c);return Rt(d,t[0],Ve,Ue)}o.valToIdx=r=>Rt(r,t[0]),o.posToIdx=ju,o.posToVal=Ht,o.valToPos=(r,c,d)=>T[c].ori==0?i(r,T[c],d?rt:X,
-d?ct:0):a(r,T[c],d?Ct:O,d?yt:0),o.setCursor=(r,c,d)=>{ke=r.left,Pe=r.top,wn(null,c,d)};function gr(r,c){Ce(Jn,to,xe.left=r),Ce(Jn,Ao,xe.width=c)}function _r(r,c){
-Ce(Jn,"top",xe.top=r),Ce(Jn,Lo,xe.height=c)}let _o=P.ori==0?gr:_r,yo=P.ori==1?gr:_r;function Yu(){if(Ie&&te.live)for(let r=s==2?1:0;r<S.length;r++){if(r==0&&_t)
-continue;let c=te.values[r],d=0;for(let m in c)$t[r][d++].firstChild.nodeValue=c[m]}}function Ws(r,c){if(r!=null&&(r.idxs?r.idxs.forEach((d,m)=>{ge[m]=d}):vf(r.
-idx)||ge.fill(r.idx),te.idx=ge[0]),Ie&&te.live){for(let d=0;d<S.length;d++)(d>0||s==1&&!_t)&&Ju(d,ge[d]);Yu()}vt=!1,c!==!1&&qe("setLegend")}o.setLegend=Ws;function Ju(r,c){
-let d=S[r],m=r==0&&K==2?Et:t[r],_;_t?_=d.values(o,r,c)??Xt:(_=d.value(o,c==null?null:m[c],r,c),_=_==null?Xt:{_}),te.values[r]=_}function wn(r,c,d){mr=ke,hr=Pe,[
-ke,Pe]=U.move(o,ke,Pe),U.left=ke,U.top=Pe,Xe&&(Bn&&qt(Bn,Fe(ke),0,X,O),Gn&&qt(Gn,0,Fe(Pe),X,O));let m,_=Ve>Ue;jt=ye,on=null;let b=P.ori==0?X:O,x=P.ori==1?X:O;if(ke<
-0||je==0||_){m=U.idx=null;for(let M=0;M<S.length;M++){let E=bt[M];E!=null&&qt(E,-10,-10,X,O)}Hn&&Ft(null,Qn,!0,r==null&&Re.setSeries),te.live&&(ge.fill(m),vt=!0)}else{
-let M,E,$;s==1&&(M=P.ori==0?ke:Pe,E=Ht(M,D),m=U.idx=Rt(E,t[0],Ve,Ue),$=N(t[0][m],P,b,0));let I=-10,H=-10,Y=0,ue=0,ie=!0,ne="",B="";for(let z=s==2?1:0;z<S.length;z++){
-let Te=S[z],Le=ge[z],Ke=Le==null?null:s==1?t[z][Le]:t[z][1][Le],_e=U.dataIdx(o,z,m,E),De=_e==null?null:s==1?t[z][_e]:t[z][1][_e];if(vt=vt||De!=Ke||_e!=Le,ge[z]=
-_e,z>0&&Te.show){let ft=_e==null?-10:_e==m?$:N(s==1?t[0][_e]:t[z][0][_e],P,b,0),tt=De==null?-10:R(De,s==1?T[Te.scale]:T[Te.facets[1].scale],x,0);if(Hn&&De!=null){
-let wt=P.ori==1?ke:Pe,Pt=He(Ot.dist(o,z,_e,tt,wt));if(Pt<jt){let Vt=Ot.bias;if(Vt!=0){let dt=Ht(wt,Te.scale),St=De>=0?1:-1,At=dt>=0?1:-1;At==St&&(At==1?Vt==1?De>=
-dt:De<=dt:Vt==1?De<=dt:De>=dt)&&(jt=Pt,on=z)}else jt=Pt,on=z}}if(vt||Vn){let wt,Pt;P.ori==0?(wt=ft,Pt=tt):(wt=tt,Pt=ft);let Vt,dt,St,At,Ut,nt,pt=!0,Sn=Qe.bbox;if(Sn!=
-null){pt=!1;let ot=Sn(o,z);St=ot.left,At=ot.top,Vt=ot.width,dt=ot.height}else St=wt,At=Pt,Vt=dt=Qe.size(o,z);if(nt=Qe.fill(o,z),Ut=Qe.stroke(o,z),Vn)z==on&&jt<=
-Ot.prox&&(I=St,H=At,Y=Vt,ue=dt,ie=pt,ne=nt,B=Ut);else{let ot=bt[z];ot!=null&&(Un[z]=St,zn[z]=At,Hi(ot,Vt,dt,pt),Oi(ot,nt,Ut),qt(ot,Tt(St),Tt(At),X,O))}}}}if(Vn){
-let z=Ot.prox,Te=bn==null?jt<=z:jt>z||on!=bn;if(vt||Te){let Le=bt[0];Le!=null&&(Un[0]=I,zn[0]=H,Hi(Le,Y,ue,ie),Oi(Le,ne,B),qt(Le,Tt(I),Tt(H),X,O))}}}if(xe.show&&
-tn)if(r!=null){let[M,E]=Re.scales,[$,I]=Re.match,[H,Y]=r.cursor.sync.scales,ue=r.cursor.drag;if(ze=ue._x,We=ue._y,ze||We){let{left:ie,top:ne,width:B,height:z}=r.
-select,Te=r.scales[H].ori,Le=r.posToVal,Ke,_e,De,ft,tt,wt=M!=null&&$(M,H),Pt=E!=null&&I(E,Y);wt&&ze?(Te==0?(Ke=ie,_e=B):(Ke=ne,_e=z),De=T[M],ft=N(Le(Ke,H),De,b,
-0),tt=N(Le(Ke+_e,H),De,b,0),_o(Nt(ft,tt),He(tt-ft))):_o(0,b),Pt&&We?(Te==1?(Ke=ie,_e=B):(Ke=ne,_e=z),De=T[E],ft=R(Le(Ke,Y),De,x,0),tt=R(Le(Ke+_e,Y),De,x,0),yo(Nt(
-ft,tt),He(tt-ft))):yo(0,x)}else Bs()}else{let M=He(mr-dr),E=He(hr-pr);if(P.ori==1){let Y=M;M=E,E=Y}ze=Ye.x&&M>=Ye.dist,We=Ye.y&&E>=Ye.dist;let $=Ye.uni;$!=null?
-ze&&We&&(ze=M>=$,We=E>=$,!ze&&!We&&(E>M?We=!0:ze=!0)):Ye.x&&Ye.y&&(ze||We)&&(ze=We=!0);let I,H;ze&&(P.ori==0?(I=jn,H=ke):(I=Yn,H=Pe),_o(Nt(I,H),He(H-I)),We||yo(
-0,x)),We&&(P.ori==1?(I=jn,H=ke):(I=Yn,H=Pe),yo(Nt(I,H),He(H-I)),ze||_o(0,b)),!ze&&!We&&(_o(0,0),yo(0,0))}if(Ye._x=ze,Ye._y=We,r==null){if(d){if(Er!=null){let[M,
-E]=Re.scales;Re.values[0]=M!=null?Ht(P.ori==0?ke:Pe,M):null,Re.values[1]=E!=null?Ht(P.ori==1?ke:Pe,E):null}bo(yl,o,ke,Pe,X,O,m)}if(Hn){let M=d&&Re.setSeries,E=Ot.
-prox;bn==null?jt<=E&&Ft(on,Qn,!0,M):jt>E?Ft(null,Qn,!0,M):on!=bn&&Ft(on,Qn,!0,M)}}vt&&(te.idx=m,Ws()),c!==!1&&qe("setCursor")}let sn=null;Object.defineProperty(
-o,"rect",{get(){return sn==null&&vo(!1),sn}});function vo(r=!1){r?sn=null:(sn=w.getBoundingClientRect(),qe("syncRect",sn))}function yr(r,c,d,m,_,b,x){U._lock||tn&&
-r!=null&&r.movementX==0&&r.movementY==0||(qs(r,c,d,m,_,b,x,!1,r!=null),r!=null?wn(null,!0,!0):wn(c,!0,!1))}function qs(r,c,d,m,_,b,x,M,E){if(sn==null&&vo(!1),yn(
-r),r!=null)d=r.clientX-sn.left,m=r.clientY-sn.top;else{if(d<0||m<0){ke=-10,Pe=-10;return}let[$,I]=Re.scales,H=c.cursor.sync,[Y,ue]=H.values,[ie,ne]=H.scales,[B,
-z]=Re.match,Te=c.axes[0].side%2==1,Le=P.ori==0?X:O,Ke=P.ori==1?X:O,_e=Te?b:_,De=Te?_:b,ft=Te?m:d,tt=Te?d:m;if(ie!=null?d=B($,ie)?u(Y,T[$],Le,0):-10:d=Le*(ft/_e),
-ne!=null?m=z(I,ne)?u(ue,T[I],Ke,0):-10:m=Ke*(tt/De),P.ori==1){let wt=d;d=m,m=wt}}E&&(c==null||c.cursor.event.type==yl)&&((d<=1||d>=X-1)&&(d=En(d,X)),(m<=1||m>=O-
-1)&&(m=En(m,O))),M?(dr=d,pr=m,[jn,Yn]=U.move(o,d,m)):(ke=d,Pe=m)}let Ks={width:0,height:0,left:0,top:0};function Bs(){Ko(Ks,!1)}let vr,br,wr,Sr;function kr(r,c,d,m,_,b,x){
-tn=!0,ze=We=Ye._x=Ye._y=!1,qs(r,c,d,m,_,b,x,!0,!1),r!=null&&(et(vl,xl,xr,!1),bo(Ai,o,jn,Yn,X,O,null));let{left:M,top:E,width:$,height:I}=xe;vr=M,br=E,wr=$,Sr=I}
-function xr(r,c,d,m,_,b,x){tn=Ye._x=Ye._y=!1,qs(r,c,d,m,_,b,x,!1,!0);let{left:M,top:E,width:$,height:I}=xe,H=$>0||I>0,Y=vr!=M||br!=E||wr!=$||Sr!=I;if(H&&Y&&Ko(xe),
-Ye.setScale&&H&&Y){let ue=M,ie=$,ne=E,B=I;if(P.ori==1&&(ue=E,ie=I,ne=M,B=$),ze&&nn(D,Ht(ue,D),Ht(ue+ie,D)),We)for(let z in T){let Te=T[z];z!=D&&Te.from==null&&Te.
-min!=ye&&nn(z,Ht(ne+B,z),Ht(ne,z))}Bs()}else U.lock&&(U._lock=!U._lock,wn(c,!0,r!=null));r!=null&&(In(vl,xl),bo(vl,o,ke,Pe,X,O,null))}function Qu(r,c,d,m,_,b,x){
-if(U._lock)return;yn(r);let M=tn;if(tn){let E=!0,$=!0,I=10,H,Y;P.ori==0?(H=ze,Y=We):(H=We,Y=ze),H&&Y&&(E=ke<=I||ke>=X-I,$=Pe<=I||Pe>=O-I),H&&E&&(ke=ke<jn?0:X),Y&&
-$&&(Pe=Pe<Yn?0:O),wn(null,!0,!0),tn=!1}ke=-10,Pe=-10,ge.fill(null),wn(null,!0,!0),M&&(tn=M)}function Tr(r,c,d,m,_,b,x){U._lock||(yn(r),Es(),Bs(),r!=null&&bo(Ri,
-o,ke,Pe,X,O,null))}function Mr(){A.forEach($d),Cs(o.width,o.height,!0)}Ln(ps,oo,Mr);let Zn={};Zn.mousedown=kr,Zn.mousemove=yr,Zn.mouseup=xr,Zn.dblclick=Tr,Zn.setSeries=
-(r,c,d,m)=>{let _=Re.match[2];d=_(o,c,d),d!=-1&&Ft(d,m,!0,!1)},Xe&&(et(Ai,w,kr),et(yl,w,yr),et(Li,w,r=>{yn(r),vo(!1)}),et(Di,w,Qu),et(Ri,w,Tr),Dl.add(o),o.syncRect=
-vo);let Bo=o.hooks=e.hooks||{};function qe(r,c,d){Hs?go.push([r,c,d]):r in Bo&&Bo[r].forEach(m=>{m.call(null,o,c,d)})}(e.plugins||[]).forEach(r=>{for(let c in r.
-hooks)Bo[c]=(Bo[c]||[]).concat(r.hooks[c])});let Cr=(r,c,d)=>d,Re=Ne({key:null,setSeries:!1,filters:{pub:qi,sub:qi},scales:[D,S[1]?S[1].scale:null],match:[Ki,Ki,
-Cr],values:[null,null]},U.sync);Re.match.length==2&&Re.match.push(Cr),U.sync=Re;let Er=Re.key,Gs=Ua(Er);function bo(r,c,d,m,_,b,x){Re.filters.pub(r,c,d,m,_,b,x)&&
-Gs.pub(r,c,d,m,_,b,x)}Gs.sub(o);function Zu(r,c,d,m,_,b,x){Re.filters.sub(r,c,d,m,_,b,x)&&Zn[r](null,c,d,m,_,b,x)}o.pub=Zu;function Xu(){Gs.unsub(o),Dl.delete(o),
-pn.clear(),Cl(ps,oo,Mr),p.remove(),de?.remove(),qe("destroy")}o.destroy=Xu;function js(){qe("init",e,t),sr(t||e.data,!1),F[D]?Vs(D,F[D]):Es(),Ho=xe.show&&(xe.width>
-0||xe.height>0),_n=vt=!0,Cs(e.width,e.height)}return S.forEach(nr),A.forEach(Lu),n?n instanceof HTMLElement?(n.appendChild(p),js()):n(o,js):js(),o}Je.assign=Ne;
-Je.fmtNum=Hl;Je.rangeNum=ms;Je.rangeLog=_s;Je.rangeAsinh=Ol;Je.orient=Rn;Je.pxRatio=fe;Je.join=Mf;Je.fmtDate=Ul,Je.tzDate=Of;Je.sync=Ua;{Je.addGap=vd,Je.clipGaps=
-bs;let e=Je.paths={points:Ga};e.linear=Ya,e.stepped=Sd,e.bars=kd,e.spline=Td}var Id=150,Od=60,Fd=[1,2,5].flatMap(e=>Array.from({length:10},(t,n)=>e*10**n)).sort((e,t)=>e-t);function Xa({title:e,times:t,nodes:n,values:o,format:s,max:i,whole:a}){
-let{ref:u,width:f}=eo(),p=Cn("(prefers-color-scheme: dark)"),h=Ze(void 0),y=n.map((g,w)=>{let k=o[w].at(-1);return`${ee(g)} ${k==null?"unknown":s(k)}`}),v=Jt(1e3*
-((t.at(-1)??0)-(t[0]??0)));return me(()=>{if(f===0)return;let g=getComputedStyle(u.current),w=L=>g.getPropertyValue(L),k={stroke:w("--quiet"),font:`11px ${g.fontFamily}`,
-grid:{stroke:w("--line"),width:1},ticks:{show:!1}},C={width:f,height:Id,legend:{show:!1},cursor:{y:!1,points:{size:5}},scales:{x:{range:(L,S,A)=>[Math.min(S,A-Od),
-A]},y:{range:(L,S,A)=>[0,i??Math.max(a?4:0,A*1.15)]}},series:[{},...n.map((L,S)=>({stroke:w(`--series-${S%8}`),width:1.5,points:{show:!1}}))],axes:[{...k,size:24,
-space:70,values:(L,S)=>S.map(Hd)},{...k,size:58,space:36,values:(L,S)=>S.map(s),...a&&{incrs:Fd}}]};return h.current=new Je(C,[t,...o],u.current),()=>h.current?.
-destroy()},[f,p,n.join()]),me(()=>h.current?.setData([t,...o]),[t[0],t.at(-1)]),l("figure",{class:"chart",children:[l("figcaption",{children:e}),l("div",{ref:u,
-class:"plot",role:"img","aria-label":`${e} in the last ${v}; now ${y.join(", ")}`})]})}function Hd(e){return new Date(e*1e3).toLocaleTimeString("en-GB",{hour:"2\
--digit",minute:"2-digit",second:"2-digit"})}var Kt=e=>J(Math.round(e)),jl=e=>e>=1e3?`${(e/1e3).toFixed(1)} s`:`${J(Number(e.toPrecision(2)))} ms`,Vd=[{title:"Requests a second",key:"requests",needs:"reque\
-sts",format:Kt,whole:!0},{title:"Failed requests a second (5xx)",key:"requestErrors",needs:"requests",format:Kt,whole:!0},{title:"Mean time of a request",key:"r\
-equestsMillis",needs:"requests",format:jl},{title:"Commits a second",key:"commits",needs:"commits",format:Kt,whole:!0},{title:"Mean time of a commit",key:"commi\
-tsMillis",needs:"commits",format:jl},{title:"Writes that wait for the database",key:"storeQueue",needs:"commits",format:Kt,whole:!0},{title:"Calls a second",key:"\
-calls",needs:"calls",format:Kt,whole:!0},{title:"Failed calls a second",key:"callErrors",needs:"calls",format:Kt,whole:!0},{title:"Mean time of a call",key:"cal\
-lsMillis",needs:"calls",format:jl},{title:"Receivers with late timers",key:"lateTimers",needs:"lateTimers",format:Kt,whole:!0},{title:"Dead timers",key:"deadTim\
-ers",needs:"deadTimers",format:Kt,whole:!0},{title:"Processor",key:"cpu",format:To,max:1},{title:"Heap",key:"heap",format:zt},{title:"Processes",key:"processes",
-format:Kt,whole:!0},{title:"Messages a second to other nodes",key:"messages",format:Kt,whole:!0}];function eu(){let{history:e}=le,t=[...new Set(e.flatMap(i=>[...i.
-nodes.keys()]))].sort(),n=e.map(i=>i.time),o=(i,a)=>e.map(({nodes:u})=>u.get(i)?.[a]??null),s=i=>e.some(a=>[...a.nodes.values()].some(u=>i in u));return l("sect\
-ion",{class:"card",children:[l("h2",{children:"Traffic and load"}),l("ul",{class:"legend","aria-hidden":"true",children:t.map((i,a)=>l("li",{class:`series-${a%8}`,
-children:ee(i)},i))}),l("div",{class:"charts",children:Vd.filter(({needs:i})=>!i||s(i)).map(({title:i,key:a,needs:u,...f})=>l(Xa,{title:i,times:n,nodes:t,...f,values:t.
-map(p=>o(p,a))},i))})]})}function xs(e){let t=n=>n.labels?.zone??"";return[...Map.groupBy(e,n=>n.labels?.region)].map(([n,o])=>({name:n,nodes:n===void 0?o:o.toSorted((s,i)=>t(s).localeCompare(
-t(i)))})).sort((n,o)=>n.name===void 0?1:o.name===void 0?-1:n.name.localeCompare(o.name))}function tu(e,t){let n=new Set(t.nodes.map(s=>s.name)),o=e.nodes.flatMap(
-s=>s.links??[]).flatMap(s=>n.has(s.peer)&&s.roundTripMillis!==void 0?[s.roundTripMillis]:[]).sort((s,i)=>s-i);return o[Math.floor(o.length/2)]}var Ud=8;function nu({cluster:e}){let t=xs(e.nodes.filter(n=>n.state!=="left")).flatMap(n=>n.nodes);return l("section",{class:"card",children:[l("h2",{children:"\
-Who sees whom"}),l("p",{class:"quiet",children:"Each row tells what one node sees, its round trip, and how much it sends there. A lost node cannot be asked."}),
-l("div",{class:"wide",tabIndex:0,role:"region","aria-label":"Who sees whom",children:l("table",{class:t.length>Ud?"links many":"links",children:[l("thead",{children:l(
-"tr",{children:[l("td",{}),t.map(n=>l("th",{scope:"col",title:n.name,children:ee(n.name)},n.name))]})}),l("tbody",{children:t.map(n=>l("tr",{children:[l("th",{scope:"\
-row",title:n.name,children:ee(n.name)}),t.map(o=>l(zd,{from:n,to:o},o.name))]},n.name))})]})})]})}function zd({from:e,to:t}){if(e===t)return l("td",{class:"self",
-children:"·"});let n=Co(e,t);if(n===void 0)return l("td",{class:"unknown",children:"?"});if(!n)return l("td",{class:"blind",children:"✕ no"});let o=e.links?.
-find(a=>a.peer===t.name),s=pi(le.recent[0],le.cluster,e.name,t.name),i=o?.queuedBytes??0;return l("td",{class:"seen",title:o&&`${J(o.waiting)} senders wait, ${zt(
-i)} queued`,children:["✓ ",o?.roundTripMillis!==void 0&&ls(o.roundTripMillis),s!==void 0&&l("span",{class:"rate",children:`${zt(s)}/s`}),i>1e6&&l("span",{class:"\
-warn",children:[" ",zt(i)," queued"]})]})}function lu(){let{cluster:e}=Wt();if(!e)return l("p",{class:"quiet",children:"Waiting for the first answer…"});let t=xs(e.nodes);return l(pe,{children:[t.some(
-n=>n.name!==void 0)?t.map(n=>l(Wd,{region:n,all:t},n.name??"")):l(ru,{label:"Nodes",nodes:e.nodes}),l(eu,{}),l("div",{class:"pair",children:[l(nu,{cluster:e}),l(
-"div",{children:[l(Gd,{supervisors:e.supervisors??[]}),l(jd,{problems:e.discovery??[]})]})]})]})}function Wd({region:e,all:t}){let n=a=>a.name??"No region",o=e.
-nodes.filter(a=>a.state!=="left"),s=o.filter(a=>a.state==="up").length,i=[e,...t.filter(a=>a!==e)].flatMap(a=>{let u=tu(e,a);return u===void 0?[]:[`${ls(u)} ${a===
-e?"inside":`to ${a.name??"nodes without a region"}`}`]});return l("section",{class:"region","data-region":e.name,children:[l("header",{children:[l("h2",{children:n(
-e)}),l("span",{class:s<o.length?"warn":"quiet",children:[J(s)," of ",Se(o.length,"node")," up"]}),i.length>0&&l("span",{class:"quiet",children:["Round trips: ",
-i.join(" · ")]})]}),l(ru,{label:`Nodes: ${n(e)}`,nodes:e.nodes})]})}function ru({label:e,nodes:t}){return l("ul",{class:"nodes","aria-label":e,children:t.map(n=>l(
-Kd,{node:n},n.name))})}function qd(e,t){return e.state==="missing"?["lost","Missing"]:e.state!=="up"?[e.state,`${e.state==="lost"?"Lost":"Left"}${t?` ${t} ago`:
-""}`]:e.silent?["up unready","No report"]:e.ready===!1?["up unready","Not ready"]:e.drained?["up drained","Drained"]:["up",`Up${t?` for ${t}`:""}`]}function Kd({
-node:e}){let t=e.since&&Jt(le.now()-Date.parse(e.since)),n=e.links?.reduce((f,p)=>f+p.queuedBytes,0)??0,o=e.clockSkewMillis,s=Object.entries(e.labels??{}).map(([
-f,p])=>`${f} ${p}`),[i,a]=qd(e,t),u=e.problems?.filter(f=>f.severity==="critical")??[];return l("li",{class:`card node ${i}`,"data-node":e.name,children:[l("hea\
-der",{children:[l("h2",{title:e.name,children:ee(e.name)}),l("span",{class:`state ${i}`,children:a})]}),l("p",{class:"quiet",children:[e.name,e.voter&&"voter",e.
-version,...s].filter(Boolean).join(" · ")}),e.state!=="up"&&l(Bd,{node:e}),e.state==="up"&&l(pe,{children:[e.silent&&l("p",{class:"problem",children:"It did no\
-t answer in time: some numbers are missing."}),u.length>0&&l("p",{class:"problem",children:["Failing: ",u.map(f=>f.check).join(", ")]}),u.length===0&&e.problem&&
-l("p",{class:"problem",children:e.problem}),l(ou,{name:"Processor",share:e.cpu,text:e.cpu===void 0?"–":To(e.cpu)}),l(ou,{name:"Heap",share:e.heapUsed&&e.heapMax&&
-e.heapUsed/e.heapMax,text:e.heapUsed===void 0?"–":`${zt(e.heapUsed)}${e.heapMax?` of ${zt(e.heapMax)}`:""}`})]}),e.state==="up"&&l(pe,{children:[l("dl",{class:"\
-facts",children:[l("div",{children:[l("dt",{children:"Children"}),l("dd",{children:l("a",{href:Yt("children",{node:e.name}),children:J(le.childrenOn(e.name))})})]}),
-l("div",{children:[l("dt",{children:"Processes"}),l("dd",{children:l("a",{href:Yt("processes",{node:e.name}),children:J(e.processes)})})]}),l("div",{class:Math.
-abs(o??0)>1e3?"warn":"",children:[l("dt",{children:"Clock"}),l("dd",{children:o===void 0?"–":`${o>0?"+":o<0?"−":"±"}${J(Math.abs(o))} ms`})]}),l("div",{class:n>
-1e6?"warn":"",children:[l("dt",{children:"Queued"}),l("dd",{children:zt(n)})]})]}),e.drained?l(st,{action:{name:"undrain",verb:"Undrain",title:`Undrain ${e.name}`,
-body:{node:e.name}}}):l(st,{action:{name:"drain",verb:"Drain",title:`Drain ${e.name}`,body:{node:e.name}}})]})]})}function Bd({node:e}){let t=le.events.findLast(
-s=>s.kind==="node-down"&&s.subject===e.name),n=le.childrenFrom(e.name),o=n===0&&e.since?le.takenOverSince(Date.parse(e.since)-1e3):0;return l(pe,{children:[t&&l(
-"p",{children:t.text}),n>0&&l("p",{children:[l("a",{href:Yt("children",{from:e.name}),children:Se(n,"child","children")})," moved to other nodes."]}),o>0&&l("p",
-{children:[l("a",{href:Yt("children",{why:"TAKEN_OVER"}),children:Se(o,"child","children")})," taken over since then."]})]})}function ou({name:e,share:t=0,text:n}){
-return l("div",{class:`meter ${t>.9?"full":""}`,children:[l("span",{children:e}),l("span",{children:n}),l("div",{"aria-hidden":"true",children:l("div",{style:{width:To(
-Math.min(1,t)).replace(" ","")}})})]})}function Gd({supervisors:e}){return l("section",{class:"card",children:[l("h2",{children:"Distributed supervisors"}),e.length===
-0&&l("p",{class:"quiet",children:"None runs here."}),e.map(t=>l("div",{class:"supervisor",children:[l("p",{children:[l("a",{href:Yt("children",{supervisor:t.name}),
-children:t.name}),": ",Se(t.children,"child","children")]}),l("p",{class:"quiet",children:t.placement==="quorum"?"Runs where a majority is seen":"Stays availabl\
-e on each side of a partition"}),t.quorum===!1&&l("p",{class:"problem",children:"No majority: its children are stopped."}),l(st,{action:{name:"redistribute",verb:"\
-Redistribute",title:`Redistribute the children of ${t.name}`,body:{supervisor:t.name}}})]},t.name))]})}function jd({problems:e}){return l("section",{class:"card",
-children:[l("h2",{children:"Discovery"}),e.length===0&&l("p",{class:"quiet",children:"All lookups of other nodes succeed."}),e.map(t=>l("p",{class:"problem",children:[
-t.node&&`${ee(t.node)}, `,t.strategy,": ",t.problem,t.since&&` (last answer ${Jt(le.now()-Date.parse(t.since))} ago)`]},`${t.node} ${t.strategy}`))]})}var Yd=20,Jd=6e4,Qd=[["message","Oldest message"],["timer","Oldest due timer"],["action","Oldest action"]];function au(){let{value:e,problem:t}=Lt("api/entities",
-1e3);return t?l("p",{class:"problem",children:t}):e?l(pe,{children:[l(Zd,{entities:e}),l("div",{class:"pair",children:[l(Xd,{entities:e}),l(ep,{entities:e})]}),
-l(tp,{total:e.deadLetters})]}):l("p",{class:"quiet",children:"Asking the node…"})}function Zd({entities:e}){return l("dl",{class:"card figures",children:[l("d\
-iv",{children:[l("dt",{children:"Entities in memory"}),l("dd",{children:J(iu(e.kinds.map(t=>t.active)))})]}),l("div",{children:[l("dt",{children:"Shards in use"}),
-l("dd",{children:[J(iu(e.nodes.map(t=>t.shards)))," of ",J(e.shards)]})]}),Qd.map(([t,n])=>{let o=e.latenessMillis[t];return l("div",{children:[l("dt",{children:n}),
-l("dd",{class:o>Jd?"bad":void 0,children:o<1e3?"on time":`${Jt(o)} late`})]},t)}),l("div",{children:[l("dt",{children:"Dead letters"}),l("dd",{class:e.deadLetters>
-0?"bad":void 0,children:J(e.deadLetters)})]})]})}function iu(e){return e.reduce((t,n)=>t+n,0)}function Xd({entities:e}){return l("section",{class:"card kinds",children:l(
-"table",{children:[l("caption",{children:"Kinds"}),l(uu,{columns:["Kind","In memory","Known to"]}),l("tbody",{children:e.kinds.map(t=>l("tr",{children:[l("th",{
-scope:"row",children:t.kind}),l("td",{class:"number",children:J(t.active)}),l("td",{class:t.nodes===0?"number bad":"number",children:t.nodes===0?"no node":Se(t.
-nodes,"node")})]},t.kind))})]})})}function ep({entities:e}){return l("section",{class:"card shards",children:l("table",{children:[l("caption",{children:"Nodes"}),
-l(uu,{columns:["Node","Shards","In memory"]}),l("tbody",{children:e.nodes.map(t=>l("tr",{children:[l("th",{scope:"row",title:t.node,children:ee(t.node)}),l("td",
-{class:"number",children:J(t.shards)}),t.active===void 0?l("td",{class:"number bad",children:"no answer"}):l("td",{class:"number",children:J(t.active)})]},t.node))})]})})}
-function uu({columns:e}){return l("thead",{children:l("tr",{children:e.map((t,n)=>l("th",{scope:"col",class:n>0?"number":void 0,children:t},t))})})}function tp({
-total:e}){let[t,n]=oe([]),o=`api/dead-letters?after=${t.at(-1)??0}&limit=${Yd}`,{value:s,problem:i}=Lt(o,1e3),a=s?.deadLetters??[];return l("section",{class:"ca\
-rd dead-letters",children:[l("header",{children:[l("h2",{children:"Dead letters"}),e>1&&l(st,{action:{name:"retry-dead-letters",verb:"Retry all",title:"Retry al\
-l dead letters",body:{}}})]}),i&&l("p",{class:"problem",children:i}),s&&a.length===0&&l("p",{class:"quiet",children:t.length>0?"There are no more.":"No message,\
- timer or action has run out of attempts."}),l("ul",{class:"plain",children:a.map(u=>l(np,{letter:u},u.number))}),(t.length>0||s?.more)&&l("footer",{children:[l(
-"button",{type:"button",disabled:t.length===0,onClick:()=>n(t.slice(0,-1)),children:"Previous"}),l("button",{type:"button",disabled:!s?.more,onClick:()=>n([...t,
-a.at(-1).number]),children:"Next"})]})]})}function np({letter:e}){let t={number:String(e.number)},n={message:`message from ${e.name}`,timer:`timer ${e.name}`,action:"\
-action"}[e.type];return l("li",{children:[l("div",{class:"what",children:[l("p",{children:[l("strong",{children:e.entity}),": ",n]}),l("p",{class:"bad",children:e.
-error}),l("p",{class:"quiet",children:["No. ",e.number," · ",e.content," · ",Se(e.attempts,"attempt"),", the last at ",Ge(e.time)]})]}),l("div",{class:"choice\
-s",children:[l(st,{action:{name:"retry-dead-letter",verb:"Retry",title:`Retry dead letter ${e.number}`,body:t}}),l(st,{action:{name:"discard-dead-letter",verb:"\
-Discard",title:`Discard dead letter ${e.number}`,body:t}})]})]})}var Io=200,op=3e3;function Ts(e,t){let[n,o]=oe({rows:new Map}),s=Ze({first:0,last:0}),i=Ze(()=>{});me(()=>{if(e===void 0)return;let u=!1,f,p=new Map,h=async()=>{
-clearTimeout(f);let y=Math.floor(s.current.first/Io)*Io;try{for(let v=y;v===y||v<s.current.last;v+=Io){let g=e.includes("?")?"&":"?",w=await Mn(`${e}${g}offset=${v}\
-&limit=${Io}`);if(u)return;if(p=new Map(p),w[t].forEach((k,C)=>p.set(v+C,k)),o({path:e,total:w.total,rows:p}),v+Io>=w.total)break}}catch(v){if(u)return;o({path:e,
-rows:new Map,problem:v.message})}clearTimeout(f),f=setTimeout(h,op)};return i.current=()=>{h()},h(),()=>{u=!0,clearTimeout(f)}},[e,t]);let a=(u,f)=>{s.current={
-first:u,last:f},n.path===e&&!(n.rows.has(u)&&n.rows.has(Math.min(f,n.total??0)-1))&&i.current()};return{...n.path===e?n:{rows:new Map},show:a}}var sp=[{title:"Name"},{title:"Registry"},{title:"Node"},{title:"Process"},{title:"Token"}];function cu({params:e}){let[t,n]=oe(e.get("search")??""),o=is(t),s=o?
-`api/names?${new URLSearchParams({search:o})}`:"api/names",{total:i,rows:a,problem:u,show:f}=Ts(s,"names");return l("div",{class:"split names",children:[l("div",
-{class:"main",children:[l(cn,{what:"Search for a name",value:t,onChange:n}),l("p",{class:"found",role:"status",children:i!==void 0&&Se(i,"name")}),l(un,{label:"\
-Names",kind:"names",columns:sp,count:i??0,row:p=>lp(a.get(p)),onShow:f,empty:u??(i===void 0?"Asking the node…":o?"No name matches.":"No name is registered.")})]}),
-l(rp,{})]})}function lp(e){return e?[e.key,e.registry,e.node&&ee(e.node),e.pid&&e.node&&l(Eo,{node:e.node,pid:e.pid}),e.token]:["…"]}function rp(){let{value:e,
-problem:t}=Lt("api/groups",3e3);return l("section",{class:"card groups",children:[l("h2",{children:"Groups"}),t&&l("p",{class:"problem",children:t}),e?.groups.length===
-0&&l("p",{class:"quiet",children:"No process is in a group."}),e?.groups.map(n=>l("details",{children:[l("summary",{children:[n.name," ",l("span",{class:"quiet",
-children:Se(n.members.length,"member")})]}),l("ul",{class:"plain",children:n.members.map(o=>l("li",{children:l(Eo,{node:o.node,pid:o.pid})},o.pid))})]},n.name))]})}function du({node:e,pid:t}){let{value:n,problem:o}=Lt(`api/nodes/${encodeURIComponent(e)}/processes/${encodeURIComponent(t)}`),s=n?.name||t;return l(rs,{title:s,
-onClose:()=>Me({pid:""}),children:[o&&l("p",{class:"problem",children:o}),!n&&!o&&l("p",{class:"quiet",children:"Asking the process…"}),n&&l(pe,{children:[l("\
-dl",{class:"facts rows",children:[l(fo,{name:"Process",children:n.pid}),l(fo,{name:"Type",children:n.type}),l(fo,{name:"Status",children:n.status}),l(fo,{name:"\
-Mailbox",children:J(n.mailbox)}),l(fo,{name:"Restarts",children:J(n.restarts)}),l(fo,{name:"Started",children:n.since&&Ge(n.since)})]}),l("h3",{children:"State"}),
-l("pre",{tabIndex:0,"aria-label":"State",children:n.state??"It told none."}),l(fu,{title:"Links",pids:n.links}),l(fu,{title:"Monitors",pids:n.monitors}),l("div",
-{class:"buttons",children:l(st,{action:{name:"stop",verb:"Stop",title:`Stop ${s}`,body:{pid:t}}})})]})]})}function fo({name:e,children:t}){return t?l("div",{children:[
-l("dt",{children:e}),l("dd",{children:t})]}):null}function fu({title:e,pids:t=[]}){return t.length===0?null:l(pe,{children:[l("h3",{children:e}),l("ul",{class:"\
-plain",children:t.map(n=>l("li",{children:n},n))})]})}var ip=50,ap=[{title:"Process"},{title:"Type"},{title:"Mailbox"},{title:"Restarts"}];function pu({root:e,label:t,selected:n,onSelect:o}){let[s,i]=oe(new Set),a=rn(
-()=>up(e,s),[e,s]),u=f=>{let p=new Set(s);p.delete(f)||p.add(f),i(p)};return l(un,{label:t,kind:"tree",columns:ap,count:a.length,row:f=>cp(a[f],u),branch:f=>{let{
-process:p,depth:h,open:y}=a[f];return{level:h+1,open:y,toggle:()=>u(Jl(p))}},selected:f=>n!==null&&a[f].more===void 0&&a[f].process.pid===n,onSelect:f=>{let{process:p,
-more:h}=a[f];h===void 0&&p.pid&&o(p.pid)},empty:"Nothing runs here."})}function Jl(e){return e.pid??"root"}function up(e,t){let n=[],o=(s,i)=>{let a=s.children??
-[];if(a.length===0&&!s.more){n.push({process:s,depth:i});return}let u=a.length<=ip!==t.has(Jl(s));if(n.push({process:s,depth:i,open:u}),!!u){for(let f of a)o(f,
-i+1);s.more&&n.push({process:s,depth:i+1,more:s.more})}};return o(e,0),n}function cp({process:e,depth:t,open:n,more:o},s){let i={paddingInlineStart:`${t*1.25}re\
-m`};if(o)return[l("span",{style:i,class:"quiet",children:`${J(o)} more are in the list`})];let a=e.children?.length??0,u=e.name||e.pid||e.type,f=l("span",{style:i,
-class:"branch",children:[n===void 0?l("span",{class:"leaf"}):l("button",{type:"button",class:"twig",tabIndex:-1,"aria-label":`${n?"Hide":"Show"} ${J(a)} below ${u}`,
-onClick:p=>{p.stopPropagation(),s(Jl(e))},children:n?"▾":"▸"}),l("span",{children:u}),n!==void 0&&l("span",{class:"quiet",children:[" ",J(a)]})]});return e.
-pid?[f,e.strategy?`${e.type??"Supervisor"}, ${e.strategy.toLowerCase().replaceAll("_"," ")}`:e.type,l("span",{class:e.mailbox?"busy":"quiet",children:[J(e.mailbox),
-l("span",{class:"unit",children:" waiting"})]}),l("span",{class:e.restarts?"busy":"quiet",children:[J(e.restarts),l("span",{class:"unit",children:" restarts"})]})]:
-[f]}var fp=[{title:"Process",sort:"name"},{title:"Type",sort:"type"},{title:"Mailbox",sort:"mailbox"},{title:"Restarts",sort:"restarts"}],dp=["mailbox","restarts"];
-function mu({params:e}){Wt();let[t,n]=oe(e.get("search")??""),o=le.up().map(u=>u.name),s=e.get("node")??le.session?.node??o[0];if(!s)return l("p",{class:"quiet",
-children:"Waiting for the first answer…"});let i=e.get("pid"),a=e.get("as")==="tree";return l("div",{class:`split ${i?"open":""}`,children:[l("div",{class:"ma\
-in",children:[l("div",{class:"filters",children:[l("label",{class:"field",children:["Node",l("select",{value:s,onChange:u=>Me({node:u.currentTarget.value,pid:""}),
-children:[...new Set([...o,s])].sort().map(u=>l("option",{children:u},u))})]}),l("div",{class:"switch",role:"group","aria-label":"Show as",children:[l("button",
-{type:"button","aria-pressed":!a,onClick:()=>Me({as:""}),children:"List"}),l("button",{type:"button","aria-pressed":a,onClick:()=>Me({as:"tree"}),children:"Tree"})]}),
-!a&&l(cn,{what:"Search for a process",value:t,onChange:n})]}),a?l(hp,{node:s,pid:i}):l(pp,{node:s,pid:i,search:t,sort:e.get("sort")})]}),i&&l(du,{node:s,pid:i},
-i)]})}function pp({node:e,pid:t,search:n,sort:o}){let s=o??"mailbox",i=is(n),a=new URLSearchParams({sort:s,...i&&{search:i}}),{total:u,rows:f,problem:p,show:h}=Ts(
-`api/nodes/${encodeURIComponent(e)}/processes?${a}`,"processes");return l(pe,{children:[l("p",{class:"found",role:"status",children:u!==void 0&&Se(u,"process","\
-processes")}),l(un,{label:`Processes of ${e}`,kind:"processes",columns:fp,count:u??0,row:y=>mp(f.get(y)),sorted:{by:s,down:dp.includes(s)},onSort:y=>Me({sort:y}),
-selected:y=>t!==null&&f.get(y)?.pid===t,onSelect:y=>Me({pid:f.get(y)?.pid}),onShow:h,empty:p??(u===void 0?"Asking the node…":"No process matches.")})]})}function mp(e){
-return e?[e.name||e.pid,e.type,l("span",{class:e.mailbox?"busy":"quiet",children:[J(e.mailbox),l("span",{class:"unit",children:" waiting"})]}),l("span",{class:e.
-restarts?"busy":"quiet",children:[J(e.restarts),l("span",{class:"unit",children:" restarts"})]})]:["…"]}function hp({node:e,pid:t}){let{value:n,problem:o}=Lt(
-`api/nodes/${encodeURIComponent(e)}/tree`,5e3);return o?l("p",{class:"problem",children:o}):n?l(pu,{root:n,label:`Supervision tree of ${ee(e)}`,selected:t,onSelect:s=>Me(
-{pid:s})},e):l("p",{class:"quiet",children:"Asking the node…"})}var gp=6e4;function gu({events:e,longestMillis:t}){let n=le.now(),o=Math.min(...[le.events[0]?.time,...le.cluster?.nodes.map(f=>f.since)??[]].map(_p)),s=Math.max(
-n-t,Math.min(o,n-gp)),i=n-s,a=f=>`${100*(Math.max(s,Math.min(n,f))-s)/i}%`,u=e.filter(f=>Date.parse(f.time)>s&&!_u(f));return l("div",{class:"lanes card",children:[
-le.cluster?.nodes.map(f=>{let p=yp(f,s,n);return l("div",{class:"lane",children:[l("span",{title:f.name,children:ee(f.name)}),l("div",{role:"img","aria-label":`${ee(
-f.name)}: ${p.map(hu).join(", ")}`,children:[p.map(h=>l("div",{class:h.up?"stretch":"stretch down",title:hu(h),style:{left:a(h.from),right:`calc(100% - ${a(h.to)}\
-)`}},h.from)),u.filter(h=>h.node===f.name).map(h=>l("div",{class:`mark kind-${h.kind}`,title:`${Ge(h.time)}: ${h.text}`,style:{left:a(Date.parse(h.time))}},h.id))]})]},
-f.name)}),l("div",{class:"lane quiet","aria-hidden":"true",children:[l("span",{}),l("p",{children:[l("span",{children:[Jt(i)," ago"]}),l("span",{children:"now"})]})]})]})}
-function _p(e){return e?Date.parse(e):Number.POSITIVE_INFINITY}function _u(e){return e.kind==="node-up"||e.kind==="node-down"}function yp(e,t,n){let o=le.events.
-filter(u=>_u(u)&&u.subject===e.name&&Date.parse(u.time)>t).map(u=>({up:u.kind==="node-up",at:Date.parse(u.time)})),s=e.since?Date.parse(e.since):0;o.length===0&&
-o.push({up:e.state==="up",at:s});let i=o[0],a=i.at>t&&!i.up?[{up:!0,from:t,to:i.at}]:[];return o.forEach((u,f)=>{let p=o[f+1]?.at??n;a.push({up:u.up,from:Math.max(
-t,u.at),to:p})}),a}function hu({up:e,from:t,to:n}){return`${e?"up":"away"} from ${Ge(new Date(t).toISOString())} to ${Ge(new Date(n).toISOString())}`}var yu=200,Ql=6e4,Zl=[{text:"10 min",millis:10*Ql},{text:"1 hour",millis:60*Ql},{text:"1 day",millis:1440*Ql}],bu={"node-up":"Node up","node-down":"Node down","\
-child-moved":"Child moved","child-started":"Child started","child-ended":"Child ended","process-crashed":"Process crashed",refused:"Refused",discovery:"Discover\
-y",action:"Action","below-expected":"Too few nodes",problem:"Problem",resolved:"Resolved"};function wu({params:e}){let{events:t}=Wt(),[n,o]=oe(yu),[s,i]=oe(e.get(
-"search")??""),a=e.get("kind")??"",u=e.get("node")??"",f=s.toLowerCase(),p=Zl.find(g=>g.text===e.get("span"))??Zl[1],h=t.filter(g=>(a?g.kind===a:f||!dl(g))&&(!u||
-g.node===u||g.subject===u)&&(!f||`${g.text} ${g.subject} ${g.node}`.toLowerCase().includes(f))),y=[...new Set(t.map(g=>g.kind))].sort(),v=[...new Set(t.flatMap(
-g=>g.node??[]))].sort();return l(pe,{children:[l("div",{class:"filters",children:[l(cn,{what:"Search the events",value:s,onChange:i}),l(vu,{name:"kind",label:"K\
-ind",value:a,options:y,all:"All but starts and ends of children",text:g=>bu[g]??g}),l(vu,{name:"node",label:"Node",value:u,options:v,text:ee}),l("div",{class:"s\
-witch",role:"group","aria-label":"Time that is drawn",children:Zl.map(g=>l("button",{type:"button","aria-pressed":g===p,onClick:()=>Me({span:g.text}),children:g.
-text},g.text))})]}),l(gu,{events:h,longestMillis:p.millis}),l("p",{class:"found",role:"status",children:h.length===t.length?Se(t.length,"event"):`${J(h.length)}\
- of ${Se(t.length,"event")}`}),l("ol",{class:"timeline card",reversed:!0,children:h.slice(-n).reverse().map(g=>l(vp,{event:g},g.id))}),h.length>n&&l("button",{type:"\
-button",onClick:()=>o(n+yu),children:"Show older events"})]})}function vp({event:e}){return l("li",{class:`kind-${e.kind}`,children:[l("time",{dateTime:e.time,children:Ge(
-e.time)}),l("span",{class:"kind",children:bu[e.kind]??e.kind}),l("span",{class:"text",children:[e.count!==void 0&&e.count>1&&l("strong",{children:[J(e.count)," \
-× "]}),(e.kind==="problem"||e.kind==="resolved")&&l("strong",{children:[e.subject,": "]}),e.text]}),l("span",{class:"quiet node",title:e.node,children:e.node&&
-ee(e.node)})]})}function vu({name:e,label:t,value:n,options:o,all:s="All",text:i}){return l("label",{class:"field",children:[t,l("select",{value:n,onChange:a=>Me(
-{[e]:a.currentTarget.value}),children:[l("option",{value:"",children:s}),o.map(a=>l("option",{value:a,children:i(a)},a))]})]})}function Su(){let{value:e,problem:t}=Lt("api/voters",1e3);return t?l("p",{class:"problem",children:t}):e?e.registries.length===0?l("p",{class:"quiet",children:"\
-No registry or supervisor with voters runs here."}):l(pe,{children:e.registries.map(n=>l(bp,{registry:n},n.name))}):l("p",{class:"quiet",children:"Asking the no\
-de…"})}function bp({registry:e}){let{name:t,leader:n,term:o,quorum:s,voters:i,sessions:a=[]}=e,u=e.kind!=="supervisor",f=i.filter(p=>p.state==="up").length;return l(
-"section",{class:"card",children:[l("h2",{children:t}),s===!1?l("p",{class:"problem",children:["No majority: ",f," of ",Se(i.length,"voter")," up. ",u?"No name \
-is granted":"No child runs"," until more come back."]}):l("p",{children:[f," of ",Se(i.length,"voter")," up",u?n?`, led by ${ee(n)}`:", electing a leader":"; ch\
-ildren run while a majority is",u&&o!==void 0&&` in term ${J(o)}`,"."]}),l("div",{class:"pair",children:[l("table",{children:[l("caption",{children:"Voters"}),l(
-"thead",{children:l("tr",{children:[l("th",{scope:"col",children:"Node"}),l("th",{scope:"col",children:"State"}),u&&l("th",{scope:"col",class:"number",children:"\
-Entries behind"}),l("td",{})]})}),l("tbody",{children:i.map(p=>l("tr",{children:[l("th",{scope:"row",title:p.node,children:ee(p.node)}),l("td",{children:l("span",
-{class:`state ${p.state}`,children:p.state==="lost"?"Lost":p.node===n?"Leader":"Up"})}),u&&l("td",{class:"number",children:J(p.behind)}),l("td",{children:u&&p.state===
-"lost"&&l(st,{action:{name:"remove-voter",verb:"Remove",title:`Remove ${p.node} from the voters of ${t}`,body:{registry:t,node:p.node}}})})]},p.node))})]}),l("t\
-able",{hidden:!u,children:[l("caption",{children:"Nodes that use it"}),l("thead",{children:l("tr",{children:[l("th",{scope:"col",children:"Node"}),l("th",{scope:"\
-col",class:"number",children:"Lease left"})]})}),l("tbody",{children:a.map(p=>l("tr",{children:[l("th",{scope:"row",title:p.node,children:ee(p.node)}),l("td",{class:"\
-number",children:p.leaseMillis===void 0?"–":`${(p.leaseMillis/1e3).toFixed(1)} s`})]},p.node))})]})]})]})}var Xl=[{name:"",title:"Cluster",view:lu},{name:"entities",title:"Entities",view:au},{name:"children",title:"Children",view:Mi},{name:"processes",title:"Process\
-es",view:mu},{name:"names",title:"Names",view:cu},{name:"voters",title:"Voters",view:Su},{name:"timeline",title:"Timeline",view:wu}];function ku(){let{session:e}=Wt(),
-t=li(),n=Ze(null),{name:o,title:s,view:i}=Xl.find(a=>a.name===t.view)??Xl[0];return me(()=>{document.title=[s,e?.cluster,"Pando"].filter(Boolean).join(" · ")},
-[s,e?.cluster]),me(()=>{let a=u=>{let f=u.target.matches("input, select, textarea"),p=n.current.querySelector("input[type=search]");u.key!=="/"||f||!p||(u.preventDefault(),
-p.focus())};return addEventListener("keydown",a),()=>removeEventListener("keydown",a)},[]),l(pe,{children:[l("header",{class:"top",children:[l("a",{class:"brand",
-href:"#/",children:[l("img",{src:"icon.svg",alt:"",width:"24",height:"24"}),e?.cluster||"Pando"]}),l("nav",{"aria-label":"Views",children:Xl.filter(a=>a.name!==
-"entities"||e?.entities).map(a=>l("a",{href:ri(a.name),"aria-current":a.name===o?"page":void 0,children:a.title},a.name))}),e&&l("p",{class:"who quiet",children:[
-e.user,", ",e.role==="operate"?"may act":"reads only"]})]}),l("main",{ref:n,class:`view-${o||"cluster"}`,children:[l("h1",{class:"unseen",children:s}),l(vi,{}),
-l(i,{...t},o)]}),l(_i,{}),l(oi,{closed:"This console is not open to all.",giver:"The cluster's operator",verb:"Open the console"})]})}zr(l(ku,{}),document.body);le.start();
+`)==-1?[ht]:ht.split(/\n/gm);for(let st=0;st<xn.length;st++){let Hl=xn[st];_e?(_.save(),_.translate(y,v+st*mt),_.rotate(_e),_.fillText(Hl,0,0),_.restore()):_.fillText(
+Hl,y,v+st*mt)}}}G.show&&Ys(Tt,G.filter(o,ae,i,N,re),m,d,$e,De,ve(G.width*pe,3),G.stroke(o,i),G.dash,G.cap);let Kt=c.grid;Kt.show&&Ys(Tt,Kt.filter(o,ae,i,N,re),m,
+m==0?2:1,m==0?wt:dt,m==0?Lt:it,ve(Kt.width*pe,3),Kt.stroke(o,i),Kt.dash,Kt.cap),U.show&&Ys([$e],[1],m==0?1:0,m==0?1:2,m==1?wt:dt,m==1?Lt:it,ve(U.width*pe,3),U.stroke(
+o,i),U.dash,U.cap)}Be("drawAxes")}function Gn(i){S.forEach((c,d)=>{d>0&&(c._paths=null,i&&(s==1?(c.min=null,c.max=null):c.facets.forEach(m=>{m.min=null,m.max=null})))})}
+let Xo=!1,Js=!1,wo=[];function nc(){Js=!1;for(let i=0;i<wo.length;i++)Be(...wo[i]);wo.length=0}function jn(){Xo||(Yf(wl),Xo=!0)}function oc(i,c=!1){Xo=!0,Js=c,i(
+o),wl(),c&&wo.length>0&&queueMicrotask(nc)}o.batch=oc;function wl(){if(Os&&(ju(),Os=!1),qn&&(qu(),qn=!1),Go){if(Ee(g,lo,Se),Ee(g,"top",He),Ee(g,Fo,te),Ee(g,Ho,O),
+Ee(w,lo,Se),Ee(w,"top",He),Ee(w,Fo,te),Ee(w,Ho,O),Ee(b,Fo,Jt),Ee(b,Ho,gn),h.width=Ve(Jt*pe),h.height=Ve(gn*pe),A.forEach(({_el:i,_show:c,_size:d,_pos:m,side:y})=>{
+if(i!=null)if(c){let v=y===3||y===0?d:0,x=y%2==1;Ee(i,x?"left":"top",m-v),Ee(i,x?"width":"height",d),Ee(i,x?"top":"left",x?He:Se),Ee(i,x?"height":"width",x?O:te),
+Ir(i,$n)}else _t(i,$n)}),Jo=Bn=Vs=Us=zs=Ws=Ks=Bs=qs=null,at=1,xo(!0),Se!=Vn||He!=_n||te!=Vt||O!=yn){Gn(!1);let i=te/Vt,c=O/yn;if(et&&!bn&&q.left>=0){q.left*=i,q.
+top*=c,Yn&&Gt(Yn,Ve(q.left),0,te,O),Jn&&Gt(Jn,0,Ve(q.top),te,O);for(let d=0;d<kt.length;d++){let m=kt[d];m!=null&&(Wn[d]*=i,Kn[d]*=c,Gt(m,Pt(Wn[d]),Pt(Kn[d]),te,
+O))}}if(Te.show&&!jo&&Te.left>=0&&Te.width>0){Te.left*=i,Te.width*=i,Te.top*=c,Te.height*=c;for(let d in nr)Ee(Xn,d,Te[d])}Vn=Se,_n=He,Vt=te,yn=O}Be("setSize"),
+Go=!1}Jt>0&&gn>0&&(_.clearRect(0,0,h.width,h.height),Be("drawClear"),K.forEach(i=>i()),Be("draw")),Te.show&&jo&&(es(Te),jo=!1),et&&bn&&(kn(null,!0,!1),bn=!1),se.
+show&&se.live&&St&&(er(),St=!1),f||(f=!0,o.status=1,Be("ready")),vo=!1,Xo=!1}o.redraw=(i,c)=>{qn=c||!1,i!==!1?on(D,P.min,P.max):jn()};function Qs(i,c){let d=T[i];
+if(d.from==null){if(Ye==0){let m=d.range(o,c.min,c.max,i);c.min=m[0],c.max=m[1]}if(c.min>c.max){let m=c.min;c.min=c.max,c.max=m}if(Ye>1&&c.min!=null&&c.max!=null&&
+c.max-c.min<1e-16)return;i==D&&d.distr==2&&Ye>0&&(c.min=Ot(c.min,t[0]),c.max=Ot(c.max,t[0]),c.min==c.max&&c.max++),F[i]=c,Os=!0,jn()}}o.setScale=Qs;let Zs,Xs,Yn,
+Jn,Sl,kl,Qn,Zn,xl,Tl,xe,Ae,nn=!1,Je=q.drag,We=Je.x,Ke=Je.y;et&&(q.x&&(Zs=Et(bf,w)),q.y&&(Xs=Et(vf,w)),P.ori==0?(Yn=Zs,Jn=Xs):(Yn=Xs,Jn=Zs),xe=q.left,Ae=q.top);let Te=o.
+select=Ie({show:!0,over:!0,left:0,width:0,top:0,height:0},e.select),Xn=Te.show?Et(yf,Te.over?w:g):null;function es(i,c){if(Te.show){for(let d in i)Te[d]=i[d],d in
+nr&&Ee(Xn,d,i[d]);c!==!1&&Be("setSelect")}}o.setSelect=es;function sc(i){if(S[i].show)Fe&&Ir(Le[i],$n);else if(Fe&&_t(Le[i],$n),et){let d=zn?kt[0]:kt[i];d!=null&&
+Gt(d,-10,-10,te,O)}}function on(i,c,d){Qs(i,{min:c,max:d})}function Ut(i,c,d,m){c.focus!=null&&uc(i),c.show!=null&&S.forEach((y,v)=>{v>0&&(i==v||i==null)&&(y.show=
+c.show,sc(v),s==2?(on(y.facets[0].scale,null,null),on(y.facets[1].scale,null,null)):on(y.scale,null,null),jn())}),d!==!1&&Be("setSeries",i,c),m&&To("setSeries",
+o,i,c)}o.setSeries=Ut;function rc(i,c){Ie(j[i],c)}function lc(i,c){i.fill=le(i.fill||null),i.dir=ue(i.dir,-1),c=c??j.length,j.splice(c,0,i)}function ic(i){i==null?
+j.length=0:j.splice(i,1)}o.addBand=lc,o.setBand=rc,o.delBand=ic;function ac(i,c){S[i].alpha=c,et&&kt[i]!=null&&(kt[i].style.opacity=c),Fe&&Le[i]&&(Le[i].style.opacity=
+c)}let Qt,sn,Sn,eo={focus:!0};function uc(i){if(i!=Sn){let c=i==null,d=qt.alpha!=1;S.forEach((m,y)=>{if(s==1||y>0){let v=c||y==0||y==i;m._focus=c?null:v,d&&ac(y,
+v?1:qt.alpha)}}),Sn=i,d&&jn()}}Fe&&Un&&tt(Gi,me,i=>{q._lock||(vn(i),Sn!=null&&Ut(null,eo,!0,Re.setSeries))});function zt(i,c,d){let m=T[c];d&&(i=i/pe-(m.ori==1?
+He:Se));let y=te;m.ori==1&&(y=O,i=y-i),m.dir==-1&&(i=y-i);let v=m._min,x=m._max,C=i/y,E=v+(x-v)*C,N=m.distr;return N==3?uo(10,E):N==4?Of(E,m.asinh):N==100?m.bwd(
+E):E}function cc(i,c){let d=zt(i,D,c);return Ot(d,t[0],Ue,ze)}o.valToIdx=i=>Ot(i,t[0]),o.posToIdx=cc,o.posToVal=zt,o.valToPos=(i,c,d)=>T[c].ori==0?l(i,T[c],d?it:
+te,d?dt:0):a(i,T[c],d?Lt:O,d?wt:0),o.setCursor=(i,c,d)=>{xe=i.left,Ae=i.top,kn(null,c,d)};function Cl(i,c){Ee(Xn,lo,Te.left=i),Ee(Xn,Fo,Te.width=c)}function Ml(i,c){
+Ee(Xn,"top",Te.top=i),Ee(Xn,Ho,Te.height=c)}let So=P.ori==0?Cl:Ml,ko=P.ori==1?Cl:Ml;function fc(){if(Fe&&se.live)for(let i=s==2?1:0;i<S.length;i++){if(i==0&&vt)
+continue;let c=se.values[i],d=0;for(let m in c)Ht[i][d++].firstChild.nodeValue=c[m]}}function er(i,c){if(i!=null&&(i.idxs?i.idxs.forEach((d,m)=>{ge[m]=d}):qf(i.
+idx)||ge.fill(i.idx),se.idx=ge[0]),Fe&&se.live){for(let d=0;d<S.length;d++)(d>0||s==1&&!vt)&&dc(d,ge[d]);fc()}St=!1,c!==!1&&Be("setLegend")}o.setLegend=er;function dc(i,c){
+let d=S[i],m=i==0&&B==2?Dt:t[i],y;vt?y=d.values(o,i,c)??en:(y=d.value(o,c==null?null:m[c],i,c),y=y==null?en:{_:y}),se.values[i]=y}function kn(i,c,d){xl=xe,Tl=Ae,
+[xe,Ae]=q.move(o,xe,Ae),q.left=xe,q.top=Ae,et&&(Yn&&Gt(Yn,Ve(xe),0,te,O),Jn&&Gt(Jn,0,Ve(Ae),te,O));let m,y=Ue>ze;Qt=be,sn=null;let v=P.ori==0?te:O,x=P.ori==1?te:
+O;if(xe<0||Ye==0||y){m=q.idx=null;for(let C=0;C<S.length;C++){let E=kt[C];E!=null&&Gt(E,-10,-10,te,O)}Un&&Ut(null,eo,!0,i==null&&Re.setSeries),se.live&&(ge.fill(
+m),St=!0)}else{let C,E,N;s==1&&(C=P.ori==0?xe:Ae,E=zt(C,D),m=q.idx=Ot(E,t[0],Ue,ze),N=R(t[0][m],P,v,0));let I=-10,H=-10,Q=0,ce=0,ae=!0,re="",G="";for(let U=s==2?
+1:0;U<S.length;U++){let Ce=S[U],De=ge[U],Ge=De==null?null:s==1?t[U][De]:t[U][1][De],_e=q.dataIdx(o,U,m,E),$e=_e==null?null:s==1?t[U][_e]:t[U][1][_e];if(St=St||$e!=
+Ge||_e!=De,ge[U]=_e,U>0&&Ce.show){let pt=_e==null?-10:_e==m?N:R(s==1?t[0][_e]:t[U][0][_e],P,v,0),nt=$e==null?-10:$($e,s==1?T[Ce.scale]:T[Ce.facets[1].scale],x,0);
+if(Un&&$e!=null){let xt=P.ori==1?xe:Ae,$t=qe(qt.dist(o,U,_e,nt,xt));if($t<Qt){let Wt=qt.bias;if(Wt!=0){let mt=zt(xt,Ce.scale),Tt=$e>=0?1:-1,Rt=mt>=0?1:-1;Rt==Tt&&
+(Rt==1?Wt==1?$e>=mt:$e<=mt:Wt==1?$e<=mt:$e>=mt)&&(Qt=$t,sn=U)}else Qt=$t,sn=U}}if(St||zn){let xt,$t;P.ori==0?(xt=pt,$t=nt):(xt=nt,$t=pt);let Wt,mt,Tt,Rt,Kt,ot,ht=!0,
+xn=Ze.bbox;if(xn!=null){ht=!1;let st=xn(o,U);Tt=st.left,Rt=st.top,Wt=st.width,mt=st.height}else Tt=xt,Rt=$t,Wt=mt=Ze.size(o,U);if(ot=Ze.fill(o,U),Kt=Ze.stroke(o,
+U),zn)U==sn&&Qt<=qt.prox&&(I=Tt,H=Rt,Q=Wt,ce=mt,ae=ht,re=ot,G=Kt);else{let st=kt[U];st!=null&&(Wn[U]=Tt,Kn[U]=Rt,ea(st,Wt,mt,ht),Zi(st,ot,Kt),Gt(st,Pt(Tt),Pt(Rt),
+te,O))}}}}if(zn){let U=qt.prox,Ce=Sn==null?Qt<=U:Qt>U||sn!=Sn;if(St||Ce){let De=kt[0];De!=null&&(Wn[0]=I,Kn[0]=H,ea(De,Q,ce,ae),Zi(De,re,G),Gt(De,Pt(I),Pt(H),te,
+O))}}}if(Te.show&&nn)if(i!=null){let[C,E]=Re.scales,[N,I]=Re.match,[H,Q]=i.cursor.sync.scales,ce=i.cursor.drag;if(We=ce._x,Ke=ce._y,We||Ke){let{left:ae,top:re,width:G,
+height:U}=i.select,Ce=i.scales[H].ori,De=i.posToVal,Ge,_e,$e,pt,nt,xt=C!=null&&N(C,H),$t=E!=null&&I(E,Q);xt&&We?(Ce==0?(Ge=ae,_e=G):(Ge=re,_e=U),$e=T[C],pt=R(De(
+Ge,H),$e,v,0),nt=R(De(Ge+_e,H),$e,v,0),So(Ft(pt,nt),qe(nt-pt))):So(0,v),$t&&Ke?(Ce==1?(Ge=ae,_e=G):(Ge=re,_e=U),$e=T[E],pt=$(De(Ge,Q),$e,x,0),nt=$(De(Ge+_e,Q),$e,
+x,0),ko(Ft(pt,nt),qe(nt-pt))):ko(0,x)}else or()}else{let C=qe(xl-Sl),E=qe(Tl-kl);if(P.ori==1){let Q=C;C=E,E=Q}We=Je.x&&C>=Je.dist,Ke=Je.y&&E>=Je.dist;let N=Je.uni;
+N!=null?We&&Ke&&(We=C>=N,Ke=E>=N,!We&&!Ke&&(E>C?Ke=!0:We=!0)):Je.x&&Je.y&&(We||Ke)&&(We=Ke=!0);let I,H;We&&(P.ori==0?(I=Qn,H=xe):(I=Zn,H=Ae),So(Ft(I,H),qe(H-I)),
+Ke||ko(0,x)),Ke&&(P.ori==1?(I=Qn,H=xe):(I=Zn,H=Ae),ko(Ft(I,H),qe(H-I)),We||So(0,v)),!We&&!Ke&&(So(0,0),ko(0,0))}if(Je._x=We,Je._y=Ke,i==null){if(d){if(Fl!=null){
+let[C,E]=Re.scales;Re.values[0]=C!=null?zt(P.ori==0?xe:Ae,C):null,Re.values[1]=E!=null?zt(P.ori==1?xe:Ae,E):null}To(Er,o,xe,Ae,te,O,m)}if(Un){let C=d&&Re.setSeries,
+E=qt.prox;Sn==null?Qt<=E&&Ut(sn,eo,!0,C):Qt>E?Ut(null,eo,!0,C):sn!=Sn&&Ut(sn,eo,!0,C)}}St&&(se.idx=m,er()),c!==!1&&Be("setCursor")}let rn=null;Object.defineProperty(
+o,"rect",{get(){return rn==null&&xo(!1),rn}});function xo(i=!1){i?rn=null:(rn=w.getBoundingClientRect(),Be("syncRect",rn))}function El(i,c,d,m,y,v,x){q._lock||nn&&
+i!=null&&i.movementX==0&&i.movementY==0||(tr(i,c,d,m,y,v,x,!1,i!=null),i!=null?kn(null,!0,!0):kn(c,!0,!1))}function tr(i,c,d,m,y,v,x,C,E){if(rn==null&&xo(!1),vn(
+i),i!=null)d=i.clientX-rn.left,m=i.clientY-rn.top;else{if(d<0||m<0){xe=-10,Ae=-10;return}let[N,I]=Re.scales,H=c.cursor.sync,[Q,ce]=H.values,[ae,re]=H.scales,[G,
+U]=Re.match,Ce=c.axes[0].side%2==1,De=P.ori==0?te:O,Ge=P.ori==1?te:O,_e=Ce?v:y,$e=Ce?y:v,pt=Ce?m:d,nt=Ce?d:m;if(ae!=null?d=G(N,ae)?u(Q,T[N],De,0):-10:d=De*(pt/_e),
+re!=null?m=U(I,re)?u(ce,T[I],Ge,0):-10:m=Ge*(nt/$e),P.ori==1){let xt=d;d=m,m=xt}}E&&(c==null||c.cursor.event.type==Er)&&((d<=1||d>=te-1)&&(d=Ln(d,te)),(m<=1||m>=
+O-1)&&(m=Ln(m,O))),C?(Sl=d,kl=m,[Qn,Zn]=q.move(o,d,m)):(xe=d,Ae=m)}let nr={width:0,height:0,left:0,top:0};function or(){es(nr,!1)}let Pl,Al,Ll,Dl;function $l(i,c,d,m,y,v,x){
+nn=!0,We=Ke=Je._x=Je._y=!1,tr(i,c,d,m,y,v,x,!0,!1),i!=null&&(tt(Pr,Rr,Rl,!1),To(Ki,o,Qn,Zn,te,O,null));let{left:C,top:E,width:N,height:I}=Te;Pl=C,Al=E,Ll=N,Dl=I}
+function Rl(i,c,d,m,y,v,x){nn=Je._x=Je._y=!1,tr(i,c,d,m,y,v,x,!1,!0);let{left:C,top:E,width:N,height:I}=Te,H=N>0||I>0,Q=Pl!=C||Al!=E||Ll!=N||Dl!=I;if(H&&Q&&es(Te),
+Je.setScale&&H&&Q){let ce=C,ae=N,re=E,G=I;if(P.ori==1&&(ce=E,ae=I,re=C,G=N),We&&on(D,zt(ce,D),zt(ce+ae,D)),Ke)for(let U in T){let Ce=T[U];U!=D&&Ce.from==null&&Ce.
+min!=be&&on(U,zt(re+G,U),zt(re,U))}or()}else q.lock&&(q._lock=!q._lock,kn(c,!0,i!=null));i!=null&&(Hn(Pr,Rr),To(Pr,o,xe,Ae,te,O,null))}function pc(i,c,d,m,y,v,x){
+if(q._lock)return;vn(i);let C=nn;if(nn){let E=!0,N=!0,I=10,H,Q;P.ori==0?(H=We,Q=Ke):(H=Ke,Q=We),H&&Q&&(E=xe<=I||xe>=te-I,N=Ae<=I||Ae>=O-I),H&&E&&(xe=xe<Qn?0:te),
+Q&&N&&(Ae=Ae<Zn?0:O),kn(null,!0,!0),nn=!1}xe=-10,Ae=-10,ge.fill(null),kn(null,!0,!0),C&&(nn=C)}function Nl(i,c,d,m,y,v,x){q._lock||(vn(i),Hs(),or(),i!=null&&To(
+ji,o,xe,Ae,te,O,null))}function Il(){A.forEach(op),Fs(o.width,o.height,!0)}Rn(ks,ao,Il);let to={};to.mousedown=$l,to.mousemove=El,to.mouseup=Rl,to.dblclick=Nl,to.
+setSeries=(i,c,d,m)=>{let y=Re.match[2];d=y(o,c,d),d!=-1&&Ut(d,m,!0,!1)},et&&(tt(Ki,w,$l),tt(Er,w,El),tt(Bi,w,i=>{vn(i),xo(!1)}),tt(Gi,w,pc),tt(ji,w,Nl),Ur.add(
+o),o.syncRect=xo);let ts=o.hooks=e.hooks||{};function Be(i,c,d){Js?wo.push([i,c,d]):i in ts&&ts[i].forEach(m=>{m.call(null,o,c,d)})}(e.plugins||[]).forEach(i=>{
+for(let c in i.hooks)ts[c]=(ts[c]||[]).concat(i.hooks[c])});let Ol=(i,c,d)=>d,Re=Ie({key:null,setSeries:!1,filters:{pub:ra,sub:ra},scales:[D,S[1]?S[1].scale:null],
+match:[la,la,Ol],values:[null,null]},q.sync);Re.match.length==2&&Re.match.push(Ol),q.sync=Re;let Fl=Re.key,sr=nu(Fl);function To(i,c,d,m,y,v,x){Re.filters.pub(i,
+c,d,m,y,v,x)&&sr.pub(i,c,d,m,y,v,x)}sr.sub(o);function mc(i,c,d,m,y,v,x){Re.filters.sub(i,c,d,m,y,v,x)&&to[i](null,c,d,m,y,v,x)}o.pub=mc;function hc(){sr.unsub(
+o),Ur.delete(o),hn.clear(),Or(ks,ao,Il),p.remove(),me?.remove(),Be("destroy")}o.destroy=hc;function rr(){Be("init",e,t),ml(t||e.data,!1),F[D]?Qs(D,F[D]):Hs(),jo=
+Te.show&&(Te.width>0||Te.height>0),bn=St=!0,Fs(e.width,e.height)}return S.forEach(dl),A.forEach(Gu),n?n instanceof HTMLElement?(n.appendChild(p),rr()):n(o,rr):rr(),
+o}Qe.assign=Ie;Qe.fmtNum=Yr;Qe.rangeNum=xs;Qe.rangeLog=Ms;Qe.rangeAsinh=Gr;Qe.orient=In;Qe.pxRatio=pe;Qe.join=jf;Qe.fmtDate=Qr,Qe.tzDate=rd;Qe.sync=nu;{Qe.addGap=
+qd,Qe.clipGaps=As;let e=Qe.paths={points:au};e.linear=cu,e.stepped=Wd,e.bars=Kd,e.spline=Gd}var sp=150,rp=60,lp=[1,2,5].flatMap(e=>Array.from({length:10},(t,n)=>e*10**n)).sort((e,t)=>e-t);function mu({title:e,times:t,nodes:n,values:o,format:s,max:l,whole:a}){
+let{ref:u,width:f}=ro(),p=An("(prefers-color-scheme: dark)"),h=Xe(void 0),_=n.map((g,w)=>{let k=o[w].at(-1);return`${Z(g)} ${k==null?"unknown":s(k)}`}),b=ct(1e3*
+((t.at(-1)??0)-(t[0]??0)));return de(()=>{if(f===0)return;let g=getComputedStyle(u.current),w=L=>g.getPropertyValue(L),k={stroke:w("--quiet"),font:`11px ${g.fontFamily}`,
+grid:{stroke:w("--line"),width:1},ticks:{show:!1}},M={width:f,height:sp,legend:{show:!1},cursor:{y:!1,points:{size:5}},scales:{x:{range:(L,S,A)=>[Math.min(S,A-rp),
+A]},y:{range:(L,S,A)=>[0,l??Math.max(a?4:0,A*1.15)]}},series:[{},...n.map((L,S)=>({stroke:w(`--series-${S%8}`),width:1.5,points:{show:!1}}))],axes:[{...k,size:24,
+space:70,values:(L,S)=>S.map(ip)},{...k,size:58,space:36,values:(L,S)=>S.map(s),...a&&{incrs:lp}}]};return h.current=new Qe(M,[t,...o],u.current),()=>h.current?.
+destroy()},[f,p,n.join()]),de(()=>h.current?.setData([t,...o]),[t[0],t.at(-1)]),r("figure",{class:"chart",children:[r("figcaption",{children:e}),r("div",{ref:u,
+class:"plot",role:"img","aria-label":`${e} in the last ${b}; now ${_.join(", ")}`})]})}function ip(e){return new Date(e*1e3).toLocaleTimeString("en-GB",{hour:"2\
+-digit",minute:"2-digit",second:"2-digit"})}var jt=e=>J(Math.round(e)),sl=e=>e>=1e3?`${(e/1e3).toFixed(1)} s`:`${J(Number(e.toPrecision(2)))} ms`,ap=[{title:"Requests a second",key:"requests",needs:"reque\
+sts",format:jt,whole:!0},{title:"Failed requests a second (5xx)",key:"requestErrors",needs:"requests",format:jt,whole:!0},{title:"Mean time of a request",key:"r\
+equestsMillis",needs:"requests",format:sl},{title:"Commits a second",key:"commits",needs:"commits",format:jt,whole:!0},{title:"Mean time of a commit",key:"commi\
+tsMillis",needs:"commits",format:sl},{title:"Writes that wait for the database",key:"storeQueue",needs:"commits",format:jt,whole:!0},{title:"Calls a second",key:"\
+calls",needs:"calls",format:jt,whole:!0},{title:"Failed calls a second",key:"callErrors",needs:"calls",format:jt,whole:!0},{title:"Mean time of a call",key:"cal\
+lsMillis",needs:"calls",format:sl},{title:"Receivers with late timers",key:"lateTimers",needs:"lateTimers",format:jt,whole:!0},{title:"Dead timers",key:"deadTim\
+ers",needs:"deadTimers",format:jt,whole:!0},{title:"Processor",key:"cpu",format:Ao,max:1},{title:"Heap",key:"heap",format:Ct},{title:"Processes",key:"processes",
+format:jt,whole:!0},{title:"Messages a second to other nodes",key:"messages",format:jt,whole:!0}];function hu(){let{history:e}=z,t=[...new Set(e.flatMap(l=>[...l.
+nodes.keys()]))].sort(),n=e.map(l=>l.time),o=(l,a)=>e.map(({nodes:u})=>u.get(l)?.[a]??null),s=l=>e.some(a=>[...a.nodes.values()].some(u=>l in u));return r("sect\
+ion",{class:"card",children:[r("h2",{children:"Traffic and load"}),r("ul",{class:"legend","aria-hidden":"true",children:t.map((l,a)=>r("li",{class:`series-${a%8}`,
+children:Z(l)},l))}),r("div",{class:"charts",children:ap.filter(({needs:l})=>!l||s(l)).map(({title:l,key:a,needs:u,...f})=>r(mu,{title:l,times:n,nodes:t,...f,values:t.
+map(p=>o(p,a))},l))})]})}function Rs(e){let t=n=>n.labels?.zone??"";return[...Map.groupBy(e,n=>n.labels?.region)].map(([n,o])=>({name:n,nodes:n===void 0?o:o.toSorted((s,l)=>t(s).localeCompare(
+t(l)))})).sort((n,o)=>n.name===void 0?1:o.name===void 0?-1:n.name.localeCompare(o.name))}function gu(e,t){let n=new Set(t.nodes.map(s=>s.name)),o=e.nodes.flatMap(
+s=>s.links??[]).flatMap(s=>n.has(s.peer)&&s.roundTripMillis!==void 0?[s.roundTripMillis]:[]).sort((s,l)=>s-l);return o[Math.floor(o.length/2)]}var up=8;function _u({cluster:e}){let t=Rs(e.nodes.filter(n=>n.state!=="left")).flatMap(n=>n.nodes);return r("section",{class:"card",children:[r("h2",{children:"\
+Who sees whom"}),r("p",{class:"quiet",children:"Each row tells what one node sees, its round trip, and how much it sends there. A lost node cannot be asked."}),
+r("div",{class:"wide",tabIndex:0,role:"region","aria-label":"Who sees whom",children:r("table",{class:t.length>up?"links many":"links",children:[r("thead",{children:r(
+"tr",{children:[r("td",{}),t.map(n=>r("th",{scope:"col",title:n.name,children:Z(n.name)},n.name))]})}),r("tbody",{children:t.map(n=>r("tr",{children:[r("th",{scope:"\
+row",title:n.name,children:Z(n.name)}),t.map(o=>r(cp,{from:n,to:o},o.name))]},n.name))})]})})]})}function cp({from:e,to:t}){if(e===t)return r("td",{class:"self",
+children:"·"});let n=Ro(e,t);if(n===void 0)return r("td",{class:"unknown",children:"?"});if(!n)return r("td",{class:"blind",children:"✕ no"});let o=e.links?.
+find(a=>a.peer===t.name),s=ki(z.recent[0],z.cluster,e.name,t.name),l=o?.queuedBytes??0;return r("td",{class:"seen",title:o&&`${J(o.waiting)} senders wait, ${Ct(
+l)} queued`,children:["✓ ",o?.roundTripMillis!==void 0&&Pn(o.roundTripMillis),s!==void 0&&r("span",{class:"rate",children:`${Ct(s)}/s`}),l>1e6&&r("span",{class:"\
+warn",children:[" ",Ct(l)," queued"]})]})}function vu(){let{cluster:e}=Bt();if(!e)return r("p",{class:"quiet",children:"Waiting for the first answer…"});let t=Rs(e.nodes);return r(ne,{children:[t.some(
+n=>n.name!==void 0)?t.map(n=>r(fp,{region:n,all:t},n.name??"")):r(wu,{label:"Nodes",nodes:e.nodes}),r(hu,{}),r("div",{class:"pair",children:[r(_u,{cluster:e}),r(
+"div",{children:[r(gp,{supervisors:e.supervisors??[]}),r(_p,{problems:e.discovery??[]})]})]})]})}function fp({region:e,all:t}){let n=a=>a.name??"No region",o=e.
+nodes.filter(a=>a.state!=="left"),s=o.filter(a=>a.state==="up").length,l=[e,...t.filter(a=>a!==e)].flatMap(a=>{let u=gu(e,a);return u===void 0?[]:[`${Pn(u)} ${a===
+e?"inside":`to ${a.name??"nodes without a region"}`}`]});return r("section",{class:"region","data-region":e.name,children:[r("header",{children:[r("h2",{children:n(
+e)}),r("span",{class:s<o.length?"warn":"quiet",children:[J(s)," of ",ke(o.length,"node")," up"]}),l.length>0&&r("span",{class:"quiet",children:["Round trips: ",
+l.join(" · ")]})]}),r(wu,{label:`Nodes: ${n(e)}`,nodes:e.nodes})]})}function wu({label:e,nodes:t}){return r("ul",{class:"nodes","aria-label":e,children:t.map(n=>r(
+pp,{node:n},n.name))})}function dp(e,t){return e.state==="missing"?["lost","Missing"]:e.state!=="up"?[e.state,`${e.state==="lost"?"Lost":"Left"}${t?` ${t} ago`:
+""}`]:e.silent?["up unready","No report"]:e.ready===!1?["up unready","Not ready"]:e.drained?["up drained","Drained"]:["up",`Up${t?` for ${t}`:""}`]}function pp({
+node:e}){let t=e.since&&ct(z.now()-Date.parse(e.since)),n=e.links?.reduce((f,p)=>f+p.queuedBytes,0)??0,o=e.clockSkewMillis,s=Object.entries(e.labels??{}).map(([
+f,p])=>`${f} ${p}`),[l,a]=dp(e,t),u=e.problems?.filter(f=>f.severity==="critical")??[];return r("li",{class:`card node ${l}`,"data-node":e.name,children:[r("hea\
+der",{children:[r("h2",{title:e.name,children:Z(e.name)}),r("span",{class:`state ${l}`,children:a})]}),r("p",{class:"quiet",children:[e.name,e.voter&&"voter",e.
+version&&`Pando ${e.version}`,...s].filter(Boolean).join(" · ")}),r(mp,{node:e}),e.state!=="up"&&r(hp,{node:e}),e.state==="up"&&r(ne,{children:[e.silent&&r("p",
+{class:"problem",children:"It did not answer in time: some numbers are missing."}),u.length>0&&r("p",{class:"problem",children:["Failing: ",u.map(f=>f.check).join(
+", ")]}),u.length===0&&e.problem&&r("p",{class:"problem",children:e.problem}),r(yu,{name:"Processor",share:e.cpu,text:e.cpu===void 0?"–":Ao(e.cpu)}),r(yu,{name:"\
+Heap",share:e.heapUsed&&e.heapMax&&e.heapUsed/e.heapMax,text:e.heapUsed===void 0?"–":`${Ct(e.heapUsed)}${e.heapMax?` of ${Ct(e.heapMax)}`:""}`})]}),e.state===
+"up"&&r(ne,{children:[r("dl",{class:"facts",children:[r("div",{children:[r("dt",{children:Nt(z.noun.many)}),r("dd",{children:r("a",{href:gt("children",{node:e.name}),
+children:J(z.childrenOn(e.name))})})]}),r("div",{children:[r("dt",{children:"Processes"}),r("dd",{children:r("a",{href:gt("processes",{node:e.name}),children:J(
+e.processes)})})]}),r("div",{class:Math.abs(o??0)>1e3?"warn":"",children:[r("dt",{children:"Clock"}),r("dd",{children:o===void 0?"–":`${o>0?"+":o<0?"−":"±"}${J(
+Math.abs(o))} ms`})]}),r("div",{class:n>1e6?"warn":"",children:[r("dt",{children:"Queued"}),r("dd",{children:Ct(n)})]})]}),e.drained?r(Ne,{action:{name:"undrain",
+verb:"Undrain",title:`Undrain ${e.name}`,body:{node:e.name}}}):r(Ne,{action:{name:"drain",verb:"Drain",title:`Drain ${e.name}`,body:{node:e.name}}})]})]})}function mp({
+node:e}){let t=Object.entries({Host:e.host,Address:e.address,Build:e.build}).filter(([,n])=>n);return t.length===0?null:r("dl",{class:"facts rows",children:t.map(
+([n,o])=>r("div",{children:[r("dt",{children:n}),r("dd",{children:o})]},n))})}function hp({node:e}){let t=z.events.findLast(s=>s.kind==="node-down"&&s.subject===
+e.name),n=z.childrenFrom(e.name),o=n===0&&e.since?z.takenOverSince(Date.parse(e.since)-1e3):0;return r(ne,{children:[t&&r("p",{children:t.text}),n>0&&r("p",{children:[
+r("a",{href:gt("children",{from:e.name}),children:z.counted(n)})," moved to other nodes."]}),o>0&&r("p",{children:[r("a",{href:gt("children",{why:"TAKEN_OVER"}),
+children:z.counted(o)})," taken over since then."]})]})}function yu({name:e,share:t=0,text:n}){return r("div",{class:`meter ${t>.9?"full":""}`,children:[r("span",
+{children:e}),r("span",{children:n}),r("div",{"aria-hidden":"true",children:r("div",{style:{width:Ao(Math.min(1,t)).replace(" ","")}})})]})}function gp({supervisors:e}){
+return r("section",{class:"card",children:[r("h2",{children:"Distributed supervisors"}),e.length===0&&r("p",{class:"quiet",children:"None runs here."}),e.map(t=>r(
+"div",{class:"supervisor",children:[r("p",{children:[r("a",{href:gt("children",{supervisor:t.name}),children:t.name}),": ",z.counted(t.children)]}),r("p",{class:"\
+quiet",children:t.placement==="quorum"?"Runs where a majority is seen":"Stays available on each side of a partition"}),t.quorum===!1&&r("p",{class:"problem",children:[
+"No majority: its ",z.noun.many," are stopped."]}),r(Ne,{action:{name:"redistribute",verb:"Redistribute",title:`Redistribute the ${z.noun.many} of ${t.name}`,body:{
+supervisor:t.name}}})]},t.name))]})}function _p({problems:e}){return r("section",{class:"card",children:[r("h2",{children:"Discovery"}),e.length===0&&r("p",{class:"\
+quiet",children:"All lookups of other nodes succeed."}),e.map(t=>r("p",{class:"problem",children:[t.node&&`${Z(t.node)}, `,t.strategy,": ",t.problem,t.since&&` \
+(last answer ${ct(z.now()-Date.parse(t.since))} ago)`]},`${t.node} ${t.strategy}`))]})}function Ns({number:e,done:t}){let n={number:String(e)};return r("div",{class:"choices",children:[r(Ne,{action:{name:"retry-dead-letter",verb:"Retry",title:`Ret\
+ry dead letter ${e}`,body:n,done:t}}),r(Ne,{action:{name:"discard-dead-letter",verb:"Discard",title:`Discard dead letter ${e}`,body:n,done:t}})]})}var yp=20,bp=6e4,vp=[["message","Oldest message"],["timer","Oldest due timer"],["action","Oldest action"]];function ku(){let{value:e,problem:t}=rt("api/entities\
+?bounded=true",1e3);return t?r("p",{class:"problem",children:t}):e?r(ne,{children:[r(wp,{entities:e}),r("div",{class:"pair",children:[r(Sp,{entities:e}),r(kp,{entities:e})]}),
+r(xp,{total:e.deadLetters})]}):r("p",{class:"quiet",children:"Asking the node…"})}function wp({entities:e}){return r("dl",{class:"card figures",children:[r("d\
+iv",{children:[r("dt",{children:"Entities in memory"}),r("dd",{children:J(Su(e.kinds.map(t=>t.active)))})]}),r("div",{children:[r("dt",{children:"Shards in use"}),
+r("dd",{children:[J(Su(e.nodes.map(t=>t.shards)))," of ",J(e.shards)]})]}),vp.map(([t,n])=>{let o=e.latenessMillis[t];return r("div",{children:[r("dt",{children:n}),
+r("dd",{class:o>bp?"bad":void 0,children:o<1e3?"on time":`${ct(o)} late`})]},t)}),r("div",{children:[r("dt",{children:"Dead letters"}),r("dd",{class:e.deadLetters>
+0?"bad":void 0,children:Do(e.deadLetters,e.moreDeadLetters)})]})]})}function Su(e){return e.reduce((t,n)=>t+n,0)}function Sp({entities:e}){let t=e.kinds.map(({kind:n,
+active:o,nodes:s})=>[n,J(o),s===0?r("span",{class:"bad",children:"no node"}):ke(s,"node")]);return r("section",{class:"card kinds",children:[r("h2",{children:"K\
+inds"}),r(cn,{numbers:!0,columns:["Kind","In memory","Known to"],rows:t})]})}function kp({entities:e}){let t=e.nodes.map(({node:n,shards:o,active:s})=>[r("span",
+{title:n,children:Z(n)}),J(o),s===void 0?r("span",{class:"bad",children:"no answer"}):J(s)]);return r("section",{class:"card shards",children:[r("h2",{children:"\
+Nodes"}),r(cn,{numbers:!0,columns:["Node","Shards","In memory"],rows:t})]})}function xp({total:e}){let[t,n]=oe([]),o=`api/dead-letters?after=${t.at(-1)??0}&limi\
+t=${yp}`,{value:s,problem:l}=rt(o,1e3),a=s?.deadLetters??[];return r("section",{class:"card dead-letters",children:[r("header",{children:[r("h2",{children:"Dead\
+ letters"}),e>1&&r(Ne,{action:{name:"retry-dead-letters",verb:"Retry all",title:"Retry all dead letters",body:{}}})]}),l&&r("p",{class:"problem",children:l}),s&&
+a.length===0&&r("p",{class:"quiet",children:t.length>0?"There are no more.":"No message, timer or action has run out of attempts."}),r("ul",{class:"plain entrie\
+s",children:a.map(u=>r(Tp,{letter:u},u.number))}),(t.length>0||s?.more)&&r("footer",{children:[r("button",{type:"button",disabled:t.length===0,onClick:()=>n(t.slice(
+0,-1)),children:"Previous"}),r("button",{type:"button",disabled:!s?.more,onClick:()=>n([...t,a.at(-1).number]),children:"Next"})]})]})}function Tp({letter:e}){let t={
+message:`message from ${oo(e.name)}`,timer:`timer ${e.name}`,action:"action"}[e.type];return r("li",{children:[r("div",{class:"what",children:[r("p",{children:[
+r("strong",{children:r(so,{entity:e.entity})}),": ",t]}),r("p",{class:"bad",children:e.error}),r("p",{class:"quiet",children:["No. ",e.number," · ",e.content,"\
+ · ",ke(e.attempts,"attempt"),", the last at ",ye(e.time)]})]}),r(Ns,{number:e.number})]})}var Cp=/"[^"\\]*(?:\\.[^"\\]*)*"?|\{\}|\[\]|[{}[\],:]|\s+/g;function ll(e){let t=0,n=()=>`
+${"  ".repeat(Math.max(0,Math.min(t,30)))}`;return e.replace(Cp,o=>{switch(o){case"{":case"[":return t++,o+n();case"}":case"]":return t--,n()+o;case",":return o+
+n();case":":return": ";default:return o.trim()}})}function xu({handler:e,holder:t,holderAnswers:n,items:o,stateBytes:s},l){let a=g=>o.filter(w=>w.status===g),[u]=a("dead"),[f]=a("retrying"),[p]=[...a("running"),
+...a("ready"),...a("held-back")],[h]=a("scheduled").sort((g,w)=>Date.parse(g.due)-Date.parse(w.due)),_=e&&`The handler of ${e.request} has been running for ${ct(
+e.runningMillis)}`,b=(g,w)=>{let k=o.filter(M=>M.heldBackBy===g.number).length;return`The ${Wo(g)} ${w}${k>0?`, and holds back ${ke(k,"later message")}`:""}.`};
+if(e?.hung)return{severity:"critical",text:`${_}, and blocks all other requests.`};if(u)return{severity:"critical",text:b(u,"is a dead letter"),error:u.error};if(f){
+let g=`has failed ${ke(f.attempts,"time")} and is tried again at ${ye(f.nextAttempt)}`;return{severity:"warning",text:b(f,g),error:f.error}}if(t&&!n)return{severity:"\
+warning",text:`Its node ${Z(t)} does not say whether a handler runs.`};if(_)return{severity:"fine",text:`${_}.`};if(p){let g=`The ${Wo(p)} ${p.reason}${t?"":", \
+and no node holds the entity's shard"}.`;return{severity:p.error||!t?"warning":"fine",text:g,error:p.error}}if(h){let g=ct(Date.parse(h.due)-l);return{severity:"\
+fine",text:`It waits for the ${Wo(h)}, which is due in ${g}.`}}return s===0?{severity:"warning",text:"Nothing is stored under this kind and id."}:{severity:"fin\
+e",text:"Nothing is stuck: no message, timer or job waits."}}function Wo(e){return`${e.type} ${$o(e.content)}`}var Mp=750;function Tu({params:e}){let[t,n]=[e.get("kind")??"",e.get("id")??""],o=`api/entity?${new URLSearchParams({kind:t,id:n})}`;return r(Ep,{path:o,kind:t,
+id:n},o)}function Ep({path:e,kind:t,id:n}){let{value:o,problem:s,busy:l,reload:a}=xi(e),u=()=>{setTimeout(a,Mp)};return r(ne,{children:[r(hs,{kind:t,id:n}),r("h\
+eader",{class:"entity-title",children:[r("h2",{children:o?oo(o.entity):`${t}/${n}`}),r("button",{type:"button",disabled:l,onClick:a,children:"Refresh"})]}),s&&r(
+"p",{class:"problem",children:s}),!o&&!s&&r("p",{class:"quiet",children:"Reading the entity…"}),o&&r(ne,{children:[r(Pp,{details:o}),o.handler&&r(Ap,{handler:o.
+handler,kind:t,id:n,done:u}),o.items.length>0&&r(Lp,{details:o,done:u}),r(Rp,{...o})]})]})}function Pp({details:e}){let{severity:t,text:n,error:o}=xu(e,z.now());
+return r("div",{class:`notice verdict ${t}`,children:[r("p",{class:"headline",children:n}),o&&r("p",{children:o}),r("p",{class:"quiet holder",children:e.holder?
+`Its shard is on ${e.holder}${e.holderAnswers?"":", which does not answer"}.`:"No node holds its shard."})]})}function Ap({handler:e,kind:t,id:n,done:o}){return r(
+"section",{class:"card","aria-label":"Handler",children:[r("header",{children:[r("h2",{children:["Handler of ",e.request," ",r("small",{class:"quiet",children:[
+"running for ",ct(e.runningMillis)]})]}),e.hung&&r(Ne,{action:{name:"end-handler",verb:"End",title:"End the hung handler",body:{kind:t,id:n},done:o}})]}),r("pre",
+{class:"stack",tabIndex:0,children:e.stack})]})}function Lp({details:e,done:t}){return r("section",{class:"card","aria-label":"Items",children:[r("h2",{children:"\
+Messages, timers and jobs"}),r("ul",{class:"plain entries",children:e.items.map(n=>r(Dp,{item:n,done:t},n.number))}),e.truncated&&r("p",{class:"quiet",children:"\
+There may be more. The list has the first 100 of each type and status."})]})}function Dp({item:e,done:t}){let n=[`${e.type==="timer"?"due":"stored"} at ${ye(e.due)}`,
+e.attempts>0&&ke(e.attempts,"failed attempt"),e.nextAttempt&&`the next at ${ye(e.nextAttempt)}`];return r("li",{"data-status":e.status,children:[r("div",{class:"\
+what",children:[r("p",{children:[r("strong",{children:Nt(Wo(e))})," ",e.reason,"."]}),e.error&&r("p",{class:"bad",children:e.error}),r("p",{class:"quiet",children:[
+"No. ",e.number," · ",r($p,{...e})," · ",n.filter(Boolean).join(" · ")]}),e.json&&r("details",{children:[r("summary",{children:"Content"}),r("pre",{children:ll(
+e.json)})]})]}),e.status==="dead"&&r(Ns,{number:e.number,done:t})]})}function $p({type:e,name:t}){return e!=="message"?r(ne,{children:`${e==="timer"?"name":"id"}\
+ ${t}`}):r(ne,{children:["from ",t.includes("/")?r(so,{entity:t}):t]})}function Rp({state:e,stateBytes:t,withData:n}){let o=n?t>0?"The stored bytes are damaged.":
+"No state is stored.":"The state and the content of messages, timers and jobs can be personal data. Only a user who may act sees them.";return r("section",{class:"\
+card","aria-label":"State",children:[r("h2",{children:["State ",r("small",{class:"quiet",children:t>0&&Ct(t)})]}),e===void 0?r("p",{class:"quiet",children:o}):r(
+"pre",{tabIndex:0,children:ll(e)})]})}var Ko=200,Np=3e3;function Is(e,t){let[n,o]=oe({rows:new Map}),s=Xe({first:0,last:0}),l=Xe(()=>{});de(()=>{if(e===void 0)return;let u=!1,f,p=new Map,h=async()=>{
+clearTimeout(f);let _=Math.floor(s.current.first/Ko)*Ko;try{for(let b=_;b===_||b<s.current.last;b+=Ko){let g=e.includes("?")?"&":"?",w=await En(`${e}${g}offset=${b}\
+&limit=${Ko}`);if(u)return;if(p=new Map(p),w[t].forEach((k,M)=>p.set(b+M,k)),o({path:e,total:w.total,rows:p}),b+Ko>=w.total)break}}catch(b){if(u)return;o({path:e,
+rows:new Map,problem:b.message})}clearTimeout(f),f=setTimeout(h,Np)};return l.current=()=>{h()},h(),()=>{u=!0,clearTimeout(f)}},[e,t]);let a=(u,f)=>{s.current={
+first:u,last:f},n.path===e&&!(n.rows.has(u)&&n.rows.has(Math.min(f,n.total??0)-1))&&l.current()};return{...n.path===e?n:{rows:new Map},show:a}}var Ip=[{title:"Name"},{title:"Registry"},{title:"Node"},{title:"Process"},{title:"Token"}];function Cu({params:e}){let[t,n]=oe(e.get("search")??""),o=_s(t),s=o?
+`api/names?${new URLSearchParams({search:o})}`:"api/names",{total:l,rows:a,problem:u,show:f}=Is(s,"names");return r("div",{class:"split names",children:[r("div",
+{class:"main",children:[r(dn,{what:"Search for a name",value:t,onChange:n}),r("p",{class:"found",role:"status",children:l!==void 0&&ke(l,"name")}),r(fn,{label:"\
+Names",kind:"names",columns:Ip,count:l??0,row:p=>Op(a.get(p)),onShow:f,empty:u??(l===void 0?"Asking the node…":o?"No name matches.":"No name is registered.")})]}),
+r(Fp,{})]})}function Op(e){return e?[e.key,e.registry,e.node&&Z(e.node),e.pid&&e.node&&r(Io,{node:e.node,pid:e.pid}),e.token]:["…"]}function Fp(){let{value:e,
+problem:t}=rt("api/groups",3e3);return r("section",{class:"card groups",children:[r("h2",{children:"Groups"}),t&&r("p",{class:"problem",children:t}),e?.groups.length===
+0&&r("p",{class:"quiet",children:"No process is in a group."}),e?.groups.map(n=>r("details",{children:[r("summary",{children:[n.name," ",r("span",{class:"quiet",
+children:ke(n.members.length,"member")})]}),r("ul",{class:"plain",children:n.members.map(o=>r("li",{children:r(Io,{node:o.node,pid:o.pid})},o.pid))})]},n.name))]})}function Eu({node:e,pid:t}){let{value:n,problem:o}=rt(`api/nodes/${encodeURIComponent(e)}/processes/${encodeURIComponent(t)}`),s=n?.name||t;return r(gs,{title:s,
+onClose:()=>Me({pid:""}),children:[o&&r("p",{class:"problem",children:o}),!n&&!o&&r("p",{class:"quiet",children:"Asking the process…"}),n&&r(ne,{children:[r("\
+dl",{class:"facts rows",children:[r(_o,{name:"Process",children:n.pid}),r(_o,{name:"Type",children:n.type}),r(_o,{name:"Status",children:n.status}),r(_o,{name:"\
+Mailbox",children:J(n.mailbox)}),r(_o,{name:"Restarts",children:J(n.restarts)}),r(_o,{name:"Started",children:n.since&&ye(n.since)})]}),r("h3",{children:"State"}),
+r("pre",{tabIndex:0,"aria-label":"State",children:n.state??"It told none."}),r(Mu,{title:"Links",pids:n.links}),r(Mu,{title:"Monitors",pids:n.monitors}),r("div",
+{class:"buttons",children:r(Ne,{action:{name:"stop",verb:"Stop",title:`Stop ${s}`,body:{pid:t}}})})]})]})}function _o({name:e,children:t}){return t?r("div",{children:[
+r("dt",{children:e}),r("dd",{children:t})]}):null}function Mu({title:e,pids:t=[]}){return t.length===0?null:r(ne,{children:[r("h3",{children:e}),r("ul",{class:"\
+plain",children:t.map(n=>r("li",{children:n},n))})]})}var Hp=50,Vp=[{title:"Process"},{title:"Type"},{title:"Mailbox"},{title:"Restarts"}];function Pu({root:e,label:t,selected:n,onSelect:o}){let[s,l]=oe(new Set),a=an(
+()=>qp(e,s),[e,s]),u=f=>{let p=new Set(s);p.delete(f)||p.add(f),l(p)};return r(fn,{label:t,kind:"tree",columns:Vp,count:a.length,row:f=>Up(a[f],u),branch:f=>{let{
+process:p,depth:h,open:_}=a[f];return{level:h+1,open:_,toggle:()=>u(il(p))}},selected:f=>n!==null&&a[f].more===void 0&&a[f].process.pid===n,onSelect:f=>{let{process:p,
+more:h}=a[f];h===void 0&&p.pid&&o(p.pid)},empty:"Nothing runs here."})}function il(e){return e.pid??"root"}function qp(e,t){let n=[],o=(s,l)=>{let a=s.children??
+[];if(a.length===0&&!s.more){n.push({process:s,depth:l});return}let u=a.length<=Hp!==t.has(il(s));if(n.push({process:s,depth:l,open:u}),!!u){for(let f of a)o(f,
+l+1);s.more&&n.push({process:s,depth:l+1,more:s.more})}};return o(e,0),n}function Up({process:e,depth:t,open:n,more:o},s){let l={paddingInlineStart:`${t*1.25}re\
+m`};if(o)return[r("span",{style:l,class:"quiet",children:`${J(o)} more are in the list`})];let a=e.children?.length??0,u=e.name||e.pid||e.type,f=r("span",{style:l,
+class:"branch",children:[n===void 0?r("span",{class:"leaf"}):r("button",{type:"button",class:"twig",tabIndex:-1,"aria-label":`${n?"Hide":"Show"} ${J(a)} below ${u}`,
+onClick:p=>{p.stopPropagation(),s(il(e))},children:n?"▾":"▸"}),r("span",{children:u}),n!==void 0&&r("span",{class:"quiet",children:[" ",J(a)]})]});return e.
+pid?[f,e.strategy?`${e.type??"Supervisor"}, ${e.strategy.toLowerCase().replaceAll("_"," ")}`:e.type,r("span",{class:e.mailbox?"busy":"quiet",children:[J(e.mailbox),
+r("span",{class:"unit",children:" waiting"})]}),r("span",{class:e.restarts?"busy":"quiet",children:[J(e.restarts),r("span",{class:"unit",children:" restarts"})]})]:
+[f]}var zp=[{title:"Process",sort:"name"},{title:"Type",sort:"type"},{title:"Mailbox",sort:"mailbox"},{title:"Restarts",sort:"restarts"}],Wp=["mailbox","restarts"];
+function Au({params:e}){Bt();let[t,n]=oe(e.get("search")??""),o=z.up().map(u=>u.name),s=e.get("node")??z.session?.node??o[0];if(!s)return r("p",{class:"quiet",children:"\
+Waiting for the first answer…"});let l=e.get("pid"),a=e.get("as")==="tree";return r("div",{class:`split ${l?"open":""}`,children:[r("div",{class:"main",children:[
+r("div",{class:"filters",children:[r("label",{class:"field",children:["Node",r("select",{value:s,onChange:u=>Me({node:u.currentTarget.value,pid:""}),children:[...new Set(
+[...o,s])].sort().map(u=>r("option",{children:u},u))})]}),r("div",{class:"switch",role:"group","aria-label":"Show as",children:[r("button",{type:"button","aria-\
+pressed":!a,onClick:()=>Me({as:""}),children:"List"}),r("button",{type:"button","aria-pressed":a,onClick:()=>Me({as:"tree"}),children:"Tree"})]}),!a&&r(dn,{what:"\
+Search for a process",value:t,onChange:n})]}),a?r(Gp,{node:s,pid:l}):r(Kp,{node:s,pid:l,search:t,sort:e.get("sort")})]}),l&&r(Eu,{node:s,pid:l},l)]})}function Kp({
+node:e,pid:t,search:n,sort:o}){let s=o??"mailbox",l=_s(n),a=new URLSearchParams({sort:s,...l&&{search:l}}),{total:u,rows:f,problem:p,show:h}=Is(`api/nodes/${encodeURIComponent(
+e)}/processes?${a}`,"processes");return r(ne,{children:[r("p",{class:"found",role:"status",children:u!==void 0&&ke(u,"process","processes")}),r(fn,{label:`Proce\
+sses of ${e}`,kind:"processes",columns:zp,count:u??0,row:_=>Bp(f.get(_)),sorted:{by:s,down:Wp.includes(s)},onSort:_=>Me({sort:_}),selected:_=>t!==null&&f.get(_)?.
+pid===t,onSelect:_=>Me({pid:f.get(_)?.pid}),onShow:h,empty:p??(u===void 0?"Asking the node…":"No process matches.")})]})}function Bp(e){return e?[e.name||e.pid,
+e.type,r("span",{class:e.mailbox?"busy":"quiet",children:[J(e.mailbox),r("span",{class:"unit",children:" waiting"})]}),r("span",{class:e.restarts?"busy":"quiet",
+children:[J(e.restarts),r("span",{class:"unit",children:" restarts"})]})]:["…"]}function Gp({node:e,pid:t}){let{value:n,problem:o}=rt(`api/nodes/${encodeURIComponent(
+e)}/tree`,5e3);return o?r("p",{class:"problem",children:o}):n?r(Pu,{root:n,label:`Supervision tree of ${Z(e)}`,selected:t,onSelect:s=>Me({pid:s})},e):r("p",{class:"\
+quiet",children:"Asking the node…"})}var jp=6e4;function Du({events:e,longestMillis:t}){let n=z.now(),o=Math.min(...[z.events[0]?.time,...z.cluster?.nodes.map(f=>f.since)??[]].map(Yp)),s=Math.max(n-
+t,Math.min(o,n-jp)),l=n-s,a=f=>`${100*(Math.max(s,Math.min(n,f))-s)/l}%`,u=e.filter(f=>Date.parse(f.time)>s&&!$u(f));return r("div",{class:"lanes card",children:[
+z.cluster?.nodes.map(f=>{let p=Jp(f,s,n);return r("div",{class:"lane",children:[r("span",{title:f.name,children:Z(f.name)}),r("div",{role:"img","aria-label":`${Z(
+f.name)}: ${p.map(Lu).join(", ")}`,children:[p.map(h=>r("div",{class:h.up?"stretch":"stretch down",title:Lu(h),style:{left:a(h.from),right:`calc(100% - ${a(h.to)}\
+)`}},h.from)),u.filter(h=>h.node===f.name).map(h=>r("div",{class:`mark kind-${h.kind}`,title:`${ye(h.time)}: ${h.text}`,style:{left:a(Date.parse(h.time))}},h.id))]})]},
+f.name)}),r("div",{class:"lane quiet","aria-hidden":"true",children:[r("span",{}),r("p",{children:[r("span",{children:[ct(l)," ago"]}),r("span",{children:"now"})]})]})]})}
+function Yp(e){return e?Date.parse(e):Number.POSITIVE_INFINITY}function $u(e){return e.kind==="node-up"||e.kind==="node-down"}function Jp(e,t,n){let o=z.events.
+filter(u=>$u(u)&&u.subject===e.name&&Date.parse(u.time)>t).map(u=>({up:u.kind==="node-up",at:Date.parse(u.time)})),s=e.since?Date.parse(e.since):0;o.length===0&&
+o.push({up:e.state==="up",at:s});let l=o[0],a=l.at>t&&!l.up?[{up:!0,from:t,to:l.at}]:[];return o.forEach((u,f)=>{let p=o[f+1]?.at??n;a.push({up:u.up,from:Math.max(
+t,u.at),to:p})}),a}function Lu({up:e,from:t,to:n}){return`${e?"up":"away"} from ${ye(new Date(t).toISOString())} to ${ye(new Date(n).toISOString())}`}var Ru=200,al=6e4,ul=[{text:"10 min",millis:10*al},{text:"1 hour",millis:60*al},{text:"1 day",millis:1440*al}],Qp={"node-up":"Node up","node-down":"Node down","\
+process-crashed":"Process crashed",refused:"Refused",discovery:"Discovery",action:"Action","below-expected":"Too few nodes",problem:"Problem",resolved:"Resolved"};
+function Iu(e){return Qp[e]??e.replace(/^child-/,`${Nt(z.noun.one)} `)}function Ou({params:e}){let{events:t}=Bt(),[n,o]=oe(Ru),[s,l]=oe(e.get("search")??""),a=e.
+get("kind")??"",u=e.get("node")??"",f=s.toLowerCase(),p=ul.find(g=>g.text===e.get("span"))??ul[1],h=t.filter(g=>(a?g.kind===a:f||!Sr(g))&&(!u||g.node===u||g.subject===
+u)&&(!f||`${g.text} ${g.subject} ${g.node}`.toLowerCase().includes(f))),_=[...new Set(t.map(g=>g.kind))].sort(),b=[...new Set(t.flatMap(g=>g.node??[]))].sort();
+return r(ne,{children:[r("div",{class:"filters",children:[r(dn,{what:"Search the events",value:s,onChange:l}),r(Nu,{name:"kind",label:"Kind",value:a,options:_,all:`\
+All but starts and ends of ${z.noun.many}`,text:Iu}),r(Nu,{name:"node",label:"Node",value:u,options:b,text:Z}),r("div",{class:"switch",role:"group","aria-label":"\
+Time that is drawn",children:ul.map(g=>r("button",{type:"button","aria-pressed":g===p,onClick:()=>Me({span:g.text}),children:g.text},g.text))})]}),r(Du,{events:h,
+longestMillis:p.millis}),r("p",{class:"found",role:"status",children:h.length===t.length?ke(t.length,"event"):`${J(h.length)} of ${ke(t.length,"event")}`}),r("o\
+l",{class:"timeline card",reversed:!0,children:h.slice(-n).reverse().map(g=>r(Zp,{event:g},g.id))}),h.length>n&&r("button",{type:"button",onClick:()=>o(n+Ru),children:"\
+Show older events"})]})}function Zp({event:e}){return r("li",{class:`kind-${e.kind}`,children:[r("time",{dateTime:e.time,children:ye(e.time)}),r("span",{class:"\
+kind",children:Iu(e.kind)}),r("span",{class:"text",children:[e.count!==void 0&&e.count>1&&r("strong",{children:[J(e.count)," × "]}),(e.kind==="problem"||e.kind===
+"resolved")&&r("strong",{children:[e.subject,": "]}),e.text]}),r("span",{class:"quiet node",title:e.node,children:e.node&&Z(e.node)})]})}function Nu({name:e,label:t,
+value:n,options:o,all:s="All",text:l}){return r("label",{class:"field",children:[t,r("select",{value:n,onChange:a=>Me({[e]:a.currentTarget.value}),children:[r("\
+option",{value:"",children:s}),o.map(a=>r("option",{value:a,children:l(a)},a))]})]})}function Fu(){let{value:e,problem:t}=rt("api/voters",1e3);return t?r("p",{class:"problem",children:t}):e?e.registries.length===0?r("p",{class:"quiet",children:"\
+No registry or supervisor with voters runs here."}):r(ne,{children:e.registries.map(n=>r(Xp,{registry:n},n.name))}):r("p",{class:"quiet",children:"Asking the no\
+de…"})}function Xp({registry:e}){let{name:t,leader:n,term:o,quorum:s,voters:l,sessions:a=[]}=e,u=e.kind!=="supervisor",f=l.filter(p=>p.state==="up").length;return r(
+"section",{class:"card",children:[r("h2",{children:t}),s===!1?r("p",{class:"problem",children:["No majority: ",f," of ",ke(l.length,"voter")," up. ",u?"No name \
+is granted":"No child runs"," until more come back."]}):r("p",{children:[f," of ",ke(l.length,"voter")," up",u?n?`, led by ${Z(n)}`:", electing a leader":"; chi\
+ldren run while a majority is",u&&o!==void 0&&` in term ${J(o)}`,"."]}),r("div",{class:"pair",children:[r("table",{children:[r("caption",{children:"Voters"}),r(
+"thead",{children:r("tr",{children:[r("th",{scope:"col",children:"Node"}),r("th",{scope:"col",children:"State"}),u&&r("th",{scope:"col",class:"number",children:"\
+Entries behind"}),r("td",{})]})}),r("tbody",{children:l.map(p=>r("tr",{children:[r("th",{scope:"row",title:p.node,children:Z(p.node)}),r("td",{children:r("span",
+{class:`state ${p.state}`,children:p.state==="lost"?"Lost":p.node===n?"Leader":"Up"})}),u&&r("td",{class:"number",children:J(p.behind)}),r("td",{children:u&&p.state===
+"lost"&&r(Ne,{action:{name:"remove-voter",verb:"Remove",title:`Remove ${p.node} from the voters of ${t}`,body:{registry:t,node:p.node}}})})]},p.node))})]}),r("t\
+able",{hidden:!u,children:[r("caption",{children:"Nodes that use it"}),r("thead",{children:r("tr",{children:[r("th",{scope:"col",children:"Node"}),r("th",{scope:"\
+col",class:"number",children:"Lease left"})]})}),r("tbody",{children:a.map(p=>r("tr",{children:[r("th",{scope:"row",title:p.node,children:Z(p.node)}),r("td",{class:"\
+number",children:p.leaseMillis===void 0?"–":`${(p.leaseMillis/1e3).toFixed(1)} s`})]},p.node))})]})]})]})}function em({session:e,noun:t}){let n=e?.entities===!0,o=s=>!e?.emptyViews?.includes(s);return[{name:"application",title:"Application",view:$i,tab:n},{name:"ent\
+ity",title:"Entity",view:Tu,tab:!1},{name:"entities",title:"Entities",view:ku,tab:n},{name:"cluster",title:"Cluster",view:vu,tab:!0},{name:"children",title:Nt(t.
+many),view:qi,tab:o("children")},{name:"processes",title:"Processes",view:Au,tab:!0},{name:"names",title:"Names",view:Cu,tab:o("names")},{name:"voters",title:"V\
+oters",view:Fu,tab:o("voters")},{name:"timeline",title:"Timeline",view:Ou,tab:!0}]}function Hu(){let{session:e,problem:t}=Bt(),n=hi(),o=Xe(null),s=em(z),l=s.filter(
+h=>h.tab),a=s.find(h=>h.name===n.view),{name:u,title:f,view:p}=a??l[0];return de(()=>{document.title=[f,e?.cluster,"Pando"].filter(Boolean).join(" · ")},[f,e?.
+cluster]),de(()=>{let h=_=>{let b=_.target.matches("input, select, textarea"),g=o.current.querySelector("input[type=search]");_.key!=="/"||b||!g||(_.preventDefault(),
+g.focus())};return addEventListener("keydown",h),()=>removeEventListener("keydown",h)},[]),r(ne,{children:[r("header",{class:"top",children:[r("a",{class:"brand",
+href:"#/",children:[r("img",{src:"icon.svg",alt:"",width:"24",height:"24"}),e?.cluster||"Pando"]}),r("nav",{"aria-label":"Views",children:l.map(h=>r("a",{href:gi(
+h.name),"aria-current":h.name===u?"page":void 0,children:h.title},h.name))}),e&&r("p",{class:"who quiet",children:[e.user,", ",e.role==="operate"?"may act":"rea\
+ds only"]})]}),r("main",{ref:o,class:`view-${u}`,children:[r("h1",{class:"unseen",children:f}),r(Li,{}),(a||e||t)&&r(p,{...n},u)]}),r(Pi,{}),r(pi,{closed:"This \
+console is not open to all.",giver:"The cluster's operator",verb:"Open the console"})]})}Zl(r(Hu,{}),document.body);z.start();
 /*
 This file has code of these libraries.
 

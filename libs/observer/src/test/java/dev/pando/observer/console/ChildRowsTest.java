@@ -47,7 +47,7 @@ final class ChildRowsTest {
         assertThat(second.rows().values())
                 .extracting(ChildRow::from)
                 .containsExactly(Optional.of(A), Optional.of(A), Optional.empty());
-        assertThat(second.eventsSince(first, "carts", EARLIER, NOW))
+        assertThat(second.eventsSince(first, "carts", Noun.CHILD, EARLIER, NOW))
                 .singleElement()
                 .satisfies(event -> {
                     assertThat(event.kind()).isEqualTo(Event.Kind.CHILD_MOVED);
@@ -65,7 +65,7 @@ final class ChildRowsTest {
         ChildRows second = next(first, Cause.STARTED, child("y", B));
 
         assertThat(second.goneSince(first)).containsExactly("x");
-        assertThat(second.eventsSince(first, "carts", EARLIER, NOW))
+        assertThat(second.eventsSince(first, "carts", Noun.CHILD, EARLIER, NOW))
                 .extracting(Event::kind, Event::node)
                 .containsExactly(org.assertj.core.groups.Tuple.tuple(Event.Kind.CHILD_ENDED, A));
     }
@@ -75,7 +75,9 @@ final class ChildRowsTest {
     void whatIsKnownAlreadyIsNoEvent() {
         ChildRows rows = next(ChildRows.NONE, Cause.DRAINED, child("x", A));
 
-        assertThat(rows.eventsSince(ChildRows.NONE, "carts", NOW, NOW)).isEmpty();
-        assertThat(rows.eventsSince(ChildRows.NONE, "carts", EARLIER, NOW)).hasSize(1);
+        assertThat(rows.eventsSince(ChildRows.NONE, "carts", Noun.CHILD, NOW, NOW))
+                .isEmpty();
+        assertThat(rows.eventsSince(ChildRows.NONE, "carts", Noun.CHILD, EARLIER, NOW))
+                .hasSize(1);
     }
 }

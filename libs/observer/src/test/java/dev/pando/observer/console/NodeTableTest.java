@@ -40,7 +40,10 @@ final class NodeTableTest {
                 crashes,
                 List.of(new NodeReport.Refused("cookie", refused)),
                 List.of(),
-                List.of("carts"));
+                List.of("carts"),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private static NodeHealth health(Instant time, long sent, Map<String, Double> meters, HealthProblem... problems) {
@@ -58,7 +61,10 @@ final class NodeTableTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
         return new NodeHealth(report, List.of(problems), false, meters);
     }
 

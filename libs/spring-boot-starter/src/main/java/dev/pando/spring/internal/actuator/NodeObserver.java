@@ -12,6 +12,7 @@ import dev.pando.observer.console.Console;
 import dev.pando.observer.entities.EntityObserver;
 import dev.pando.observer.http.HealthChecks;
 import dev.pando.observer.http.HealthProblem.Severity;
+import dev.pando.observer.internal.Schedules;
 import dev.pando.spring.internal.PandoLifecycle;
 import dev.pando.spring.internal.schedule.Scheduler;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -43,6 +44,10 @@ final class NodeObserver implements SmartLifecycle {
                 ? entities
                 : entities.check("schedules", Severity.WARNING, scheduler::problem)
                         .inhibit("database", "schedules");
+        if (scheduler != null) {
+            Schedules schedules = scheduler::describe;
+            pando.addResource(schedules);
+        }
         Console checked = EntityObserver.console(pando).health(checks);
         this.console = meters == null ? checked : checked.meters(meters);
     }

@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import dev.pando.Ask;
 import dev.pando.EntityException;
 import dev.pando.Pando;
+import dev.pando.observer.internal.Schedules;
 import dev.pando.spring.ClusterScheduled;
 import dev.pando.spring.internal.schedule.PandoSchedule.Claim;
 import dev.pando.spring.internal.schedule.PandoSchedule.Instance;
@@ -270,7 +271,35 @@ final class JobRunner implements Runnable {
 
     /// The health check of the job. May be called from any thread.
     Optional<String> problem() {
-        State state = pando.call(schedule, new PandoSchedule.Look(), CALL_TIMEOUT);
+        return problem(look());
+    }
+
+    /// The job for the console. May be called from any thread.
+    Schedules.Schedule describe() {
+        Optional<Run> last = Optional.empty();
+        Optional<String> problem;
+        Instant from = clock.instant();
+        try {
+            State state = look();
+            last = state.last();
+            problem = problem(state);
+            from = state.claimedUntil().isAfter(from) ? state.claimedUntil() : from;
+        } catch (EntityException e) {
+            problem = Optional.of("its last run is unknown: " + e.getMessage());
+        }
+        return new Schedules.Schedule(
+                job.name(),
+                job.timetable().text(),
+                last.map(Run::describe),
+                job.timetable().next(from),
+                problem);
+    }
+
+    private State look() {
+        return pando.call(schedule, new PandoSchedule.Look(), CALL_TIMEOUT);
+    }
+
+    private Optional<String> problem(State state) {
         return conflict(state)
                 .or(() -> skew(state))
                 .or(() -> lateness(state))

@@ -3,10 +3,12 @@ package dev.pando.spring.internal.schedule;
 import dev.pando.Ask;
 import dev.pando.Entity;
 import dev.pando.core.Step;
+import dev.pando.observer.internal.Schedules;
 import dev.pando.spring.ClusterScheduled;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -59,6 +61,10 @@ public record PandoSchedule(String name) implements Entity<PandoSchedule.Request
 
         Run with(Status status, String error) {
             return new Run(claim, after, status, error);
+        }
+
+        Schedules.Run describe() {
+            return new Schedules.Run(claim.due(), claim.node(), status.name().toLowerCase(Locale.ROOT));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.pando.spring.internal.schedule;
 
 import dev.pando.Pando;
+import dev.pando.observer.internal.Schedules;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -100,6 +101,14 @@ public final class Scheduler implements SmartInitializingSingleton, SmartLifecyc
     @Override
     public int getPhase() {
         return PHASE;
+    }
+
+    /// Asks all schedules at once, so that their timeouts do not add up.
+    public List<Schedules.Schedule> describe() {
+        List<CompletableFuture<Schedules.Schedule>> asked = runners.values().stream()
+                .map(runner -> CompletableFuture.supplyAsync(runner::describe, Thread::startVirtualThread))
+                .toList();
+        return asked.stream().map(CompletableFuture::join).toList();
     }
 
     /// The problems of all schedules, for health.

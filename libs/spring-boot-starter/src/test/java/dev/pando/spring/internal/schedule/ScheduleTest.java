@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.Pando;
 import dev.pando.entities.testkit.InMemoryPando;
+import dev.pando.observer.internal.Schedules;
 import dev.pando.spring.ClusterScheduled;
 import dev.pando.spring.internal.schedule.PandoSchedule.Claim;
 import dev.pando.spring.internal.schedule.PandoSchedule.Finish;
@@ -78,6 +79,33 @@ final class ScheduleTest {
 
         assertThat(runs).containsExactly(NOON.plus(Duration.ofHours(3)));
         assertThat(log).contains("schedule 'job' skips its runs from 2026-03-01T13:00:00Z on");
+    }
+
+    @Test
+    void theConsoleGetsTheLastAndTheNextRun() {
+        pando.call(SCHEDULE, register(HOURLY.text(), NOON));
+        Claim claim = claim(1);
+        pando.call(SCHEDULE, claim);
+        pando.call(SCHEDULE, new Finish(claim, Optional.of("no paper")));
+
+        Schedules.Schedule schedule =
+                start(HOURLY, at(Duration.ofMinutes(70)), runs::add).describe();
+
+        assertThat(schedule.last()).contains(new Schedules.Run(claim.due(), "other", "failed"));
+        assertThat(schedule.next()).contains(NOON.plus(Duration.ofHours(2)));
+        assertThat(schedule.problem().orElseThrow()).contains("no paper");
+    }
+
+    @Test
+    void theConsoleGetsTheNextRunOfAScheduleWhoseRecordIsUnavailable() {
+        var job = new Job(SCHEDULE.name(), "Jobs", HOURLY, runs::add);
+        var runner = new JobRunner(pando, job, SHOP, at(Duration.ZERO));
+        pando.close();
+
+        Schedules.Schedule schedule = runner.describe();
+
+        assertThat(schedule.next()).contains(NOON.plus(Duration.ofHours(1)));
+        assertThat(schedule.problem().orElseThrow()).startsWith("its last run is unknown");
     }
 
     @Test
