@@ -124,9 +124,9 @@ final class ConsoleIT {
         var session = (ObjectNode) shop.json(1, "api/session");
         session.remove("version");
         assertThat(session)
-                .isEqualTo(
-                        Jackson2.MAPPER.readTree(
-                                "{\"node\":\"n2@localhost\",\"cluster\":\"\",\"user\":\"ben\",\"role\":\"read\",\"loopback\":false,\"entities\":false}"));
+                .isEqualTo(Jackson2.MAPPER.readTree(
+                        "{\"node\":\"n2@localhost\",\"cluster\":\"\",\"user\":\"ben\",\"role\":\"read\",\"loopback\":false,\"entities\":false,"
+                            + "\"noun\":{\"one\":\"child\",\"many\":\"children\"},\"emptyViews\":[]}"));
     }
 
     @Test
