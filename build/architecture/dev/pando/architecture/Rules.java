@@ -262,6 +262,11 @@ public final class Rules {
                                 ".*\\.(WriteContext.*|ConnectionOutbox|ImmediateTransactions|EntityRuntime|Settings)")) {
             return true;
         }
+        // The starter offers its schedules to the console.
+        if (user.startsWith("dev.pando.spring.internal")
+                && internal.getName().startsWith("dev.pando.observer.internal.Schedules")) {
+            return true;
+        }
         String owner =
                 internal.getPackageName().equals("dev.pando.sql.internal.entities") && !user.startsWith("dev.pando.sql")
                         ? "dev.pando.entities"

@@ -95,7 +95,8 @@ final class SuitesIT {
                 List<Sample> samples = measure(Contender.BEAM, work, beam).samples();
                 assertThat(samples).isNotEmpty().allMatch(sample -> sample.row().work() == work);
                 if (suite == Suite.LOCAL || suite == Suite.CLUSTER) {
-                    Meters.assertRows(samples, work);
+                    // Only a JVM counts its allocations.
+                    Meters.assertRows(samples, work, Row.CALL1_ALLOCATED, Row.SEND_ALLOCATED);
                 }
             }
         }

@@ -18,9 +18,10 @@ public final class Meters {
     }
 
     /// Asserts that there is a sample for each row of a work. Rows for sizes above the effort may be missing.
-    public static void assertRows(List<Sample> samples, Work work) {
+    public static void assertRows(List<Sample> samples, Work work, Row... optional) {
         List<Row> required = rows(work).stream()
                 .filter(row -> !row.name().matches(".*_(\\d+0K|1M|RESIDENT)"))
+                .filter(row -> !List.of(optional).contains(row))
                 .toList();
         assertThat(samples).extracting(Sample::row).isSubsetOf(rows(work)).containsAll(required);
     }
