@@ -279,6 +279,8 @@ export interface EntityDetails {
     handler?: Handler;
     items: Item[];
     truncated: boolean;
+    /** The entities that have a dead letter from this one. */
+    failedReceivers: string[];
 }
 
 export interface Handler {

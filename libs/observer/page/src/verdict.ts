@@ -10,7 +10,7 @@ export interface Verdict {
 }
 
 /** Names the finding that needs an operator most. */
-export function verdict({ handler, holder, holderAnswers, items, stateBytes }: EntityDetails, now: number): Verdict {
+export function verdict({ handler, holder, holderAnswers, items, stateBytes, failedReceivers }: EntityDetails, now: number): Verdict {
     const all = (status: ItemStatus) => items.filter((item) => item.status === status);
     const [dead] = all("dead");
     const [retrying] = all("retrying");
@@ -28,6 +28,7 @@ export function verdict({ handler, holder, holderAnswers, items, stateBytes }: E
         const outcome = `has failed ${many(retrying.attempts, "time")} and is tried again at ${time(retrying.nextAttempt)}`;
         return { severity: "warning", text: failed(retrying, outcome), error: retrying.error };
     }
+    if (failedReceivers.length > 0) return { severity: "critical", text: "A message that it has sent is a dead letter." };
     if (holder && !holderAnswers) return { severity: "warning", text: `Its node ${short(holder)} does not say whether a handler runs.` };
     if (running) return { severity: "fine", text: `${running}.` };
     if (waiting) {
@@ -39,7 +40,7 @@ export function verdict({ handler, holder, holderAnswers, items, stateBytes }: E
         return { severity: "fine", text: `It waits for the ${title(scheduled)}, which is due in ${left}.` };
     }
     if (stateBytes === 0) return { severity: "warning", text: "Nothing is stored under this kind and id." };
-    return { severity: "fine", text: "Nothing is stuck: no message, timer or job waits." };
+    return { severity: "fine", text: "No message, timer or job waits for it." };
 }
 
 /** For example `job Charge`. */

@@ -559,6 +559,19 @@ public abstract class EntityStoreContract {
     }
 
     @Test
+    void theKeysOfAnEntitysAnswersAreListedInPages() {
+        change(A)
+                .answer("c", "1", HOUR)
+                .answer("a", "2", HOUR)
+                .answer("b", "3", HOUR)
+                .commit();
+        change(B).answer("d", "4", HOUR).commit();
+
+        assertThat(store.answerKeys(A, "", 2)).containsExactly("a", "b");
+        assertThat(store.answerKeys(A, "b", 9)).containsExactly("b", "c");
+    }
+
+    @Test
     void aSweepReachesEachRowOnceAndThenPauses() {
         List<Key> keys = IntStream.range(0, 1100)
                 .mapToObj(i -> new Key(0, i % 2 == 0 ? "A" : "B", "\u00e9" + i))
@@ -1239,7 +1252,8 @@ public abstract class EntityStoreContract {
         }
 
         public Change erase(String... outcomeSenders) {
-            erasure = Optional.of(new Changes.Erasure(List.of(outcomeSenders), bytes("blank")));
+            erasure = Optional.of(
+                    new Changes.Erasure(List.of(outcomeSenders), List.of("key", "expired"), bytes("blank")));
             return this;
         }
 

@@ -58,6 +58,11 @@ function Overview({ details }: { details: EntityDetails }) {
         <div class={`notice verdict ${severity}`}>
             <p class="headline">{text}</p>
             {error && <p>{error}</p>}
+            {details.failedReceivers.map((receiver) => (
+                <p key={receiver}>
+                    <EntityLink entity={receiver} /> has failed to handle a message from it.
+                </p>
+            ))}
             <p class="quiet holder">
                 {details.holder ? `Its shard is on ${details.holder}${details.holderAnswers ? "" : ", which does not answer"}.` : "No node holds its shard."}
             </p>

@@ -26,6 +26,8 @@ import java.util.Optional;
 /// @param holderAnswers `false` if the holder is unreachable, or runs release 0.3
 /// @param items in the order in which they were stored
 /// @param truncated whether the entity may have further items. The list has the first 100 of each type and status
+/// @param failedReceivers the entities for which a message of this one has become a dead letter. Only the latest 500
+///     dead messages of each kind are searched, and only in this entity's database
 public record Inspection(
         String entity,
         Optional<String> state,
@@ -34,11 +36,13 @@ public record Inspection(
         boolean holderAnswers,
         Optional<Handler> handler,
         List<Item> items,
-        boolean truncated) {
+        boolean truncated,
+        List<String> failedReceivers) {
 
-    /// Copies the list.
+    /// Copies the lists.
     public Inspection {
         items = List.copyOf(items);
+        failedReceivers = List.copyOf(failedReceivers);
     }
 
     /// A handler, or its `afterCommit` code, that is running.

@@ -12,6 +12,7 @@ import dev.pando.core.Step;
 import dev.pando.tools.Poll;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.sdk.trace.data.SpanData;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -55,6 +56,21 @@ final class EntityTracesIT {
 
         record Where() implements Request, Ask<Order, String> {}
 
+        record Cancel() implements Request, Ask<Order, Void> {}
+
+        record Refund() implements Job<Tick> {
+            @Override
+            public Tick run(String id) throws IOException {
+                throw new IOException("declined");
+            }
+
+            @Override
+            public Tick failed(String error) {
+                Outside.log();
+                return new Tick(0);
+            }
+        }
+
         @Override
         public Integer init() {
             return 0;
@@ -69,6 +85,11 @@ final class EntityTracesIT {
                 case Place(int account) -> effects().send(new Account(account), new Account.Pay());
                 case Tick(int left) when left > 0 -> effects().setTimer("tick", Duration.ZERO, new Tick(left - 1));
                 case Tick _ -> {}
+                case Cancel _ -> {
+                    effects().write(_ -> Outside.log());
+                    effects().afterCommit(Outside::log);
+                    effects().start(new Refund());
+                }
             }
             Outside.log();
             return Step.noReply(count + 1);
@@ -125,6 +146,7 @@ final class EntityTracesIT {
 
     private Pando start(String name) {
         nodes.add(Pando.builder(Order.class, Account.class)
+                .job(Order.Refund.class, options -> options.attempts(1))
                 .nodeName(name)
                 .shards(32)
                 .resource(outside)
@@ -236,6 +258,19 @@ final class EntityTracesIT {
                         List.of("SERVER first", "CONSUMER process Order"),
                         List.of("SERVER second", "CONSUMER process Order"));
         assertThat(outside.lines().getLast().mdc()).isEqualTo(Map.of("pando.kind", "Order", "pando.id", "1"));
+    }
+
+    @Test
+    void theLogLinesOfWritesOfAfterCommitCodeAndOfAFailedJobAreMarkedToo() {
+        Pando pando = start("n");
+
+        recorder.request("cancel", () -> pando.call(new Order(1), new Order.Cancel()));
+
+        Poll.until("two handlers and the three others", () -> outside.lines().size() == 5);
+        String trace = spans("cancel").getFirst().getTraceId();
+        assertThat(outside.lines())
+                .extracting(Line::mdc)
+                .containsOnly(Map.of("pando.kind", "Order", "pando.id", "1", "pando.trace", trace));
     }
 
     @Test

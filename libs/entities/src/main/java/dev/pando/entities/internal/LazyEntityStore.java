@@ -84,6 +84,11 @@ record LazyEntityStore(Lazy<EntityStore> store) implements EntityStore {
     }
 
     @Override
+    public List<String> answerKeys(Key entity, String first, int max) {
+        return store.get().answerKeys(entity, first, max);
+    }
+
+    @Override
     public List<Dead> latestDeadLetters(int max, int payloadBytes) {
         return store.get().latestDeadLetters(max, payloadBytes);
     }

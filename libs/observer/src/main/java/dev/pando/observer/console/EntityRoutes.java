@@ -37,9 +37,21 @@ record EntityRoutes(EntitySource source, NodeName node) {
         boolean withData = client.role() == Role.OPERATE;
         EntitySource.Details details =
                 source.inspect(kind, request.parameter("id").orElse(""), withData);
+        if (details.stateBytes() == 0 && details.items().isEmpty()) {
+            requireKnown(kind);
+        }
         if (withData) {
             log.info("{}: {} has read the state of {}", node, client.name(), details.entity());
         }
         return details;
+    }
+
+    private void requireKnown(String kind) throws Problem, EntitySource.Unavailable {
+        List<String> kinds = source.summary(true).kinds().stream()
+                .map(EntitySource.OfKind::kind)
+                .toList();
+        if (!kinds.contains(kind)) {
+            throw new Problem(Problem.NOT_FOUND, "kind: no node knows it; the kinds are " + String.join(", ", kinds));
+        }
     }
 }

@@ -81,7 +81,7 @@ record ApplicationReport(Pando pando) {
 
     private static Section<OfRequest> requests(Section<Figures> figures) {
         List<OfRequest> rows = figures.rows().stream()
-                .filter(one -> !isJob(one))
+                .filter(one -> !isJob(one) && !one.kind().equals(Schedules.KIND))
                 .map(one -> new OfRequest(
                         one.kind(), one.request(), ConsoleSource.label(Origin.Way.valueOf(one.way())), traffic(one)))
                 .toList();

@@ -97,7 +97,8 @@ record ConsoleSource(Pando pando) implements EntitySource {
                 found.handler()
                         .map(one -> new Handler(one.request(), one.runningFor().toMillis(), one.hung(), one.stack())),
                 found.items().stream().map(item -> item(item, withData)).toList(),
-                found.truncated());
+                found.truncated(),
+                found.failedReceivers());
     }
 
     private static Item item(Inspection.Item item, boolean withData) {

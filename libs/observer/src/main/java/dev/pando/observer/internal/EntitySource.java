@@ -116,7 +116,8 @@ public interface EntitySource {
             boolean holderAnswers,
             Optional<Handler> handler,
             List<Item> items,
-            boolean truncated) {}
+            boolean truncated,
+            List<String> failedReceivers) {}
 
     /// A handler that is running.
     record Handler(String request, long runningMillis, boolean hung, String stack) {}

@@ -8,6 +8,9 @@ import java.util.Optional;
 @FunctionalInterface
 public interface Schedules {
 
+    /// The kind of the entities behind schedules, whose requests are not the application's.
+    String KIND = "PandoSchedule";
+
     /// A schedule as of now.
     ///
     /// @param problem also says why its last run is unknown

@@ -108,10 +108,10 @@ e);return t.toDateString()===new Date().toDateString()?Rc.format(t):Nc.format(t)
 has(n)?yr:t).add(n)}function Z(e){let t=vi(e);return t&&!yr.has(t)?t:e}function vi(e){return e.split("@")[0]}var un={DOWN:"not running",TAKEN_OVER:"taken over",
 DRAINED:"handed over",MOVED:"moved",REDISTRIBUTED:"redistributed",STARTED:"started"},Lo=Object.keys(un),wi={PENDING:"Its start failed, and is tried again",CRASHED:"\
 It crashed too often, and starts again on demand after a pause",SUSPENDED:"Stopped: its node sees no majority",LOST_OWNER:"Its node is lost, and no other has ta\
-ken it over yet"};function Mt(e){return e.state&&wi[e.state]?"DOWN":e.cause??"STARTED"}function no(e){let t=e.state&&wi[e.state];if(t)return t;let n=e.from&&Z(e.
+ken it over yet"};function Mt(e){return e.state&&wi[e.state]?"DOWN":e.cause??"STARTED"}function oo(e){let t=e.state&&wi[e.state];if(t)return t;let n=e.from&&Z(e.
 from);switch(e.cause){case"STARTED":return"Started on request";case"TAKEN_OVER":return`Taken over: ${n??"its former node"} was lost or stopped`;case"DRAINED":return`\
 Handed over by ${n??"its former node"} before it stopped`;case"MOVED":return`Moved${n?` from ${n}`:""} on request`;case"REDISTRIBUTED":return`Redistributed${n?`\
- from ${n}`:""}`;default:return"Unknown"}}function Do(e,t){return`${J(e)}${t?" or more":""}`}function Nt(e){return e.charAt(0).toUpperCase()+e.slice(1)}function oo(e){
+ from ${n}`:""}`;default:return"Unknown"}}function Do(e,t){return`${J(e)}${t?" or more":""}`}function Nt(e){return e.charAt(0).toUpperCase()+e.slice(1)}function so(e){
 return e.replace(/%([0-9a-f]{4})/g,(t,n)=>String.fromCharCode(parseInt(n,16)))}function $o(e){return e.slice(e.lastIndexOf("$")+1)||e}var Ic=6,Oc=1800,Fc=5e3,Hc=20,br=class{constructor(t){this.supervisor=t}supervisor;byId=new Map;version=0;#e=[];#n=-1;#t=new Map;change({reset:t,changed:n=[],gone:o=[]}){
 t&&(this.#t=new Map(this.byId),this.byId.clear());for(let s of n){let l=this.byId.get(s.id)??this.#t.get(s.id);this.byId.set(s.id,Vc(l,s))}for(let s of o)this.byId.
 delete(s);this.version++}all(){return this.#n!==this.version&&(this.#e=[...this.byId.values()].sort((t,n)=>t.order<n.order?-1:t.order>n.order?1:0),this.#n=this.
@@ -155,7 +155,7 @@ node's console."]}),!o&&s[0]&&r("p",{class:"headline",children:zc(e,s)}),l&&r("p
 o=e.filter(s=>s.ready).length;return o===0?"Outage: no node in reach is ready, so requests fail.":t.every(({severity:s,check:l})=>s==="info"||l==="zones")?"All \
 nodes are ready.":`Degraded: ${o} of ${ke(n,"node")} ready to serve requests.`}function Wc(e){let t=Ai(e).map(([n,o])=>`${Z(n.name)} and ${Z(o.name)}`);return t.
 length>0?`A partition: ${Di(t,"other pair")} do not see each other.`:void 0}function Di(e,t){return e.slice(0,Tr).join(", ")+(e.length>Tr?`, and ${ke(e.length-Tr,
-t)}`:"")}function so({entity:e}){let[t="",...n]=e.split("/");return r("a",{href:gt("entity",{kind:t,id:n.join("/")}),children:oo(e)})}function hs({kind:e="",id:t=""}){let{value:n}=rt("api/entities?bounded=true",5e3),[o,s]=oe(e),[l,a]=oe(t),u=[...new Set([...n?.kinds.map(h=>h.kind)??[],o])].filter(
+t)}`:"")}function An({entity:e}){let[t="",...n]=e.split("/");return r("a",{href:gt("entity",{kind:t,id:n.join("/")}),children:so(e)})}function hs({kind:e="",id:t=""}){let{value:n}=rt("api/entities?bounded=true",5e3),[o,s]=oe(e),[l,a]=oe(t),u=[...new Set([...n?.kinds.map(h=>h.kind)??[],o])].filter(
 Boolean),f=o||u[0];return r("form",{class:"entity-search",role:"search",onSubmit:h=>{h.preventDefault(),f&&(location.hash=gt("entity",{kind:f,id:l}))},children:[
 r("select",{"aria-label":"Kind",value:f,onChange:h=>s(h.currentTarget.value),children:u.map(h=>r("option",{children:h},h))}),r("input",{type:"search","aria-labe\
 l":"Id",placeholder:"Id of an entity",value:l,onInput:h=>a(h.currentTarget.value)}),r("button",{type:"submit",class:"primary",disabled:!f,children:"Find"})]})}function cn({columns:e,numbers:t,rows:n}){let o=t?"number":void 0;return r("table",{children:[r("thead",{children:r("tr",{children:e.map((s,l)=>r("th",{scope:"c\
@@ -170,7 +170,7 @@ Median","p99"],rows:o.rows.map(jc)})}),r(No,{title:"Schedules",section:s,childre
 empty:s,children:l}){return n.length===0&&o.length===0&&!s?null:r("section",{class:"card","aria-label":e,children:[r("h2",{children:[e," ",r("small",{class:"qui\
 et",children:t})]}),o.map(a=>r("p",{class:"problem",children:["Incomplete: ",a]},a)),n.length>0?l:o.length===0&&r("p",{class:"quiet",children:s})]})}function Bc({
 cause:e,count:t,more:n,latest:o,entity:s}){return r("li",{children:[r("div",{class:"what",children:[r("p",{children:[r("strong",{children:[Do(t,n)," × ",e.kind]}),
-": ",e.type," ",$o(e.content)]}),r("p",{class:"bad",children:e.error}),r("p",{class:"quiet",children:["The latest at ",ye(o),", for ",r(so,{entity:s})]})]}),r(Ne,
+": ",e.type," ",$o(e.content)]}),r("p",{class:"bad",children:e.error}),r("p",{class:"quiet",children:["The latest at ",ye(o),", for ",r(An,{entity:s})]})]}),r(Ne,
 {action:{name:"retry-cause",verb:"Retry",title:"Retry the dead letters of this cause",body:{...e}}})]})}function Gc({kind:e,request:t,way:n,traffic:o}){return[r(
 ne,{children:[r("strong",{children:e})," ",t," ",r("span",{class:"quiet",children:n})]}),...Ri(o)]}function jc({name:e,backlog:t,attempts:n}){return[r("strong",
 {title:e,children:$o(e)}),t?Do(t.waiting,t.moreWaiting):"–",J(t?.running),...n?Ri(n):["0","0","–","–"]]}function Ri({count:e,errors:t,medianMillis:n,p99Millis:o}){
@@ -183,14 +183,14 @@ e",onClick:s,children:"✕"})]}),n]})}function Io({node:e,pid:t}){return r("a",{
 {child:""}),children:[r("dl",{class:"facts rows",children:[r("div",{children:[r("dt",{children:"Node"}),r("dd",{children:e.node})]}),r("div",{children:[r("dt",{
 children:"Since"}),r("dd",{children:ye(e.since)})]}),e.pid&&r("div",{children:[r("dt",{children:"Process"}),r("dd",{children:r(Io,{node:e.node,pid:e.pid})})]})]}),
 r("h3",{children:"Where it has been"}),r("ol",{class:"moves",children:n.map(s=>r("li",{class:`fate-${Mt(s)}`,children:[r("strong",{children:Z(s.node)}),", since\
- ",ye(s.since),r("br",{}),no(s)]},`${s.node} ${s.since}`))}),r("p",{class:"quiet",children:"The list begins with the last move before this page was opened."}),o.
+ ",ye(s.since),r("br",{}),oo(s)]},`${s.node} ${s.since}`))}),r("p",{class:"quiet",children:"The list begins with the last move before this page was opened."}),o.
 length>0&&r(ne,{children:[r("h3",{children:"Events"}),r("ol",{class:"moves",children:o.map(s=>r("li",{children:[ye(s.time),": ",s.text]},s.id))})]}),r(Qc,{child:e,
 supervisor:t})]})}function Qc({child:e,supervisor:t}){let n={supervisor:t,child:e.id},o=z.up().filter(l=>l.name!==e.node),s=o.map(l=>({value:l.name,text:l.name}));
 return r("div",{class:"buttons",children:[o.length>0&&r(Ne,{action:{name:"move",verb:"Move",title:`Move ${e.id}`,body:n,choice:{field:"to",label:"To",options:s}}}),
-r(Ne,{action:{name:"restart",verb:"Restart",title:`Restart ${e.id}`,body:n}})]})}function An(e){let[t,n]=oe(()=>matchMedia(e).matches);return de(()=>{let o=matchMedia(e),s=()=>n(o.matches);return o.addEventListener("change",s),()=>o.removeEventListener(
+r(Ne,{action:{name:"restart",verb:"Restart",title:`Restart ${e.id}`,body:n}})]})}function Ln(e){let[t,n]=oe(()=>matchMedia(e).matches);return de(()=>{let o=matchMedia(e),s=()=>n(o.matches);return o.addEventListener("change",s),()=>o.removeEventListener(
 "change",s)},[e]),t}function _s(e){let[t,n]=oe(e);return de(()=>{let o=setTimeout(()=>n(e),150);return()=>clearTimeout(o)},[e]),t}var ys="(max-width: 44rem)";function ro(){
 let e=Xe(null),[t,n]=oe({width:0,height:0});return ps(()=>{let o=e.current,s=()=>n({width:o.clientWidth,height:o.clientHeight}),l=new ResizeObserver(s);return l.
-observe(o),s(),()=>l.disconnect()},[]),{ref:e,...t}}var Oi=8,Cr=34,Zc=34,Xc=56;function fn({label:e,kind:t,columns:n,count:o,row:s,sorted:l,onSort:a,selected:u,onSelect:f,branch:p,onShow:h,empty:_}){let b=ai(),g=An(
+observe(o),s(),()=>l.disconnect()},[]),{ref:e,...t}}var Oi=8,Cr=34,Zc=34,Xc=56;function fn({label:e,kind:t,columns:n,count:o,row:s,sorted:l,onSort:a,selected:u,onSelect:f,branch:p,onShow:h,empty:_}){let b=ai(),g=Ln(
 ys)?Xc:Zc,{ref:w,height:k}=ro(),[M,L]=oe(0),[S,A]=oe(-1),T=Math.max(0,Math.min(Math.floor(M/g),o-1)-Oi),j=Math.min(o,Math.ceil((M+k)/g)+Oi),D=Math.min(S,o-1);de(
 ()=>h?.(T,j),[T,j]);let Y=$=>{let F=Math.max(0,Math.min(o-1,$)),X=w.current;A(F);let V=F*g,Oe=V+g-(X.clientHeight-Cr);V<X.scrollTop?X.scrollTop=V:Oe>X.scrollTop&&
 (X.scrollTop=Oe)},K=$=>{let F=D<0?void 0:p?.(D);F?.open===!$&&F.toggle()},ee=()=>{D>=0&&f?.(D)},W=Math.max(1,Math.floor((k-Cr)/g)-1),P={ArrowDown:()=>Y(D+1),ArrowUp:()=>Y(
@@ -205,12 +205,12 @@ onSort:a},$.title))})}),r("div",{role:"rowgroup",class:"body",children:[o===0&&r
 r("div",{role:"presentation",style:{height:`${o*g}px`},children:r("div",{role:"presentation",style:{transform:`translateY(${T*g}px)`},children:R})})]})]})}function ef({
 column:e,sorted:t,onSort:n}){let o=t!==void 0&&t.by===e.sort,s=t?.down?"descending":"ascending";return r("div",{role:"columnheader",class:"cell","aria-sort":o?s:
 void 0,children:e.sort&&n?r("button",{type:"button",class:"sort",onClick:()=>n(e.sort),children:[e.title,r("span",{"aria-hidden":"true",children:o?t.down?" ↓":
-" ↑":""})]}):e.title})}function Fi({label:e,children:t,total:n,matches:o,version:s,onPick:l}){let{ref:a,width:u}=ro(),f=An("(prefers-color-scheme: dark)"),p=An(ys),h=tf(n)-(p?2:0),_=Math.
+" ↑":""})]}):e.title})}function Fi({label:e,children:t,total:n,matches:o,version:s,onPick:l}){let{ref:a,width:u}=ro(),f=Ln("(prefers-color-scheme: dark)"),p=Ln(ys),h=tf(n)-(p?2:0),_=Math.
 max(1,Math.floor(u/h)),b=Math.max(1,Math.ceil(t.length/_))*h;de(()=>{let w=a.current.querySelector("canvas"),k=devicePixelRatio;w.width=u*k,w.height=b*k;let M=w.
 getContext("2d");M.scale(k,k);let L=getComputedStyle(w),S=Object.fromEntries(Object.keys(un).map(A=>[A,L.getPropertyValue(`--fate-${A}`)]));t.forEach((A,T)=>{M.
 fillStyle=S[Mt(A)],M.globalAlpha=o(A)?1:.15,M.fillRect(T%_*h,Math.floor(T/_)*h,h-1,h-1)})},[s,u,b,f]);let g=w=>{let k=Math.min(_-1,Math.floor(w.offsetX/h));return t[Math.
 floor(w.offsetY/h)*_+k]};return r("div",{ref:a,class:"map",children:r("canvas",{role:"img","aria-label":e,style:{height:`${b}px`,width:`${u}px`},onMouseMove:w=>{
-let k=g(w);w.currentTarget.title=k?`${k.id}: ${no(k)}`:""},onClick:w=>{let k=g(w);k&&l(k)}})})}function tf(e){return e>12e3?4:e>4e3?5:e>800?8:12}function Hi({children:e,matches:t,filter:n,chosen:o}){let s=an(()=>Object.groupBy(nf(e.all()),a=>a.node),[e,e.version]),l=[...new Set([...z.up().map(a=>a.name),
+let k=g(w);w.currentTarget.title=k?`${k.id}: ${oo(k)}`:""},onClick:w=>{let k=g(w);k&&l(k)}})})}function tf(e){return e>12e3?4:e>4e3?5:e>800?8:12}function Hi({children:e,matches:t,filter:n,chosen:o}){let s=an(()=>Object.groupBy(nf(e.all()),a=>a.node),[e,e.version]),l=[...new Set([...z.up().map(a=>a.name),
 ...Object.keys(s)])].sort();return r("div",{class:"maps",children:l.map(a=>{let u=s[a]??[];return r("section",{class:o===a?"chosen":"",children:[r("h2",{children:r(
 "button",{type:"button","aria-pressed":o===a,title:a,onClick:()=>Me({node:o===a?"":a}),children:[Z(a)," ",r("span",{class:"quiet",children:J(u.length)})]})}),r(
 Fi,{label:`${z.counted(u.length)} on ${Z(a)}: ${of(u)}`,children:u,total:e.byId.size,matches:t,version:`${e.version} ${n}`,onPick:f=>Me({child:f.id})})]},a)})})}
@@ -228,20 +228,20 @@ r("div",{class:"found",children:[r("p",{role:"status",children:b.length===e.byId
 Vi,{name:"from",text:`from ${Z(l)}`})]}),r(fn,{label:Nt(z.noun.many),kind:"children",columns:[{title:Nt(z.noun.one),sort:"id"},...sf],count:b.length,row:k=>af(b[k]),
 sorted:{by:u,down:f},onSort:k=>Me({sort:k,down:k===u&&!f?"yes":""}),selected:k=>b[k]===w,onSelect:k=>Me({child:b[k].id}),empty:`No ${z.noun.one} matches.`})]}),
 w&&r(Ii,{child:w,supervisor:e.supervisor})]})}function lf(e,t,n){if(t!=="id"){let o=s=>t==="why"?un[Mt(s)]:s[t]??"";e.sort((s,l)=>o(s)<o(l)?-1:o(s)>o(l)?1:0)}return n?
-e.reverse():e}function af(e){return[e.id,r("span",{title:e.node,children:Z(e.node)}),ye(e.since),r("span",{class:`why fate-${Mt(e)}`,children:no(e)})]}function uf({
+e.reverse():e}function af(e){return[e.id,r("span",{title:e.node,children:Z(e.node)}),ye(e.since),r("span",{class:`why fate-${Mt(e)}`,children:oo(e)})]}function uf({
 children:e,chosen:t}){let n=an(()=>Object.groupBy(e.byId.values(),Mt),[e.version]);return r("div",{class:"fates",role:"group","aria-label":"Why they run there",
 children:Lo.filter(o=>n[o]||o===t).map(o=>r("button",{type:"button",class:`chip fate-${o}`,"aria-pressed":t===o,onClick:()=>Me({why:t===o?"":o}),children:[un[o],
 " ",J(n[o]?.length??0)]},o))})}function Vi({name:e,text:t}){return r("button",{type:"button",class:"chip","aria-label":`${t}: remove this filter`,onClick:()=>Me(
-{[e]:""}),children:[t," ✕"]})}var cf="uplot",ff="u-hz",df="u-vt",pf="u-title",mf="u-wrap",hf="u-under",gf="u-over",_f="u-axis",$n="u-off",yf="u-select",bf="u-cursor-x",vf="u-cursor-y",wf="u-\
+{[e]:""}),children:[t," ✕"]})}var cf="uplot",ff="u-hz",df="u-vt",pf="u-title",mf="u-wrap",hf="u-under",gf="u-over",_f="u-axis",Rn="u-off",yf="u-select",bf="u-cursor-x",vf="u-cursor-y",wf="u-\
 cursor-pt",Sf="u-legend",kf="u-live",xf="u-inline",Tf="u-series",Cf="u-marker",Ui="u-label",Mf="u-value",Fo="width",Ho="height";var zi="bottom",lo="left",Mr="right",Wr="#000",Wi=Wr+"0",Er="mousemove",Ki="mousedown",Pr="mouseup",Bi="mouseenter",Gi="mouseleave",ji="dblclick",Ef="resize",Pf="\
 scroll",Yi="change",ks="dppxchange",Kr="--",mo=typeof window<"u",Rr=mo?document:null,ao=mo?window:null,Af=mo?navigator:null,pe,bs;function Nr(){let e=devicePixelRatio;
-pe!=e&&(pe=e,bs&&Or(Yi,bs,Nr),bs=matchMedia(`(min-resolution: ${pe-.001}dppx) and (max-resolution: ${pe+.001}dppx)`),Rn(Yi,bs,Nr),ao.dispatchEvent(new CustomEvent(
+pe!=e&&(pe=e,bs&&Or(Yi,bs,Nr),bs=matchMedia(`(min-resolution: ${pe-.001}dppx) and (max-resolution: ${pe+.001}dppx)`),Nn(Yi,bs,Nr),ao.dispatchEvent(new CustomEvent(
 ks)))}function _t(e,t){if(t!=null){let n=e.classList;!n.contains(t)&&n.add(t)}}function Ir(e,t){let n=e.classList;n.contains(t)&&n.remove(t)}function Ee(e,t,n){
 e.style[t]=n+"px"}function It(e,t,n,o){let s=Rr.createElement(e);return t!=null&&_t(s,t),n?.insertBefore(s,o),s}function Et(e,t){return It("div",e,t)}var Ji=new WeakMap;
-function Gt(e,t,n,o,s){let l="translate("+t+"px,"+n+"px)",a=Ji.get(e);l!=a&&(e.style.transform=l,Ji.set(e,l),t<0||n<0||t>o||n>s?_t(e,$n):Ir(e,$n))}var Qi=new WeakMap;
+function Gt(e,t,n,o,s){let l="translate("+t+"px,"+n+"px)",a=Ji.get(e);l!=a&&(e.style.transform=l,Ji.set(e,l),t<0||n<0||t>o||n>s?_t(e,Rn):Ir(e,Rn))}var Qi=new WeakMap;
 function Zi(e,t,n){let o=t+n,s=Qi.get(e);o!=s&&(Qi.set(e,o),e.style.background=t,e.style.borderColor=n)}var Xi=new WeakMap;function ea(e,t,n,o){let s=t+""+n,l=Xi.
 get(e);s!=l&&(Xi.set(e,s),e.style.height=n+"px",e.style.width=t+"px",e.style.marginLeft=o?-t/2+"px":0,e.style.marginTop=o?-n/2+"px":0)}var Br={passive:!0},Lf={...Br,
-capture:!0};function Rn(e,t,n,o){t.addEventListener(e,n,o?Lf:Br)}function Or(e,t,n,o){t.removeEventListener(e,n,Br)}mo&&Nr();function Ot(e,t,n,o){let s;n=n||0,o=
+capture:!0};function Nn(e,t,n,o){t.addEventListener(e,n,o?Lf:Br)}function Or(e,t,n,o){t.removeEventListener(e,n,Br)}mo&&Nr();function Ot(e,t,n,o){let s;n=n||0,o=
 o||t.length-1;let l=o<=2147483647;for(;o-n>1;)s=l?n+o>>1:yt((n+o)/2),t[s]<e?n=s:o=s;return e-t[n]<=t[o]-e?n:o}function Ea(e){return(n,o,s)=>{let l=-1,a=-1;for(let u=o;u<=
 s;u++)if(e(n[u])){l=u;break}for(let u=s;u>=o;u--)if(e(n[u])){a=u;break}return[l,a]}}var Pa=e=>e!=null,Aa=e=>e!=null&&e>0,Cs=Ea(Pa),Df=Ea(Aa);function $f(e,t,n,o=0,s=!1){
 let l=s?Df:Cs,a=s?Aa:Pa;[t,n]=l(e,t,n);let u=e[t],f=e[t];if(t>-1)if(o==1)u=e[t],f=e[n];else if(o==-1)u=e[n],f=e[t];else for(let p=t;p<=n;p++){let h=e[p];a(h)&&(h<
@@ -256,8 +256,8 @@ ee=S*(g==0?t==0?.1:1:a),W=ve(Es(t+ee,T/10),24),P=t<=h&&(b==1||b==3&&W>=h||b==2&&
 NumberFormat(mo?Af.language:"en-US"),Yr=e=>If.format(e),bt=Math,Ss=bt.PI,qe=bt.abs,yt=bt.floor,Ve=bt.round,Pt=bt.ceil,Ft=bt.min,lt=bt.max,uo=bt.pow,oa=bt.sign,Zt=bt.
 log10,La=bt.log2,Of=(e,t=1)=>bt.sinh(e)*t,Ar=(e,t=1)=>bt.asinh(e/t),be=1/0;function sa(e){return(Zt((e^e>>31)-(e>>31))|0)+1}function Fr(e,t,n){return Ft(lt(e,t),
 n)}function Da(e){return typeof e=="function"}function le(e){return Da(e)?e:()=>e}var Ff=()=>{},$a=e=>e,Ra=(e,t)=>t,Hf=e=>null,ra=e=>!0,la=(e,t)=>e==t,Vf=/\.\d*?(?=9{6,}|0{6,})/gm,
-Nn=e=>{if(Oa(e)||mn.has(e))return e;let t=`${e}`,n=t.match(Vf);if(n==null)return e;let o=n[0].length-1;if(t.indexOf("e-")!=-1){let[s,l]=t.split("e");return+`${Nn(
-s)}e${l}`}return ve(e,o)};function Ln(e,t){return Nn(ve(Nn(e/t))*t)}function Es(e,t){return Nn(Pt(Nn(e/t))*t)}function Na(e,t){return Nn(yt(Nn(e/t))*t)}function ve(e,t=0){
+In=e=>{if(Oa(e)||mn.has(e))return e;let t=`${e}`,n=t.match(Vf);if(n==null)return e;let o=n[0].length-1;if(t.indexOf("e-")!=-1){let[s,l]=t.split("e");return+`${In(
+s)}e${l}`}return ve(e,o)};function Dn(e,t){return In(ve(In(e/t))*t)}function Es(e,t){return In(Pt(In(e/t))*t)}function Na(e,t){return In(yt(In(e/t))*t)}function ve(e,t=0){
 if(Oa(e))return e;let n=10**t,o=e*n*(1+Number.EPSILON);return Ve(o)/n}var mn=new Map;function Ia(e){return((""+e).split(".")[1]||"").length}function zo(e,t,n,o){
 let s=[],l=o.map(Ia);for(let a=t;a<n;a++){let u=qe(a),f=ve(uo(e,a),u);for(let p=0;p<o.length;p++){let h=e==10?+`${o[p]}e${a}`:o[p]*f,_=(a>=0?0:u)+(a>=l[p]?0:l[p]),
 b=e==10?h:ve(h,_);s.push(b),mn.set(b,_)}}return s}var Uo={},Jr=[],co=[null,null],pn=Array.isArray,Oa=Number.isInteger,qf=e=>e===void 0;function ia(e){return typeof e==
@@ -283,7 +283,7 @@ getMinutes()),m:e=>e.getMinutes(),ss:e=>Oo(e.getSeconds()),s:e=>e.getSeconds(),f
 s;for(;s=o.exec(e);)n.push(s[0][0]=="{"?od[s[1]]:s[0]);return l=>{let a="";for(let u=0;u<n.length;u++)a+=typeof n[u]=="string"?n[u]:n[u](l,t);return a}}var sd=new Intl.
 DateTimeFormat().resolvedOptions().timeZone;function rd(e,t){let n;return t=="UTC"||t=="Etc/UTC"?n=new Date(+e+e.getTimezoneOffset()*6e4):t==sd?n=e:(n=new Date(
 e.toLocaleString("en-US",{timeZone:t})),n.setMilliseconds(e.getMilliseconds())),n}var Ua=e=>e%1==0,Ts=[1,2,2.5,5],ld=zo(10,-32,0,Ts),za=zo(10,0,32,Ts),id=za.filter(
-Ua),Dn=ld.concat(za),Zr=`
+Ua),$n=ld.concat(za),Zr=`
 `,Wa="{YYYY}",aa=Zr+Wa,Ka="{M}/{D}",Vo=Zr+Ka,vs=Vo+"/{YY}",Ba="{aa}",ad="{h}:{mm}",io=ad+Ba,ua=Zr+io,ca=":{ss}",he=null;function Ga(e){let t=e*1e3,n=t*60,o=n*60,
 s=o*24,l=s*30,a=s*365,f=(e==1?zo(10,0,3,Ts).filter(Ua):zo(10,-3,0,Ts)).concat([t,t*5,t*10,t*15,t*30,n,n*5,n*10,n*15,n*30,o,o*2,o*3,o*4,o*6,o*8,o*12,s,s*2,s*3,s*
 4,s*5,s*6,s*7,s*8,s*9,s*10,s*15,l,l*2,l*3,l*4,l*6,a,a*2,a*5,a*10,a*25,a*50,a*100]),p=[[a,Wa,he,he,he,he,he,he,1],[s*28,"{MMM}",aa,he,he,he,he,he,1],[s,Ka,aa,he,
@@ -310,8 +310,8 @@ show:!0,stroke:"rgba(0,0,0,0.07)",width:2},Xr=Ie({},ja,{filter:Ra}),Ya=Ie({},Xr,
 show:!0,scale:"x",stroke:Wr,space:50,gap:5,alignTo:1,size:50,labelGap:0,labelSize:30,labelFont:Qa,side:2,grid:Xr,ticks:Ya,border:Ja,font:el,lineGap:Za,rotate:0},
 Cd="Value",Md="Time",ga={show:!0,scale:"x",auto:!1,sorted:1,min:be,max:-be,idxs:[]};function Ed(e,t,n,o,s){return t.map(l=>l==null?"":Yr(l))}function Pd(e,t,n,o,s,l,a){
 let u=[],f=mn.get(s)||0;n=a?n:ve(Es(n,s),f);for(let p=n;p<=o;p=ve(p+s,f))u.push(Object.is(p,-0)?0:p);return u}function Hr(e,t,n,o,s,l,a){let u=[],f=e.scales[e.axes[t].
-scale].log,p=f==10?Zt:La,h=yt(p(n));s=uo(f,h),f==10&&(s=Dn[Ot(s,Dn)]);let _=n,b=s*f;f==10&&(b=Dn[Ot(b,Dn)]);do u.push(_),_=_+s,f==10&&!mn.has(_)&&(_=ve(_,mn.get(
-s))),_>=b&&(s=_,b=s*f,f==10&&(b=Dn[Ot(b,Dn)]));while(_<=o);return u}function Ad(e,t,n,o,s,l,a){let f=e.scales[e.axes[t].scale].asinh,p=o>f?Hr(e,t,lt(f,n),o,s):[
+scale].log,p=f==10?Zt:La,h=yt(p(n));s=uo(f,h),f==10&&(s=$n[Ot(s,$n)]);let _=n,b=s*f;f==10&&(b=$n[Ot(b,$n)]);do u.push(_),_=_+s,f==10&&!mn.has(_)&&(_=ve(_,mn.get(
+s))),_>=b&&(s=_,b=s*f,f==10&&(b=$n[Ot(b,$n)]));while(_<=o);return u}function Ad(e,t,n,o,s,l,a){let f=e.scales[e.axes[t].scale].asinh,p=o>f?Hr(e,t,lt(f,n),o,s):[
 f],h=o>=0&&n<=0?[0]:[];return(n<-f?Hr(e,t,lt(f,-o),-n,s):[f]).reverse().map(b=>-b).concat(h,p)}var Xa=/./,Ld=/[12357]/,Dd=/[125]/,_a=/1/,Vr=(e,t,n,o)=>e.map((s,l)=>t==
 4&&s==0||l%o==0&&n.test(s.toExponential()[s<0?1:0])?s:null);function $d(e,t,n,o,s){let l=e.axes[n],a=l.scale,u=e.scales[a],f=e.valToPos,p=l._space,h=f(10,a),_=f(
 9,a)-h>=p?Xa:f(7,a)-h>=p?Ld:f(5,a)-h>=p?Dd:_a;if(_==_a){let b=qe(f(1,a)-h);if(b<p)return Vr(t.slice().reverse(),u.distr,_,Pt(p/b)).reverse()}return Vr(t,u.distr,
@@ -323,25 +323,25 @@ eu=(e,t,n,o,s)=>s,va={show:!0,auto:!0,sorted:0,gaps:eu,alpha:1,facets:[Ie({},ba,
 gaps:eu,alpha:1,points:{show:Od,filter:null},values:null,min:be,max:-be,idxs:[],path:null,clip:null};function Fd(e,t,n,o,s){return n/10}var tu={time:!0,auto:!0,
 distr:1,log:10,asinh:1,min:null,max:null,dir:1,ori:0},Hd=Ie({},tu,{time:!1,ori:1}),Sa={};function nu(e,t){let n=Sa[e];return n||(n={key:e,plots:[],sub(o){n.plots.
 push(o)},unsub(o){n.plots=n.plots.filter(s=>s!=o)},pub(o,s,l,a,u,f,p){for(let h=0;h<n.plots.length;h++)n.plots[h]!=s&&n.plots[h].pub(o,s,l,a,u,f,p)}},e!=null&&(Sa[e]=
-n)),n}var po=1,qr=2;function In(e,t,n){let o=e.mode,s=e.series[t],l=o==2?e._data[t]:e._data,a=e.scales,u=e.bbox,f=l[0],p=o==2?l[1]:l[t],h=o==2?a[s.facets[0].scale]:
+n)),n}var po=1,qr=2;function On(e,t,n){let o=e.mode,s=e.series[t],l=o==2?e._data[t]:e._data,a=e.scales,u=e.bbox,f=l[0],p=o==2?l[1]:l[t],h=o==2?a[s.facets[0].scale]:
 a[e.series[0].scale],_=o==2?a[s.facets[1].scale]:a[s.scale],b=u.left,g=u.top,w=u.width,k=u.height,M=e.valToPosH,L=e.valToPosV;return h.ori==0?n(s,f,p,h,_,M,L,b,
 g,w,k,Ls,ho,$s,su,lu):n(s,f,p,h,_,L,M,g,b,k,w,Ds,go,ol,ru,iu)}function tl(e,t){let n=0,o=0,s=ue(e.bands,Jr);for(let l=0;l<s.length;l++){let a=s[l];a.series[0]==
 t?n=a.dir:a.series[1]==t&&(a.dir==1?o|=1:o|=2)}return[n,o==1?-1:o==2?1:o==3?2:0]}function Vd(e,t,n,o,s){let l=e.mode,a=e.series[t],u=l==2?a.facets[1].scale:a.scale,
-f=e.scales[u];return s==-1?f.min:s==1?f.max:f.distr==3?f.dir==1?f.min:f.max:0}function Xt(e,t,n,o,s,l){return In(e,t,(a,u,f,p,h,_,b,g,w,k,M)=>{let L=a.pxRound,S=p.
+f=e.scales[u];return s==-1?f.min:s==1?f.max:f.distr==3?f.dir==1?f.min:f.max:0}function Xt(e,t,n,o,s,l){return On(e,t,(a,u,f,p,h,_,b,g,w,k,M)=>{let L=a.pxRound,S=p.
 dir*(p.ori==0?1:-1),A=p.ori==0?ho:go,T,j;S==1?(T=n,j=o):(T=o,j=n);let D=L(_(u[T],p,k,g)),Y=L(b(f[T],h,M,w)),K=L(_(u[j],p,k,g)),ee=L(b(l==1?h.max:h.min,h,M,w)),W=new Path2D(
 s);return A(W,K,ee),A(W,D,ee),A(W,D,Y),W})}function As(e,t,n,o,s,l){let a=null;if(e.length>0){a=new Path2D;let u=t==0?$s:ol,f=n;for(let _=0;_<e.length;_++){let b=e[_];
 if(b[1]>b[0]){let g=b[0]-f;g>0&&u(a,f,o,g,o+l),f=b[1]}}let p=n+s-f,h=10;p>0&&u(a,f,o-h/2,p,o+l+h)}return a}function qd(e,t,n){let o=e[e.length-1];o&&o[0]==t?o[1]=
 n:e.push([t,n])}function nl(e,t,n,o,s,l,a){let u=[],f=e.length;for(let p=s==1?n:o;p>=n&&p<=o;p+=s)if(t[p]===null){let _=p,b=p;if(s==1)for(;++p<=o&&t[p]===null;)
 b=p;else for(;--p>=n&&t[p]===null;)b=p;let g=l(e[_]),w=b==_?g:l(e[b]),k=_-s;g=a<=0&&k>=0&&k<f?l(e[k]):g;let L=b+s;w=a>=0&&L>=0&&L<f?l(e[L]):w,w>=g&&u.push([g,w])}
-return u}function ka(e){return e==0?$a:e==1?Ve:t=>Ln(t,e)}function ou(e){let t=e==0?Ls:Ds,n=e==0?(s,l,a,u,f,p)=>{s.arcTo(l,a,u,f,p)}:(s,l,a,u,f,p)=>{s.arcTo(a,l,
+return u}function ka(e){return e==0?$a:e==1?Ve:t=>Dn(t,e)}function ou(e){let t=e==0?Ls:Ds,n=e==0?(s,l,a,u,f,p)=>{s.arcTo(l,a,u,f,p)}:(s,l,a,u,f,p)=>{s.arcTo(a,l,
 f,u,p)},o=e==0?(s,l,a,u,f)=>{s.rect(l,a,u,f)}:(s,l,a,u,f)=>{s.rect(a,l,f,u)};return(s,l,a,u,f,p=0,h=0)=>{p==0&&h==0?o(s,l,a,u,f):(p=Ft(p,u/2,f/2),h=Ft(h,u/2,f/2),
 t(s,l+p,a),n(s,l+u,a,l+u,a+f,p),n(s,l+u,a+f,l,a+f,h),n(s,l,a+f,l,a,h),n(s,l,a,l+u,a,p),s.closePath())}}var Ls=(e,t,n)=>{e.moveTo(t,n)},Ds=(e,t,n)=>{e.moveTo(n,t)},
 ho=(e,t,n)=>{e.lineTo(t,n)},go=(e,t,n)=>{e.lineTo(n,t)},$s=ou(0),ol=ou(1),su=(e,t,n,o,s,l)=>{e.arc(t,n,o,s,l)},ru=(e,t,n,o,s,l)=>{e.arc(n,t,o,s,l)},lu=(e,t,n,o,s,l,a)=>{
-e.bezierCurveTo(t,n,o,s,l,a)},iu=(e,t,n,o,s,l,a)=>{e.bezierCurveTo(n,t,s,o,a,l)};function au(e){return(t,n,o,s,l)=>In(t,n,(a,u,f,p,h,_,b,g,w,k,M)=>{let{pxRound:L,
+e.bezierCurveTo(t,n,o,s,l,a)},iu=(e,t,n,o,s,l,a)=>{e.bezierCurveTo(n,t,s,o,a,l)};function au(e){return(t,n,o,s,l)=>On(t,n,(a,u,f,p,h,_,b,g,w,k,M)=>{let{pxRound:L,
 points:S}=a,A,T;p.ori==0?(A=Ls,T=su):(A=Ds,T=ru);let j=ve(S.width*pe,3),D=(S.size-S.width)/2*pe,Y=ve(D*2,3),K=new Path2D,ee=new Path2D,{left:W,top:P,width:B,height:R}=t.
 bbox;$s(ee,W-Y,P-Y,B+Y*2,R+Y*2);let $=F=>{if(f[F]!=null){let X=L(_(u[F],p,k,g)),V=L(b(f[F],h,M,w));A(K,X+D,V),T(K,X,V,D,0,Ss*2)}};if(l)l.forEach($);else for(let F=o;F<=
 s;F++)$(F);return{stroke:j>0?K:null,fill:K,clip:ee,flags:po|qr}})}function uu(e){return(t,n,o,s,l,a)=>{o!=s&&(l!=o&&a!=o&&e(t,n,o),l!=s&&a!=s&&e(t,n,s),e(t,n,a))}}
-var Ud=uu(ho),zd=uu(go);function cu(e){let t=ue(e?.alignGaps,0);return(n,o,s,l)=>In(n,o,(a,u,f,p,h,_,b,g,w,k,M)=>{[s,l]=Cs(f,s,l);let L=a.pxRound,S=R=>L(_(R,p,k,
+var Ud=uu(ho),zd=uu(go);function cu(e){let t=ue(e?.alignGaps,0);return(n,o,s,l)=>On(n,o,(a,u,f,p,h,_,b,g,w,k,M)=>{[s,l]=Cs(f,s,l);let L=a.pxRound,S=R=>L(_(R,p,k,
 g)),A=R=>L(b(R,h,M,w)),T,j;p.ori==0?(T=ho,j=Ud):(T=go,j=zd);let D=p.dir*(p.ori==0?1:-1),Y={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,flags:po},K=Y.
 stroke,ee=!1;if(l-s>=k*4){let R=q=>n.posToVal(q,p.key,!0),$=null,F=null,X,V,Oe,we=S(u[D==1?s:l]),ie=S(u[s]),ge=S(u[l]),se=R(D==1?ie+1:ge-1);for(let q=D==1?s:l;q>=
 s&&q<=l;q+=D){let Fe=u[q],Pe=(D==1?Fe<se:Fe>se)?we:S(Fe),me=f[q];Pe==we?me!=null?(V=me,$==null?(T(K,Pe,A(V)),X=$=F=V):V<$?$=V:V>F&&(F=V)):me===null&&(ee=!0):($!=
@@ -349,7 +349,7 @@ null&&j(K,we,A($),A(F),A(X),A(V)),me!=null?(V=me,T(K,Pe,A(V)),$=F=X=V):($=F=null
 X),A(V))}else for(let R=D==1?s:l;R>=s&&R<=l;R+=D){let $=f[R];$===null?ee=!0:$!=null&&T(K,S(u[R]),A($))}let[P,B]=tl(n,o);if(a.fill!=null||P!=0){let R=Y.fill=new Path2D(
 K),$=a.fillTo(n,o,a.min,a.max,P),F=A($),X=S(u[s]),V=S(u[l]);D==-1&&([V,X]=[X,V]),T(R,V,F),T(R,X,F)}if(!a.spanGaps){let R=[];ee&&R.push(...nl(u,f,s,l,D,S,t)),Y.gaps=
 R=a.gaps(n,o,s,l,R),Y.clip=As(R,p.ori,g,w,k,M)}return B!=0&&(Y.band=B==2?[Xt(n,o,s,l,K,-1),Xt(n,o,s,l,K,1)]:Xt(n,o,s,l,K,B)),Y})}function Wd(e){let t=ue(e.align,
-1),n=ue(e.ascDesc,!1),o=ue(e.alignGaps,0),s=ue(e.extend,!1);return(l,a,u,f)=>In(l,a,(p,h,_,b,g,w,k,M,L,S,A)=>{[u,f]=Cs(_,u,f);let T=p.pxRound,{left:j,width:D}=l.
+1),n=ue(e.ascDesc,!1),o=ue(e.alignGaps,0),s=ue(e.extend,!1);return(l,a,u,f)=>On(l,a,(p,h,_,b,g,w,k,M,L,S,A)=>{[u,f]=Cs(_,u,f);let T=p.pxRound,{left:j,width:D}=l.
 bbox,Y=ie=>T(w(ie,b,S,M)),K=ie=>T(k(ie,g,A,L)),ee=b.ori==0?ho:go,W={stroke:new Path2D,fill:null,clip:null,band:null,gaps:null,flags:po},P=W.stroke,B=b.dir*(b.ori==
 0?1:-1),R=K(_[B==1?u:f]),$=Y(h[B==1?u:f]),F=$,X=$;s&&t==-1&&(X=j,ee(P,X,R)),ee(P,$,R);for(let ie=B==1?u:f;ie>=u&&ie<=f;ie+=B){let ge=_[ie];if(ge==null)continue;
 let se=Y(h[ie]),q=K(ge);t==1?ee(P,se,R):ee(P,F,q),ee(P,se,q),R=q,F=se}let V=F;s&&t==1&&(V=j+D,ee(P,V,R));let[Oe,we]=tl(l,a);if(p.fill!=null||Oe!=0){let ie=W.fill=
@@ -357,20 +357,20 @@ new Path2D(P),ge=p.fillTo(l,a,p.min,p.max,Oe),se=K(ge);ee(ie,V,se),ee(ie,X,se)}i
 t==1?ge:-ge,q=n||t==-1?-ge:ge;ie.forEach(Fe=>{Fe[0]+=se,Fe[1]+=q}),W.gaps=ie=p.gaps(l,a,u,f,ie),W.clip=As(ie,b.ori,M,L,S,A)}return we!=0&&(W.band=we==2?[Xt(l,a,
 u,f,P,-1),Xt(l,a,u,f,P,1)]:Xt(l,a,u,f,P,we)),W})}function xa(e,t,n,o,s,l,a=be){if(e.length>1){let u=null;for(let f=0,p=1/0;f<e.length;f++)if(t[f]!==void 0){if(u!=
 null){let h=qe(e[f]-e[u]);h<p&&(p=h,a=qe(n(e[f],o,s,l)-n(e[u],o,s,l)))}u=f}}return a}function Kd(e){e=e||Uo;let t=ue(e.size,[.6,be,1]),n=e.align||0,o=e.gap||0,s=e.
-radius;s=s==null?[0,0]:typeof s=="number"?[s,0]:s;let l=le(s),a=1-t[0],u=ue(t[1],be),f=ue(t[2],1),p=ue(e.disp,Uo),h=ue(e.each,g=>{}),{fill:_,stroke:b}=p;return(g,w,k,M)=>In(
+radius;s=s==null?[0,0]:typeof s=="number"?[s,0]:s;let l=le(s),a=1-t[0],u=ue(t[1],be),f=ue(t[2],1),p=ue(e.disp,Uo),h=ue(e.each,g=>{}),{fill:_,stroke:b}=p;return(g,w,k,M)=>On(
 g,w,(L,S,A,T,j,D,Y,K,ee,W,P)=>{let B=L.pxRound,R=n,$=o*pe,F=u*pe,X=f*pe,V,Oe;T.ori==0?[V,Oe]=l(g,w):[Oe,V]=l(g,w);let we=T.dir*(T.ori==0?1:-1),ie=T.ori==0?$s:ol,
-ge=T.ori==0?h:(O,Se,He,Vn,_n,Vt,yn)=>{h(O,Se,He,_n,Vn,yn,Vt)},se=ue(g.bands,Jr).find(O=>O.series[0]==w),q=se!=null?se.dir:0,Fe=L.fillTo(g,w,L.min,L.max,q),et=B(
-Y(Fe,j,P,ee)),Pe,me,At,ft=W,Le=B(L.width*pe),Ht=!1,Yt=null,vt=null,en=null,On=null;_!=null&&(Le==0||b!=null)&&(Ht=!0,Yt=_.values(g,w,k,M),vt=new Map,new Set(Yt).
-forEach(O=>{O!=null&&vt.set(O,new Path2D)}),Le>0&&(en=b.values(g,w,k,M),On=new Map,new Set(en).forEach(O=>{O!=null&&On.set(O,new Path2D)})));let{x0:Fn,size:yo}=p;
-if(Fn!=null&&yo!=null){R=1,S=Fn.values(g,w,k,M),Fn.unit==2&&(S=S.map(He=>g.posToVal(K+He*W,T.key,!0)));let O=yo.values(g,w,k,M);yo.unit==2?me=O[0]*W:me=D(O[0],T,
+ge=T.ori==0?h:(O,Se,He,qn,_n,Vt,yn)=>{h(O,Se,He,_n,qn,yn,Vt)},se=ue(g.bands,Jr).find(O=>O.series[0]==w),q=se!=null?se.dir:0,Fe=L.fillTo(g,w,L.min,L.max,q),et=B(
+Y(Fe,j,P,ee)),Pe,me,At,ft=W,Le=B(L.width*pe),Ht=!1,Yt=null,vt=null,en=null,Fn=null;_!=null&&(Le==0||b!=null)&&(Ht=!0,Yt=_.values(g,w,k,M),vt=new Map,new Set(Yt).
+forEach(O=>{O!=null&&vt.set(O,new Path2D)}),Le>0&&(en=b.values(g,w,k,M),Fn=new Map,new Set(en).forEach(O=>{O!=null&&Fn.set(O,new Path2D)})));let{x0:Hn,size:yo}=p;
+if(Hn!=null&&yo!=null){R=1,S=Hn.values(g,w,k,M),Hn.unit==2&&(S=S.map(He=>g.posToVal(K+He*W,T.key,!0)));let O=yo.values(g,w,k,M);yo.unit==2?me=O[0]*W:me=D(O[0],T,
 W,K)-D(0,T,W,K),ft=xa(S,A,D,T,W,K,ft),At=ft-me+$}else ft=xa(S,A,D,T,W,K,ft),At=ft*a+$,me=ft-At;At<1&&(At=0),Le>=me/2&&(Le=0),At<5&&(B=$a);let Bo=At>0,hn=ft-At-(Bo?
-Le:0);me=B(Fr(hn,X,F)),Pe=(R==0?me/2:R==we?0:me)-R*we*((R==0?$/2:0)+(Bo?Le/2:0));let tt={stroke:null,fill:null,clip:null,band:null,gaps:null,flags:0},Hn=Ht?null:
+Le:0);me=B(Fr(hn,X,F)),Pe=(R==0?me/2:R==we?0:me)-R*we*((R==0?$/2:0)+(Bo?Le/2:0));let tt={stroke:null,fill:null,clip:null,band:null,gaps:null,flags:0},Vn=Ht?null:
 new Path2D,Jt=null;if(se!=null)Jt=g.data[se.series[1]];else{let{y0:O,y1:Se}=p;O!=null&&Se!=null&&(A=Se.values(g,w,k,M),Jt=O.values(g,w,k,M))}let gn=V*me,te=Oe*me;
 for(let O=we==1?k:M;O>=k&&O<=M;O+=we){let Se=A[O];if(Se==null)continue;if(Jt!=null){let it=Jt[O]??0;if(Se-it==0)continue;et=Y(it,j,P,ee)}let He=T.distr!=2||p!=null?
-S[O]:O,Vn=D(He,T,W,K),_n=Y(ue(Se,Fe),j,P,ee),Vt=B(Vn-Pe),yn=B(lt(_n,et)),dt=B(Ft(_n,et)),wt=yn-dt;if(Se!=null){let it=Se<0?te:gn,Lt=Se<0?gn:te;Ht?(Le>0&&en[O]!=
-null&&ie(On.get(en[O]),Vt,dt+yt(Le/2),me,lt(0,wt-Le),it,Lt),Yt[O]!=null&&ie(vt.get(Yt[O]),Vt,dt+yt(Le/2),me,lt(0,wt-Le),it,Lt)):ie(Hn,Vt,dt+yt(Le/2),me,lt(0,wt-
-Le),it,Lt),ge(g,w,O,Vt-Le/2,dt,me+Le,wt)}}return Le>0?tt.stroke=Ht?On:Hn:Ht||(tt._fill=L.width==0?L._fill:L._stroke??L._fill,tt.width=0),tt.fill=Ht?vt:Hn,tt})}function Bd(e,t){
-let n=ue(t?.alignGaps,0);return(o,s,l,a)=>In(o,s,(u,f,p,h,_,b,g,w,k,M,L)=>{[l,a]=Cs(p,l,a);let S=u.pxRound,A=V=>S(b(V,h,M,w)),T=V=>S(g(V,_,L,k)),j,D,Y;h.ori==0?
+S[O]:O,qn=D(He,T,W,K),_n=Y(ue(Se,Fe),j,P,ee),Vt=B(qn-Pe),yn=B(lt(_n,et)),dt=B(Ft(_n,et)),wt=yn-dt;if(Se!=null){let it=Se<0?te:gn,Lt=Se<0?gn:te;Ht?(Le>0&&en[O]!=
+null&&ie(Fn.get(en[O]),Vt,dt+yt(Le/2),me,lt(0,wt-Le),it,Lt),Yt[O]!=null&&ie(vt.get(Yt[O]),Vt,dt+yt(Le/2),me,lt(0,wt-Le),it,Lt)):ie(Vn,Vt,dt+yt(Le/2),me,lt(0,wt-
+Le),it,Lt),ge(g,w,O,Vt-Le/2,dt,me+Le,wt)}}return Le>0?tt.stroke=Ht?Fn:Vn:Ht||(tt._fill=L.width==0?L._fill:L._stroke??L._fill,tt.width=0),tt.fill=Ht?vt:Vn,tt})}function Bd(e,t){
+let n=ue(t?.alignGaps,0);return(o,s,l,a)=>On(o,s,(u,f,p,h,_,b,g,w,k,M,L)=>{[l,a]=Cs(p,l,a);let S=u.pxRound,A=V=>S(b(V,h,M,w)),T=V=>S(g(V,_,L,k)),j,D,Y;h.ori==0?
 (j=Ls,Y=ho,D=lu):(j=Ds,Y=go,D=iu);let K=h.dir*(h.ori==0?1:-1),ee=A(f[K==1?l:a]),W=ee,P=[],B=[];for(let V=K==1?l:a;V>=l&&V<=a;V+=K)if(p[V]!=null){let we=f[V],ie=A(
 we);P.push(W=ie),B.push(T(p[V]))}let R={stroke:e(P,B,j,Y,D,S),fill:null,clip:null,band:null,gaps:null,flags:po},$=R.stroke,[F,X]=tl(o,s);if(u.fill!=null||F!=0){
 let V=R.fill=new Path2D($),Oe=u.fillTo(o,s,u.min,u.max,F),we=T(Oe);Y(V,W,we),Y(V,ee,we)}if(!u.spanGaps){let V=[];V.push(...nl(f,p,l,a,K,A,n)),R.gaps=V=u.gaps(o,
@@ -378,7 +378,7 @@ s,l,a,V),R.clip=As(V,h.ori,w,k,M,L)}return X!=0&&(R.band=X==2?[Xt(o,s,l,a,$,-1),
 let a=e.length;if(a<2)return null;let u=new Path2D;if(n(u,e[0],t[0]),a==2)o(u,e[1],t[1]);else{let f=Array(a),p=Array(a-1),h=Array(a-1),_=Array(a-1);for(let b=0;b<
 a-1;b++)h[b]=t[b+1]-t[b],_[b]=e[b+1]-e[b],p[b]=h[b]/_[b];f[0]=p[0];for(let b=1;b<a-1;b++)p[b]===0||p[b-1]===0||p[b-1]>0!=p[b]>0?f[b]=0:(f[b]=3*(_[b-1]+_[b])/((2*
 _[b]+_[b-1])/p[b-1]+(_[b]+2*_[b-1])/p[b]),isFinite(f[b])||(f[b]=0));f[a-1]=p[a-2];for(let b=0;b<a-1;b++)s(u,e[b]+_[b]/3,t[b]+f[b]*_[b]/3,e[b+1]-_[b]/3,t[b+1]-f[b+
-1]*_[b]/3,e[b+1],t[b+1])}return u}var Ur=new Set;function Ta(){for(let e of Ur)e.syncRect(!0)}mo&&(Rn(Ef,ao,Ta),Rn(Pf,ao,Ta,!0),Rn(ks,ao,()=>{Qe.pxRatio=pe}));var Yd=cu(),
+1]*_[b]/3,e[b+1],t[b+1])}return u}var Ur=new Set;function Ta(){for(let e of Ur)e.syncRect(!0)}mo&&(Nn(Ef,ao,Ta),Nn(Pf,ao,Ta,!0),Nn(ks,ao,()=>{Qe.pxRatio=pe}));var Yd=cu(),
 Jd=au();function Ca(e,t,n,o){return(o?[e[0],e[1]].concat(e.slice(2)):[e[0]].concat(e.slice(1))).map((l,a)=>zr(l,a,t,n))}function Qd(e,t){return e.map((n,o)=>o==
 0?{}:Ie({},t,n))}function zr(e,t,n,o){return Ie({},t==0?n:o,e)}function fu(e,t,n){return t==null?co:[t,n]}var Zd=fu;function Xd(e,t,n){return t==null?co:xs(t,n,
 jr,!0)}function du(e,t,n,o){return t==null?co:Ms(t,n,e.scales[o].log,!1)}var ep=du;function pu(e,t,n,o){return t==null?co:Gr(t,n,e.scales[o].log,!1)}var tp=pu;function np(e,t,n,o,s){
@@ -386,8 +386,8 @@ let l=lt(sa(e),sa(t)),a=t-e,u=Ot(s/o*a,n);do{let f=n[u],p=o*f/a;if(p>=s&&l+(f<5?
 n;return e=e.replace(/(\d+)px/,(o,s)=>(t=Ve((n=+s)*pe))+"px"),[e,t,n]}function op(e){e.show&&[e.font,e.labelFont].forEach(t=>{let n=ve(t[2]*pe,1);t[0]=t[0].replace(
 /[0-9.]+px/,n+"px"),t[1]=n})}function Qe(e,t,n){let o={mode:ue(e.mode,1)},s=o.mode;function l(i,c,d,m){let y=c.valToPct(i);return m+d*(c.dir==-1?1-y:y)}function a(i,c,d,m){
 let y=c.valToPct(i);return m+d*(c.dir==-1?y:1-y)}function u(i,c,d,m){return c.ori==0?l(i,c,d,m):a(i,c,d,m)}o.valToPosH=l,o.valToPosV=a;let f=!1;o.status=0;let p=o.
-root=Et(cf);if(e.id!=null&&(p.id=e.id),_t(p,e.class),e.title){let i=Et(pf,p);i.textContent=e.title}let h=It("canvas"),_=o.ctx=h.getContext("2d"),b=Et(mf,p);Rn("\
-click",b,i=>{i.target===w&&(xe!=Qn||Ae!=Zn)&&Je.click(o,i)},!0);let g=o.under=Et(hf,b);b.appendChild(h);let w=o.over=Et(gf,b);e=fo(e);let k=+ue(e.pxAlign,1),M=ka(
+root=Et(cf);if(e.id!=null&&(p.id=e.id),_t(p,e.class),e.title){let i=Et(pf,p);i.textContent=e.title}let h=It("canvas"),_=o.ctx=h.getContext("2d"),b=Et(mf,p);Nn("\
+click",b,i=>{i.target===w&&(xe!=Zn||Ae!=Xn)&&Je.click(o,i)},!0);let g=o.under=Et(hf,b);b.appendChild(h);let w=o.over=Et(gf,b);e=fo(e);let k=+ue(e.pxAlign,1),M=ka(
 k);(e.plugins||[]).forEach(i=>{i.opts&&(e=i.opts(o,e)||e)});let L=e.ms||.001,S=o.series=s==1?Ca(e.series||[],ga,wa,!1):Qd(e.series||[null],va),A=o.axes=Ca(e.axes||
 [],ha,ya,!0),T=o.scales={},j=o.bands=e.bands||[];j.forEach(i=>{i.fill=le(i.fill||null),i.dir=ue(i.dir,-1)});let D=s==2?S[1].facets[0].scale:S[0].scale,Y={axes:tc,
 series:Ju},K=(e.drawOrder||["axes","series"]).map(i=>Y[i]);function ee(i){let c=i.distr==3?d=>Zt(d>0?d:i.clamp(o,d,i.min,i.max,i.key)):i.distr==4?d=>Ar(d,i.asinh):
@@ -400,17 +400,17 @@ R,$;P.ori==0?(_t(p,ff),R=l,$=a):(_t(p,df),R=a,$=l);let F={};for(let i in T){let 
 let X=e.tzDate||(i=>new Date(Ve(i/L))),V=e.fmtDate||Qr,Oe=L==1?fd(X):md(X),we=da(X,fa(L==1?cd:pd,V)),ie=ma(X,pa(gd,V)),ge=[],se=o.legend=Ie({},bd,e.legend),q=o.
 cursor=Ie({},Td,{drag:{y:s==2}},e.cursor),Fe=se.show,et=q.show,Pe=se.markers;se.idxs=ge,Pe.width=le(Pe.width),Pe.dash=le(Pe.dash),Pe.stroke=le(Pe.stroke),Pe.fill=
 le(Pe.fill);let me,At,ft,Le=[],Ht=[],Yt,vt=!1,en={};if(se.live){let i=S[1]?S[1].values:null;vt=i!=null,Yt=vt?i(o,1,0):{_:0};for(let c in Yt)en[c]=Kr}if(Fe)if(me=
-It("table",Sf,p),ft=It("tbody",null,me),se.mount(o,me),vt){At=It("thead",null,me,ft);let i=It("tr",null,At);It("th",null,i);for(var On in Yt)It("th",Ui,i).textContent=
-On}else _t(me,xf),se.live&&_t(me,kf);let Fn={show:!0},yo={show:!1};function Bo(i,c){if(c==0&&(vt||!se.live||s==2))return co;let d=[],m=It("tr",Tf,ft,ft.childNodes[c]);
-_t(m,i.class),i.show||_t(m,$n);let y=It("th",null,m);if(Pe.show){let C=Et(Cf,y);if(c>0){let E=Pe.width(o,c);E&&(C.style.border=E+"px "+Pe.dash(o,c)+" "+Pe.stroke(
+It("table",Sf,p),ft=It("tbody",null,me),se.mount(o,me),vt){At=It("thead",null,me,ft);let i=It("tr",null,At);It("th",null,i);for(var Fn in Yt)It("th",Ui,i).textContent=
+Fn}else _t(me,xf),se.live&&_t(me,kf);let Hn={show:!0},yo={show:!1};function Bo(i,c){if(c==0&&(vt||!se.live||s==2))return co;let d=[],m=It("tr",Tf,ft,ft.childNodes[c]);
+_t(m,i.class),i.show||_t(m,Rn);let y=It("th",null,m);if(Pe.show){let C=Et(Cf,y);if(c>0){let E=Pe.width(o,c);E&&(C.style.border=E+"px "+Pe.dash(o,c)+" "+Pe.stroke(
 o,c)),C.style.background=Pe.fill(o,c)}}let v=Et(Ui,y);i.label instanceof HTMLElement?v.appendChild(i.label):v.textContent=i.label,c>0&&(Pe.show||(v.style.color=
 i.width>0?Pe.stroke(o,c):Pe.fill(o,c)),tt("click",y,C=>{if(q._lock)return;vn(C);let E=S.indexOf(i);if((C.ctrlKey||C.metaKey)!=se.isolate){let N=S.some((I,H)=>H>
-0&&H!=E&&I.show);S.forEach((I,H)=>{H>0&&Ut(H,N?H==E?Fn:yo:Fn,!0,Re.setSeries)})}else Ut(E,{show:!i.show},!0,Re.setSeries)},!1),Un&&tt(Bi,y,C=>{q._lock||(vn(C),Ut(
-S.indexOf(i),eo,!0,Re.setSeries))},!1));for(var x in Yt){let C=It("td",Mf,m);C.textContent="--",d.push(C)}return[m,d]}let hn=new Map;function tt(i,c,d,m=!0){let y=hn.
-get(c)||{},v=q.bind[i](o,c,d,m);v&&(Rn(i,c,y[i]=v),hn.set(c,y))}function Hn(i,c,d){let m=hn.get(c)||{};for(let y in m)(i==null||y==i)&&(Or(y,c,m[y]),delete m[y]);
-i==null&&hn.delete(c)}let Jt=0,gn=0,te=0,O=0,Se=0,He=0,Vn=Se,_n=He,Vt=te,yn=O,dt=0,wt=0,it=0,Lt=0;o.bbox={};let Os=!1,Go=!1,qn=!1,bn=!1,jo=!1,St=!1;function Fs(i,c,d){
-(d||i!=o.width||c!=o.height)&&cl(i,c),Gn(!1),qn=!0,Go=!0,jn()}function cl(i,c){o.width=Jt=te=i,o.height=gn=O=c,Se=He=0,zu(),Wu();let d=o.bbox;dt=d.left=Ln(Se*pe,
-.5),wt=d.top=Ln(He*pe,.5),it=d.width=Ln(te*pe,.5),Lt=d.height=Ln(O*pe,.5)}let Vu=3;function qu(){let i=!1,c=0;for(;!i;){c++;let d=Xu(c),m=ec(c);i=c==Vu||d&&m,i||
+0&&H!=E&&I.show);S.forEach((I,H)=>{H>0&&Ut(H,N?H==E?Hn:yo:Hn,!0,Re.setSeries)})}else Ut(E,{show:!i.show},!0,Re.setSeries)},!1),zn&&tt(Bi,y,C=>{q._lock||(vn(C),Ut(
+S.indexOf(i),to,!0,Re.setSeries))},!1));for(var x in Yt){let C=It("td",Mf,m);C.textContent="--",d.push(C)}return[m,d]}let hn=new Map;function tt(i,c,d,m=!0){let y=hn.
+get(c)||{},v=q.bind[i](o,c,d,m);v&&(Nn(i,c,y[i]=v),hn.set(c,y))}function Vn(i,c,d){let m=hn.get(c)||{};for(let y in m)(i==null||y==i)&&(Or(y,c,m[y]),delete m[y]);
+i==null&&hn.delete(c)}let Jt=0,gn=0,te=0,O=0,Se=0,He=0,qn=Se,_n=He,Vt=te,yn=O,dt=0,wt=0,it=0,Lt=0;o.bbox={};let Os=!1,Go=!1,Un=!1,bn=!1,jo=!1,St=!1;function Fs(i,c,d){
+(d||i!=o.width||c!=o.height)&&cl(i,c),jn(!1),Un=!0,Go=!0,Yn()}function cl(i,c){o.width=Jt=te=i,o.height=gn=O=c,Se=He=0,zu(),Wu();let d=o.bbox;dt=d.left=Dn(Se*pe,
+.5),wt=d.top=Dn(He*pe,.5),it=d.width=Dn(te*pe,.5),Lt=d.height=Dn(O*pe,.5)}let Vu=3;function qu(){let i=!1,c=0;for(;!i;){c++;let d=Xu(c),m=ec(c);i=c==Vu||d&&m,i||
 (cl(o.width,o.height),Go=!0)}}function Uu({width:i,height:c}){Fs(i,c)}o.setSize=Uu;function zu(){let i=!1,c=!1,d=!1,m=!1;A.forEach((y,v)=>{if(y.show&&y._show){let{
 side:x,_size:C}=y,E=x%2,N=y.label!=null?y.labelSize:0,I=C+N;I>0&&(E?(te-=I,x==3?(Se+=I,m=!0):d=!0):(O-=I,x==0?(He+=I,i=!0):c=!0))}}),wn[0]=i,wn[1]=d,wn[2]=c,wn[3]=
 m,te-=tn[1]+tn[3],Se+=tn[3],O-=tn[2]+tn[0],He+=tn[0]}function Wu(){let i=Se+te,c=He+O,d=Se,m=He;function y(v,x){switch(v){case 1:return i+=x,i-x;case 2:return c+=
@@ -420,32 +420,32 @@ N=d(y,v,x,C)??be,I=N>=0&&N<be,H=P.ori==0?te:O,Q=q.left,ce=t[0],ae=t[v];if(c.has(
 ae[U])||(re=U);if(m==0||m==1)for(U=x;G==null&&U++<ae.length;)c.has(ae[U])||(G=U);if(re!=null||G!=null)if(I){let Ce=re==null?-1/0:R(ce[re],P,H,0),De=G==null?1/0:
 R(ce[G],P,H,0),Ge=Q-Ce,_e=De-Q;Ge<=_e?Ge<=N&&(E=re):_e<=N&&(E=G)}else E=G==null?re:re==null?G:x-re<=G-x?re:G}else I&&qe(Q-R(ce[x],P,H,0))>N&&(E=null);return E}}
 let vn=i=>{q.event=i};q.idxs=ge,q._lock=!1;let Ze=q.points;Ze.show=le(Ze.show),Ze.size=le(Ze.size),Ze.stroke=le(Ze.stroke),Ze.width=le(Ze.width),Ze.fill=le(Ze.fill);
-let qt=o.focus=Ie({},e.focus||{alpha:.3},q.focus),Un=qt.prox>=0,zn=Un&&Ze.one,kt=[],Wn=[],Kn=[];function fl(i,c){let d=Ze.show(o,c);if(d instanceof HTMLElement)
+let qt=o.focus=Ie({},e.focus||{alpha:.3},q.focus),zn=qt.prox>=0,Wn=zn&&Ze.one,kt=[],Kn=[],Bn=[];function fl(i,c){let d=Ze.show(o,c);if(d instanceof HTMLElement)
 return _t(d,wf),_t(d,i.class),Gt(d,-10,-10,te,O),w.insertBefore(d,kt[c]),d}function dl(i,c){if(s==1||c>0){let d=s==1&&T[i.scale].time,m=i.value;i.value=d?ia(m)?
-ma(X,pa(m,V)):m||ie:m||Nd,i.label=i.label||(d?Md:Cd)}if(zn||c>0){i.width=i.width==null?1:i.width,i.paths=i.paths||Yd||Hf,i.fillTo=le(i.fillTo||Vd),i.pxAlign=+ue(
+ma(X,pa(m,V)):m||ie:m||Nd,i.label=i.label||(d?Md:Cd)}if(Wn||c>0){i.width=i.width==null?1:i.width,i.paths=i.paths||Yd||Hf,i.fillTo=le(i.fillTo||Vd),i.pxAlign=+ue(
 i.pxAlign,k),i.pxRound=ka(i.pxAlign),i.stroke=le(i.stroke||null),i.fill=le(i.fill||null),i._stroke=i._fill=i._paths=i._focus=null;let d=Id(lt(1,i.width),1),m=i.
 points=Ie({},{size:d,width:lt(1,d*.2),stroke:i.stroke,space:d*2,paths:Jd,_stroke:null,_fill:null},i.points);m.show=le(m.show),m.filter=le(m.filter),m.fill=le(m.
 fill),m.stroke=le(m.stroke),m.paths=le(m.paths),m.pxAlign=i.pxAlign}if(Fe){let d=Bo(i,c);Le.splice(c,0,d[0]),Ht.splice(c,0,d[1]),se.values.push(null)}if(et){ge.
-splice(c,0,null);let d=null;zn?c==0&&(d=fl(i,c)):c>0&&(d=fl(i,c)),kt.splice(c,0,d),Wn.splice(c,0,0),Kn.splice(c,0,0)}Be("addSeries",c)}function Ku(i,c){c=c??S.length,
+splice(c,0,null);let d=null;Wn?c==0&&(d=fl(i,c)):c>0&&(d=fl(i,c)),kt.splice(c,0,d),Kn.splice(c,0,0),Bn.splice(c,0,0)}Be("addSeries",c)}function Ku(i,c){c=c??S.length,
 i=s==1?zr(i,c,ga,wa):zr(i,c,{},va),S.splice(c,0,i),dl(S[c],c)}o.addSeries=Ku;function Bu(i){if(S.splice(i,1),Fe){se.values.splice(i,1),Ht.splice(i,1);let c=Le.splice(
-i,1)[0];Hn(null,c.firstChild),c.remove()}et&&(ge.splice(i,1),kt.splice(i,1)[0].remove(),Wn.splice(i,1),Kn.splice(i,1)),Be("delSeries",i)}o.delSeries=Bu;let wn=[
+i,1)[0];Vn(null,c.firstChild),c.remove()}et&&(ge.splice(i,1),kt.splice(i,1)[0].remove(),Kn.splice(i,1),Bn.splice(i,1)),Be("delSeries",i)}o.delSeries=Bu;let wn=[
 !1,!1,!1,!1];function Gu(i,c){if(i._show=i.show,i.show){let d=i.side%2,m=T[i.scale];m==null&&(i.scale=d?S[1].scale:D,m=T[i.scale]);let y=m.time;i.size=le(i.size),
-i.space=le(i.space),i.rotate=le(i.rotate),pn(i.incrs)&&i.incrs.forEach(x=>{!mn.has(x)&&mn.set(x,Ia(x))}),i.incrs=le(i.incrs||(m.distr==2?id:y?L==1?ud:dd:Dn)),i.
+i.space=le(i.space),i.rotate=le(i.rotate),pn(i.incrs)&&i.incrs.forEach(x=>{!mn.has(x)&&mn.set(x,Ia(x))}),i.incrs=le(i.incrs||(m.distr==2?id:y?L==1?ud:dd:$n)),i.
 splits=le(i.splits||(y&&m.distr==1?Oe:m.distr==3?Hr:m.distr==4?Ad:Pd)),i.stroke=le(i.stroke),i.grid.stroke=le(i.grid.stroke),i.ticks.stroke=le(i.ticks.stroke),i.
 border.stroke=le(i.border.stroke);let v=i.values;i.values=pn(v)&&!pn(v[0])?le(v):y?pn(v)?da(X,fa(v,V)):ia(v)?hd(X,v):v||we:v||Ed,i.filter=le(i.filter||(m.distr>=
 3&&m.log==10?$d:m.distr==3&&m.log==2?Rd:Ra)),i.font=Ma(i.font),i.labelFont=Ma(i.labelFont),i._size=i.size(o,null,c,0),i._space=i._rotate=i._incrs=i._found=i._splits=
 i._values=null,i._size>0&&(wn[c]=!0,i._el=Et(_f,b))}}function bo(i,c,d,m){let[y,v,x,C]=d,E=c%2,N=0;return E==0&&(C||v)&&(N=c==0&&!y||c==2&&!x?Ve(ha.size/3):0),E==
 1&&(y||x)&&(N=c==1&&!v||c==3&&!C?Ve(ya.size/2):0),N}let pl=o.padding=(e.padding||[bo,bo,bo,bo]).map(i=>le(ue(i,bo))),tn=o._padding=pl.map((i,c)=>i(o,c,wn,0)),Ye,
 Ue=null,ze=null,Yo=s==1?S[0].idxs:null,Dt=null,vo=!1;function ml(i,c){if(t=i??[],o.data=o._data=t,s==2){Ye=0;for(let d=1;d<S.length;d++)Ye+=t[d][0].length}else{
-t.length==0&&(o.data=o._data=t=[[]]),Dt=t[0],Ye=Dt.length;let d=t;if(B==2){d=t.slice();let m=d[0]=Array(Ye);for(let y=0;y<Ye;y++)m[y]=y}o._data=t=d}if(Gn(!0),Be(
-"setData"),B==2&&(qn=!0),c!==!1){let d=P;d.auto(o,vo)?Hs():on(D,d.min,d.max),bn=bn||q.left>=0,St=!0,jn()}}o.setData=ml;function Hs(){vo=!0;let i,c;s==1&&(Ye>0?(Ue=
+t.length==0&&(o.data=o._data=t=[[]]),Dt=t[0],Ye=Dt.length;let d=t;if(B==2){d=t.slice();let m=d[0]=Array(Ye);for(let y=0;y<Ye;y++)m[y]=y}o._data=t=d}if(jn(!0),Be(
+"setData"),B==2&&(Un=!0),c!==!1){let d=P;d.auto(o,vo)?Hs():on(D,d.min,d.max),bn=bn||q.left>=0,St=!0,Yn()}}o.setData=ml;function Hs(){vo=!0;let i,c;s==1&&(Ye>0?(Ue=
 Yo[0]=0,ze=Yo[1]=Ye-1,i=t[0][Ue],c=t[0][ze],B==2?(i=Ue,c=ze):i==c&&(B==3?[i,c]=Ms(i,i,P.log,!1):B==4?[i,c]=Gr(i,i,P.log,!1):P.time?c=i+Ve(86400/L):[i,c]=xs(i,c,
-jr,!0))):(Ue=Yo[0]=i=null,ze=Yo[1]=c=null)),on(D,i,c)}let Jo,Bn,Vs,qs,Us,zs,Ws,Ks,Bs,at;function hl(i,c,d,m,y,v){i??=Wi,d??=Jr,m??="butt",y??=Wi,v??="round",i!=
-Jo&&(_.strokeStyle=Jo=i),y!=Bn&&(_.fillStyle=Bn=y),c!=Vs&&(_.lineWidth=Vs=c),v!=Us&&(_.lineJoin=Us=v),m!=zs&&(_.lineCap=zs=m),d!=qs&&_.setLineDash(qs=d)}function gl(i,c,d,m){
-c!=Bn&&(_.fillStyle=Bn=c),i!=Ws&&(_.font=Ws=i),d!=Ks&&(_.textAlign=Ks=d),m!=Bs&&(_.textBaseline=Bs=m)}function Gs(i,c,d,m,y=0){if(m.length>0&&i.auto(o,vo)&&(c==
+jr,!0))):(Ue=Yo[0]=i=null,ze=Yo[1]=c=null)),on(D,i,c)}let Jo,Gn,Vs,qs,Us,zs,Ws,Ks,Bs,at;function hl(i,c,d,m,y,v){i??=Wi,d??=Jr,m??="butt",y??=Wi,v??="round",i!=
+Jo&&(_.strokeStyle=Jo=i),y!=Gn&&(_.fillStyle=Gn=y),c!=Vs&&(_.lineWidth=Vs=c),v!=Us&&(_.lineJoin=Us=v),m!=zs&&(_.lineCap=zs=m),d!=qs&&_.setLineDash(qs=d)}function gl(i,c,d,m){
+c!=Gn&&(_.fillStyle=Gn=c),i!=Ws&&(_.font=Ws=i),d!=Ks&&(_.textAlign=Ks=d),m!=Bs&&(_.textBaseline=Bs=m)}function Gs(i,c,d,m,y=0){if(m.length>0&&i.auto(o,vo)&&(c==
 null||c.min==null)){let v=ue(Ue,0),x=ue(ze,m.length-1),C=d.min==null?$f(m,v,x,y,i.distr==3):[d.min,d.max];i.min=Ft(i.min,d.min=C[0]),i.max=lt(i.max,d.max=C[1])}}
 let _l={min:null,max:null};function ju(){for(let m in T){let y=T[m];F[m]==null&&(y.min==null||F[D]!=null&&y.auto(o,vo))&&(F[m]=_l)}for(let m in T){let y=T[m];F[m]==
-null&&y.from!=null&&F[y.from]!=null&&(F[m]=_l)}F[D]!=null&&Gn(!0);let i={};for(let m in F){let y=F[m];if(y!=null){let v=i[m]=fo(T[m],Uf);if(y.min!=null)Ie(v,y);else if(m!=
+null&&y.from!=null&&F[y.from]!=null&&(F[m]=_l)}F[D]!=null&&jn(!0);let i={};for(let m in F){let y=F[m];if(y!=null){let v=i[m]=fo(T[m],Uf);if(y.min!=null)Ie(v,y);else if(m!=
 D||s==2)if(Ye==0&&v.from==null){let x=v.range(o,null,null,m);v.min=x[0],v.max=x[1]}else v.min=be,v.max=-be}}if(Ye>0){S.forEach((m,y)=>{if(s==1){let v=m.scale,x=F[v];
 if(x==null)return;let C=i[v];if(y==0){let E=C.range(o,C.min,C.max,v);C.min=E[0],C.max=E[1],Ue=Ot(C.min,t[0]),ze=Ot(C.max,t[0]),ze-Ue>1&&(t[0][Ue]<C.min&&Ue++,t[0][ze]>
 C.max&&ze--),m.min=Dt[Ue],m.max=Dt[ze]}else m.show&&m.auto&&Gs(C,x,m,t[y],m.sorted);m.idxs[0]=Ue,m.idxs[1]=ze}else if(y>0&&m.show&&m.auto){let[v,x]=m.facets,C=v.
@@ -454,7 +454,7 @@ v=F[m];if(y.from==null&&(v==null||v.min==null)){let x=y.range(o,y.min==be?null:y
 if(y.from!=null){let v=i[y.from];if(v.min==null)y.min=y.max=null;else{let x=y.range(o,v.min,v.max,m);y.min=x[0],y.max=x[1]}}}let c={},d=!1;for(let m in i){let y=i[m],
 v=T[m];if(v.min!=y.min||v.max!=y.max){v.min=y.min,v.max=y.max;let x=v.distr;v._min=x==3?Zt(v.min):x==4?Ar(v.min,v.asinh):x==100?v.fwd(v.min):v.min,v._max=x==3?Zt(
 v.max):x==4?Ar(v.max,v.asinh):x==100?v.fwd(v.max):v.max,c[m]=d=!0}}if(d){S.forEach((m,y)=>{s==2?y>0&&c.y&&(m._paths=null):c[m.scale]&&(m._paths=null)});for(let m in c)
-qn=!0,Be("setScale",m);et&&q.left>=0&&(bn=St=!0)}for(let m in F)F[m]=null}function Yu(i){let c=Fr(Ue-1,0,Ye-1),d=Fr(ze+1,0,Ye-1);for(;i[c]==null&&c>0;)c--;for(;i[d]==
+Un=!0,Be("setScale",m);et&&q.left>=0&&(bn=St=!0)}for(let m in F)F[m]=null}function Yu(i){let c=Fr(Ue-1,0,Ye-1),d=Fr(ze+1,0,Ye-1);for(;i[c]==null&&c>0;)c--;for(;i[d]==
 null&&d<Ye-1;)d++;return[c,d]}function Ju(){if(Ye>0){let i=S.some(c=>c._focus)&&at!=qt.alpha;i&&(_.globalAlpha=at=qt.alpha),S.forEach((c,d)=>{if(d>0&&c.show&&(yl(
 d,!1),yl(d,!0),c._paths==null)){let m=at;at!=c.alpha&&(_.globalAlpha=at=c.alpha);let y=s==2?[0,t[d][0].length-1]:Yu(t[d]);c._paths=c.paths(o,d,y[0],y[1]),at!=m&&
 (_.globalAlpha=at=m)}}),S.forEach((c,d)=>{if(d>0&&c.show){let m=at;at!=c.alpha&&(_.globalAlpha=at=c.alpha),c._paths!=null&&bl(d,!1);{let y=c._paths!=null?c._paths.
@@ -467,11 +467,11 @@ re=t[Q.series[1]],G=(ae._paths||Uo).band;pn(G)&&(G=Q.dir==1?G[0]:G[1]);let U,Ce=
 d,m,y,Ce,x,C,E,N,I,U,G),H=!0}}),H||js(c,d,m,y,v,x,C,E,N,I)}let vl=po|qr;function js(i,c,d,m,y,v,x,C,E,N,I,H){hl(i,c,d,m,y),(E||N||H)&&(_.save(),E&&_.clip(E),N&&
 _.clip(N)),H?(C&vl)==vl?(_.clip(H),I&&_.clip(I),Zo(y,x),Qo(i,v,c)):C&qr?(Zo(y,x),_.clip(H),Qo(i,v,c)):C&po&&(_.save(),_.clip(H),I&&_.clip(I),Zo(y,x),_.restore(),
 Qo(i,v,c)):(Zo(y,x),Qo(i,v,c)),(E||N||H)&&_.restore()}function Qo(i,c,d){d>0&&(c instanceof Map?c.forEach((m,y)=>{_.strokeStyle=Jo=y,_.stroke(m)}):c!=null&&i&&_.
-stroke(c))}function Zo(i,c){c instanceof Map?c.forEach((d,m)=>{_.fillStyle=Bn=m,_.fill(d)}):c!=null&&i&&_.fill(c)}function Zu(i,c,d,m){let y=A[i],v;if(m<=0)v=[0,
+stroke(c))}function Zo(i,c){c instanceof Map?c.forEach((d,m)=>{_.fillStyle=Gn=m,_.fill(d)}):c!=null&&i&&_.fill(c)}function Zu(i,c,d,m){let y=A[i],v;if(m<=0)v=[0,
 0];else{let x=y._space=y.space(o,i,c,d,m),C=y._incrs=y.incrs(o,i,c,d,m,x);v=np(c,d,C,m,x)}return y._found=v}function Ys(i,c,d,m,y,v,x,C,E,N){let I=x%2/2;k==1&&_.
 translate(I,I),hl(C,x,E,N,C),_.beginPath();let H,Q,ce,ae,re=y+(m==0||m==3?-v:v);d==0?(Q=y,ae=re):(H=y,ce=re);for(let G=0;G<i.length;G++)c[G]!=null&&(d==0?H=ce=i[G]:
 Q=ae=i[G],_.moveTo(H,Q),_.lineTo(ce,ae));_.stroke(),k==1&&_.translate(-I,-I)}function Xu(i){let c=!0;return A.forEach((d,m)=>{if(!d.show)return;let y=T[d.scale];
-if(y.min==null){d._show&&(c=!1,d._show=!1,Gn(!1));return}else d._show||(c=!1,d._show=!0,Gn(!1));let v=d.side,x=v%2,{min:C,max:E}=y,[N,I]=Zu(m,C,E,x==0?te:O);if(I==
+if(y.min==null){d._show&&(c=!1,d._show=!1,jn(!1));return}else d._show||(c=!1,d._show=!0,jn(!1));let v=d.side,x=v%2,{min:C,max:E}=y,[N,I]=Zu(m,C,E,x==0?te:O);if(I==
 0)return;let H=y.distr==2,Q=d._splits=d.splits(o,m,C,E,N,I,H),ce=y.distr==2?Q.map(U=>Dt[U]):Q,ae=y.distr==2?Dt[Q[1]]-Dt[Q[0]]:N,re=d._values=d.values(o,d.filter(
 o,ce,m,I,ae),m,I,ae);d._rotate=v==2?d.rotate(o,re,m,I):0;let G=d._size;d._size=Pt(d.size(o,re,m,i)),G!=null&&d._size!=G&&(c=!1)}),c}function ec(i){let c=!0;return pl.
 forEach((d,m)=>{let y=d(o,m,wn,i);y!=tn[m]&&(c=!1),tn[m]=y}),c}function tc(){for(let i=0;i<A.length;i++){let c=A[i];if(!c.show||!c._show)continue;let d=c.side,m=d%
@@ -485,75 +485,75 @@ indexOf(`
 `)==-1?[ht]:ht.split(/\n/gm);for(let st=0;st<xn.length;st++){let Hl=xn[st];_e?(_.save(),_.translate(y,v+st*mt),_.rotate(_e),_.fillText(Hl,0,0),_.restore()):_.fillText(
 Hl,y,v+st*mt)}}}G.show&&Ys(Tt,G.filter(o,ae,i,N,re),m,d,$e,De,ve(G.width*pe,3),G.stroke(o,i),G.dash,G.cap);let Kt=c.grid;Kt.show&&Ys(Tt,Kt.filter(o,ae,i,N,re),m,
 m==0?2:1,m==0?wt:dt,m==0?Lt:it,ve(Kt.width*pe,3),Kt.stroke(o,i),Kt.dash,Kt.cap),U.show&&Ys([$e],[1],m==0?1:0,m==0?1:2,m==1?wt:dt,m==1?Lt:it,ve(U.width*pe,3),U.stroke(
-o,i),U.dash,U.cap)}Be("drawAxes")}function Gn(i){S.forEach((c,d)=>{d>0&&(c._paths=null,i&&(s==1?(c.min=null,c.max=null):c.facets.forEach(m=>{m.min=null,m.max=null})))})}
-let Xo=!1,Js=!1,wo=[];function nc(){Js=!1;for(let i=0;i<wo.length;i++)Be(...wo[i]);wo.length=0}function jn(){Xo||(Yf(wl),Xo=!0)}function oc(i,c=!1){Xo=!0,Js=c,i(
-o),wl(),c&&wo.length>0&&queueMicrotask(nc)}o.batch=oc;function wl(){if(Os&&(ju(),Os=!1),qn&&(qu(),qn=!1),Go){if(Ee(g,lo,Se),Ee(g,"top",He),Ee(g,Fo,te),Ee(g,Ho,O),
+o,i),U.dash,U.cap)}Be("drawAxes")}function jn(i){S.forEach((c,d)=>{d>0&&(c._paths=null,i&&(s==1?(c.min=null,c.max=null):c.facets.forEach(m=>{m.min=null,m.max=null})))})}
+let Xo=!1,Js=!1,wo=[];function nc(){Js=!1;for(let i=0;i<wo.length;i++)Be(...wo[i]);wo.length=0}function Yn(){Xo||(Yf(wl),Xo=!0)}function oc(i,c=!1){Xo=!0,Js=c,i(
+o),wl(),c&&wo.length>0&&queueMicrotask(nc)}o.batch=oc;function wl(){if(Os&&(ju(),Os=!1),Un&&(qu(),Un=!1),Go){if(Ee(g,lo,Se),Ee(g,"top",He),Ee(g,Fo,te),Ee(g,Ho,O),
 Ee(w,lo,Se),Ee(w,"top",He),Ee(w,Fo,te),Ee(w,Ho,O),Ee(b,Fo,Jt),Ee(b,Ho,gn),h.width=Ve(Jt*pe),h.height=Ve(gn*pe),A.forEach(({_el:i,_show:c,_size:d,_pos:m,side:y})=>{
 if(i!=null)if(c){let v=y===3||y===0?d:0,x=y%2==1;Ee(i,x?"left":"top",m-v),Ee(i,x?"width":"height",d),Ee(i,x?"top":"left",x?He:Se),Ee(i,x?"height":"width",x?O:te),
-Ir(i,$n)}else _t(i,$n)}),Jo=Bn=Vs=Us=zs=Ws=Ks=Bs=qs=null,at=1,xo(!0),Se!=Vn||He!=_n||te!=Vt||O!=yn){Gn(!1);let i=te/Vt,c=O/yn;if(et&&!bn&&q.left>=0){q.left*=i,q.
-top*=c,Yn&&Gt(Yn,Ve(q.left),0,te,O),Jn&&Gt(Jn,0,Ve(q.top),te,O);for(let d=0;d<kt.length;d++){let m=kt[d];m!=null&&(Wn[d]*=i,Kn[d]*=c,Gt(m,Pt(Wn[d]),Pt(Kn[d]),te,
-O))}}if(Te.show&&!jo&&Te.left>=0&&Te.width>0){Te.left*=i,Te.width*=i,Te.top*=c,Te.height*=c;for(let d in nr)Ee(Xn,d,Te[d])}Vn=Se,_n=He,Vt=te,yn=O}Be("setSize"),
+Ir(i,Rn)}else _t(i,Rn)}),Jo=Gn=Vs=Us=zs=Ws=Ks=Bs=qs=null,at=1,xo(!0),Se!=qn||He!=_n||te!=Vt||O!=yn){jn(!1);let i=te/Vt,c=O/yn;if(et&&!bn&&q.left>=0){q.left*=i,q.
+top*=c,Jn&&Gt(Jn,Ve(q.left),0,te,O),Qn&&Gt(Qn,0,Ve(q.top),te,O);for(let d=0;d<kt.length;d++){let m=kt[d];m!=null&&(Kn[d]*=i,Bn[d]*=c,Gt(m,Pt(Kn[d]),Pt(Bn[d]),te,
+O))}}if(Te.show&&!jo&&Te.left>=0&&Te.width>0){Te.left*=i,Te.width*=i,Te.top*=c,Te.height*=c;for(let d in nr)Ee(eo,d,Te[d])}qn=Se,_n=He,Vt=te,yn=O}Be("setSize"),
 Go=!1}Jt>0&&gn>0&&(_.clearRect(0,0,h.width,h.height),Be("drawClear"),K.forEach(i=>i()),Be("draw")),Te.show&&jo&&(es(Te),jo=!1),et&&bn&&(kn(null,!0,!1),bn=!1),se.
-show&&se.live&&St&&(er(),St=!1),f||(f=!0,o.status=1,Be("ready")),vo=!1,Xo=!1}o.redraw=(i,c)=>{qn=c||!1,i!==!1?on(D,P.min,P.max):jn()};function Qs(i,c){let d=T[i];
+show&&se.live&&St&&(er(),St=!1),f||(f=!0,o.status=1,Be("ready")),vo=!1,Xo=!1}o.redraw=(i,c)=>{Un=c||!1,i!==!1?on(D,P.min,P.max):Yn()};function Qs(i,c){let d=T[i];
 if(d.from==null){if(Ye==0){let m=d.range(o,c.min,c.max,i);c.min=m[0],c.max=m[1]}if(c.min>c.max){let m=c.min;c.min=c.max,c.max=m}if(Ye>1&&c.min!=null&&c.max!=null&&
-c.max-c.min<1e-16)return;i==D&&d.distr==2&&Ye>0&&(c.min=Ot(c.min,t[0]),c.max=Ot(c.max,t[0]),c.min==c.max&&c.max++),F[i]=c,Os=!0,jn()}}o.setScale=Qs;let Zs,Xs,Yn,
-Jn,Sl,kl,Qn,Zn,xl,Tl,xe,Ae,nn=!1,Je=q.drag,We=Je.x,Ke=Je.y;et&&(q.x&&(Zs=Et(bf,w)),q.y&&(Xs=Et(vf,w)),P.ori==0?(Yn=Zs,Jn=Xs):(Yn=Xs,Jn=Zs),xe=q.left,Ae=q.top);let Te=o.
-select=Ie({show:!0,over:!0,left:0,width:0,top:0,height:0},e.select),Xn=Te.show?Et(yf,Te.over?w:g):null;function es(i,c){if(Te.show){for(let d in i)Te[d]=i[d],d in
-nr&&Ee(Xn,d,i[d]);c!==!1&&Be("setSelect")}}o.setSelect=es;function sc(i){if(S[i].show)Fe&&Ir(Le[i],$n);else if(Fe&&_t(Le[i],$n),et){let d=zn?kt[0]:kt[i];d!=null&&
+c.max-c.min<1e-16)return;i==D&&d.distr==2&&Ye>0&&(c.min=Ot(c.min,t[0]),c.max=Ot(c.max,t[0]),c.min==c.max&&c.max++),F[i]=c,Os=!0,Yn()}}o.setScale=Qs;let Zs,Xs,Jn,
+Qn,Sl,kl,Zn,Xn,xl,Tl,xe,Ae,nn=!1,Je=q.drag,We=Je.x,Ke=Je.y;et&&(q.x&&(Zs=Et(bf,w)),q.y&&(Xs=Et(vf,w)),P.ori==0?(Jn=Zs,Qn=Xs):(Jn=Xs,Qn=Zs),xe=q.left,Ae=q.top);let Te=o.
+select=Ie({show:!0,over:!0,left:0,width:0,top:0,height:0},e.select),eo=Te.show?Et(yf,Te.over?w:g):null;function es(i,c){if(Te.show){for(let d in i)Te[d]=i[d],d in
+nr&&Ee(eo,d,i[d]);c!==!1&&Be("setSelect")}}o.setSelect=es;function sc(i){if(S[i].show)Fe&&Ir(Le[i],Rn);else if(Fe&&_t(Le[i],Rn),et){let d=Wn?kt[0]:kt[i];d!=null&&
 Gt(d,-10,-10,te,O)}}function on(i,c,d){Qs(i,{min:c,max:d})}function Ut(i,c,d,m){c.focus!=null&&uc(i),c.show!=null&&S.forEach((y,v)=>{v>0&&(i==v||i==null)&&(y.show=
-c.show,sc(v),s==2?(on(y.facets[0].scale,null,null),on(y.facets[1].scale,null,null)):on(y.scale,null,null),jn())}),d!==!1&&Be("setSeries",i,c),m&&To("setSeries",
+c.show,sc(v),s==2?(on(y.facets[0].scale,null,null),on(y.facets[1].scale,null,null)):on(y.scale,null,null),Yn())}),d!==!1&&Be("setSeries",i,c),m&&To("setSeries",
 o,i,c)}o.setSeries=Ut;function rc(i,c){Ie(j[i],c)}function lc(i,c){i.fill=le(i.fill||null),i.dir=ue(i.dir,-1),c=c??j.length,j.splice(c,0,i)}function ic(i){i==null?
 j.length=0:j.splice(i,1)}o.addBand=lc,o.setBand=rc,o.delBand=ic;function ac(i,c){S[i].alpha=c,et&&kt[i]!=null&&(kt[i].style.opacity=c),Fe&&Le[i]&&(Le[i].style.opacity=
-c)}let Qt,sn,Sn,eo={focus:!0};function uc(i){if(i!=Sn){let c=i==null,d=qt.alpha!=1;S.forEach((m,y)=>{if(s==1||y>0){let v=c||y==0||y==i;m._focus=c?null:v,d&&ac(y,
-v?1:qt.alpha)}}),Sn=i,d&&jn()}}Fe&&Un&&tt(Gi,me,i=>{q._lock||(vn(i),Sn!=null&&Ut(null,eo,!0,Re.setSeries))});function zt(i,c,d){let m=T[c];d&&(i=i/pe-(m.ori==1?
+c)}let Qt,sn,Sn,to={focus:!0};function uc(i){if(i!=Sn){let c=i==null,d=qt.alpha!=1;S.forEach((m,y)=>{if(s==1||y>0){let v=c||y==0||y==i;m._focus=c?null:v,d&&ac(y,
+v?1:qt.alpha)}}),Sn=i,d&&Yn()}}Fe&&zn&&tt(Gi,me,i=>{q._lock||(vn(i),Sn!=null&&Ut(null,to,!0,Re.setSeries))});function zt(i,c,d){let m=T[c];d&&(i=i/pe-(m.ori==1?
 He:Se));let y=te;m.ori==1&&(y=O,i=y-i),m.dir==-1&&(i=y-i);let v=m._min,x=m._max,C=i/y,E=v+(x-v)*C,N=m.distr;return N==3?uo(10,E):N==4?Of(E,m.asinh):N==100?m.bwd(
 E):E}function cc(i,c){let d=zt(i,D,c);return Ot(d,t[0],Ue,ze)}o.valToIdx=i=>Ot(i,t[0]),o.posToIdx=cc,o.posToVal=zt,o.valToPos=(i,c,d)=>T[c].ori==0?l(i,T[c],d?it:
-te,d?dt:0):a(i,T[c],d?Lt:O,d?wt:0),o.setCursor=(i,c,d)=>{xe=i.left,Ae=i.top,kn(null,c,d)};function Cl(i,c){Ee(Xn,lo,Te.left=i),Ee(Xn,Fo,Te.width=c)}function Ml(i,c){
-Ee(Xn,"top",Te.top=i),Ee(Xn,Ho,Te.height=c)}let So=P.ori==0?Cl:Ml,ko=P.ori==1?Cl:Ml;function fc(){if(Fe&&se.live)for(let i=s==2?1:0;i<S.length;i++){if(i==0&&vt)
+te,d?dt:0):a(i,T[c],d?Lt:O,d?wt:0),o.setCursor=(i,c,d)=>{xe=i.left,Ae=i.top,kn(null,c,d)};function Cl(i,c){Ee(eo,lo,Te.left=i),Ee(eo,Fo,Te.width=c)}function Ml(i,c){
+Ee(eo,"top",Te.top=i),Ee(eo,Ho,Te.height=c)}let So=P.ori==0?Cl:Ml,ko=P.ori==1?Cl:Ml;function fc(){if(Fe&&se.live)for(let i=s==2?1:0;i<S.length;i++){if(i==0&&vt)
 continue;let c=se.values[i],d=0;for(let m in c)Ht[i][d++].firstChild.nodeValue=c[m]}}function er(i,c){if(i!=null&&(i.idxs?i.idxs.forEach((d,m)=>{ge[m]=d}):qf(i.
 idx)||ge.fill(i.idx),se.idx=ge[0]),Fe&&se.live){for(let d=0;d<S.length;d++)(d>0||s==1&&!vt)&&dc(d,ge[d]);fc()}St=!1,c!==!1&&Be("setLegend")}o.setLegend=er;function dc(i,c){
 let d=S[i],m=i==0&&B==2?Dt:t[i],y;vt?y=d.values(o,i,c)??en:(y=d.value(o,c==null?null:m[c],i,c),y=y==null?en:{_:y}),se.values[i]=y}function kn(i,c,d){xl=xe,Tl=Ae,
-[xe,Ae]=q.move(o,xe,Ae),q.left=xe,q.top=Ae,et&&(Yn&&Gt(Yn,Ve(xe),0,te,O),Jn&&Gt(Jn,0,Ve(Ae),te,O));let m,y=Ue>ze;Qt=be,sn=null;let v=P.ori==0?te:O,x=P.ori==1?te:
-O;if(xe<0||Ye==0||y){m=q.idx=null;for(let C=0;C<S.length;C++){let E=kt[C];E!=null&&Gt(E,-10,-10,te,O)}Un&&Ut(null,eo,!0,i==null&&Re.setSeries),se.live&&(ge.fill(
+[xe,Ae]=q.move(o,xe,Ae),q.left=xe,q.top=Ae,et&&(Jn&&Gt(Jn,Ve(xe),0,te,O),Qn&&Gt(Qn,0,Ve(Ae),te,O));let m,y=Ue>ze;Qt=be,sn=null;let v=P.ori==0?te:O,x=P.ori==1?te:
+O;if(xe<0||Ye==0||y){m=q.idx=null;for(let C=0;C<S.length;C++){let E=kt[C];E!=null&&Gt(E,-10,-10,te,O)}zn&&Ut(null,to,!0,i==null&&Re.setSeries),se.live&&(ge.fill(
 m),St=!0)}else{let C,E,N;s==1&&(C=P.ori==0?xe:Ae,E=zt(C,D),m=q.idx=Ot(E,t[0],Ue,ze),N=R(t[0][m],P,v,0));let I=-10,H=-10,Q=0,ce=0,ae=!0,re="",G="";for(let U=s==2?
 1:0;U<S.length;U++){let Ce=S[U],De=ge[U],Ge=De==null?null:s==1?t[U][De]:t[U][1][De],_e=q.dataIdx(o,U,m,E),$e=_e==null?null:s==1?t[U][_e]:t[U][1][_e];if(St=St||$e!=
 Ge||_e!=De,ge[U]=_e,U>0&&Ce.show){let pt=_e==null?-10:_e==m?N:R(s==1?t[0][_e]:t[U][0][_e],P,v,0),nt=$e==null?-10:$($e,s==1?T[Ce.scale]:T[Ce.facets[1].scale],x,0);
-if(Un&&$e!=null){let xt=P.ori==1?xe:Ae,$t=qe(qt.dist(o,U,_e,nt,xt));if($t<Qt){let Wt=qt.bias;if(Wt!=0){let mt=zt(xt,Ce.scale),Tt=$e>=0?1:-1,Rt=mt>=0?1:-1;Rt==Tt&&
-(Rt==1?Wt==1?$e>=mt:$e<=mt:Wt==1?$e<=mt:$e>=mt)&&(Qt=$t,sn=U)}else Qt=$t,sn=U}}if(St||zn){let xt,$t;P.ori==0?(xt=pt,$t=nt):(xt=nt,$t=pt);let Wt,mt,Tt,Rt,Kt,ot,ht=!0,
+if(zn&&$e!=null){let xt=P.ori==1?xe:Ae,$t=qe(qt.dist(o,U,_e,nt,xt));if($t<Qt){let Wt=qt.bias;if(Wt!=0){let mt=zt(xt,Ce.scale),Tt=$e>=0?1:-1,Rt=mt>=0?1:-1;Rt==Tt&&
+(Rt==1?Wt==1?$e>=mt:$e<=mt:Wt==1?$e<=mt:$e>=mt)&&(Qt=$t,sn=U)}else Qt=$t,sn=U}}if(St||Wn){let xt,$t;P.ori==0?(xt=pt,$t=nt):(xt=nt,$t=pt);let Wt,mt,Tt,Rt,Kt,ot,ht=!0,
 xn=Ze.bbox;if(xn!=null){ht=!1;let st=xn(o,U);Tt=st.left,Rt=st.top,Wt=st.width,mt=st.height}else Tt=xt,Rt=$t,Wt=mt=Ze.size(o,U);if(ot=Ze.fill(o,U),Kt=Ze.stroke(o,
-U),zn)U==sn&&Qt<=qt.prox&&(I=Tt,H=Rt,Q=Wt,ce=mt,ae=ht,re=ot,G=Kt);else{let st=kt[U];st!=null&&(Wn[U]=Tt,Kn[U]=Rt,ea(st,Wt,mt,ht),Zi(st,ot,Kt),Gt(st,Pt(Tt),Pt(Rt),
-te,O))}}}}if(zn){let U=qt.prox,Ce=Sn==null?Qt<=U:Qt>U||sn!=Sn;if(St||Ce){let De=kt[0];De!=null&&(Wn[0]=I,Kn[0]=H,ea(De,Q,ce,ae),Zi(De,re,G),Gt(De,Pt(I),Pt(H),te,
+U),Wn)U==sn&&Qt<=qt.prox&&(I=Tt,H=Rt,Q=Wt,ce=mt,ae=ht,re=ot,G=Kt);else{let st=kt[U];st!=null&&(Kn[U]=Tt,Bn[U]=Rt,ea(st,Wt,mt,ht),Zi(st,ot,Kt),Gt(st,Pt(Tt),Pt(Rt),
+te,O))}}}}if(Wn){let U=qt.prox,Ce=Sn==null?Qt<=U:Qt>U||sn!=Sn;if(St||Ce){let De=kt[0];De!=null&&(Kn[0]=I,Bn[0]=H,ea(De,Q,ce,ae),Zi(De,re,G),Gt(De,Pt(I),Pt(H),te,
 O))}}}if(Te.show&&nn)if(i!=null){let[C,E]=Re.scales,[N,I]=Re.match,[H,Q]=i.cursor.sync.scales,ce=i.cursor.drag;if(We=ce._x,Ke=ce._y,We||Ke){let{left:ae,top:re,width:G,
 height:U}=i.select,Ce=i.scales[H].ori,De=i.posToVal,Ge,_e,$e,pt,nt,xt=C!=null&&N(C,H),$t=E!=null&&I(E,Q);xt&&We?(Ce==0?(Ge=ae,_e=G):(Ge=re,_e=U),$e=T[C],pt=R(De(
 Ge,H),$e,v,0),nt=R(De(Ge+_e,H),$e,v,0),So(Ft(pt,nt),qe(nt-pt))):So(0,v),$t&&Ke?(Ce==1?(Ge=ae,_e=G):(Ge=re,_e=U),$e=T[E],pt=$(De(Ge,Q),$e,x,0),nt=$(De(Ge+_e,Q),$e,
 x,0),ko(Ft(pt,nt),qe(nt-pt))):ko(0,x)}else or()}else{let C=qe(xl-Sl),E=qe(Tl-kl);if(P.ori==1){let Q=C;C=E,E=Q}We=Je.x&&C>=Je.dist,Ke=Je.y&&E>=Je.dist;let N=Je.uni;
-N!=null?We&&Ke&&(We=C>=N,Ke=E>=N,!We&&!Ke&&(E>C?Ke=!0:We=!0)):Je.x&&Je.y&&(We||Ke)&&(We=Ke=!0);let I,H;We&&(P.ori==0?(I=Qn,H=xe):(I=Zn,H=Ae),So(Ft(I,H),qe(H-I)),
-Ke||ko(0,x)),Ke&&(P.ori==1?(I=Qn,H=xe):(I=Zn,H=Ae),ko(Ft(I,H),qe(H-I)),We||So(0,v)),!We&&!Ke&&(So(0,0),ko(0,0))}if(Je._x=We,Je._y=Ke,i==null){if(d){if(Fl!=null){
-let[C,E]=Re.scales;Re.values[0]=C!=null?zt(P.ori==0?xe:Ae,C):null,Re.values[1]=E!=null?zt(P.ori==1?xe:Ae,E):null}To(Er,o,xe,Ae,te,O,m)}if(Un){let C=d&&Re.setSeries,
-E=qt.prox;Sn==null?Qt<=E&&Ut(sn,eo,!0,C):Qt>E?Ut(null,eo,!0,C):sn!=Sn&&Ut(sn,eo,!0,C)}}St&&(se.idx=m,er()),c!==!1&&Be("setCursor")}let rn=null;Object.defineProperty(
+N!=null?We&&Ke&&(We=C>=N,Ke=E>=N,!We&&!Ke&&(E>C?Ke=!0:We=!0)):Je.x&&Je.y&&(We||Ke)&&(We=Ke=!0);let I,H;We&&(P.ori==0?(I=Zn,H=xe):(I=Xn,H=Ae),So(Ft(I,H),qe(H-I)),
+Ke||ko(0,x)),Ke&&(P.ori==1?(I=Zn,H=xe):(I=Xn,H=Ae),ko(Ft(I,H),qe(H-I)),We||So(0,v)),!We&&!Ke&&(So(0,0),ko(0,0))}if(Je._x=We,Je._y=Ke,i==null){if(d){if(Fl!=null){
+let[C,E]=Re.scales;Re.values[0]=C!=null?zt(P.ori==0?xe:Ae,C):null,Re.values[1]=E!=null?zt(P.ori==1?xe:Ae,E):null}To(Er,o,xe,Ae,te,O,m)}if(zn){let C=d&&Re.setSeries,
+E=qt.prox;Sn==null?Qt<=E&&Ut(sn,to,!0,C):Qt>E?Ut(null,to,!0,C):sn!=Sn&&Ut(sn,to,!0,C)}}St&&(se.idx=m,er()),c!==!1&&Be("setCursor")}let rn=null;Object.defineProperty(
 o,"rect",{get(){return rn==null&&xo(!1),rn}});function xo(i=!1){i?rn=null:(rn=w.getBoundingClientRect(),Be("syncRect",rn))}function El(i,c,d,m,y,v,x){q._lock||nn&&
 i!=null&&i.movementX==0&&i.movementY==0||(tr(i,c,d,m,y,v,x,!1,i!=null),i!=null?kn(null,!0,!0):kn(c,!0,!1))}function tr(i,c,d,m,y,v,x,C,E){if(rn==null&&xo(!1),vn(
 i),i!=null)d=i.clientX-rn.left,m=i.clientY-rn.top;else{if(d<0||m<0){xe=-10,Ae=-10;return}let[N,I]=Re.scales,H=c.cursor.sync,[Q,ce]=H.values,[ae,re]=H.scales,[G,
 U]=Re.match,Ce=c.axes[0].side%2==1,De=P.ori==0?te:O,Ge=P.ori==1?te:O,_e=Ce?v:y,$e=Ce?y:v,pt=Ce?m:d,nt=Ce?d:m;if(ae!=null?d=G(N,ae)?u(Q,T[N],De,0):-10:d=De*(pt/_e),
-re!=null?m=U(I,re)?u(ce,T[I],Ge,0):-10:m=Ge*(nt/$e),P.ori==1){let xt=d;d=m,m=xt}}E&&(c==null||c.cursor.event.type==Er)&&((d<=1||d>=te-1)&&(d=Ln(d,te)),(m<=1||m>=
-O-1)&&(m=Ln(m,O))),C?(Sl=d,kl=m,[Qn,Zn]=q.move(o,d,m)):(xe=d,Ae=m)}let nr={width:0,height:0,left:0,top:0};function or(){es(nr,!1)}let Pl,Al,Ll,Dl;function $l(i,c,d,m,y,v,x){
-nn=!0,We=Ke=Je._x=Je._y=!1,tr(i,c,d,m,y,v,x,!0,!1),i!=null&&(tt(Pr,Rr,Rl,!1),To(Ki,o,Qn,Zn,te,O,null));let{left:C,top:E,width:N,height:I}=Te;Pl=C,Al=E,Ll=N,Dl=I}
+re!=null?m=U(I,re)?u(ce,T[I],Ge,0):-10:m=Ge*(nt/$e),P.ori==1){let xt=d;d=m,m=xt}}E&&(c==null||c.cursor.event.type==Er)&&((d<=1||d>=te-1)&&(d=Dn(d,te)),(m<=1||m>=
+O-1)&&(m=Dn(m,O))),C?(Sl=d,kl=m,[Zn,Xn]=q.move(o,d,m)):(xe=d,Ae=m)}let nr={width:0,height:0,left:0,top:0};function or(){es(nr,!1)}let Pl,Al,Ll,Dl;function $l(i,c,d,m,y,v,x){
+nn=!0,We=Ke=Je._x=Je._y=!1,tr(i,c,d,m,y,v,x,!0,!1),i!=null&&(tt(Pr,Rr,Rl,!1),To(Ki,o,Zn,Xn,te,O,null));let{left:C,top:E,width:N,height:I}=Te;Pl=C,Al=E,Ll=N,Dl=I}
 function Rl(i,c,d,m,y,v,x){nn=Je._x=Je._y=!1,tr(i,c,d,m,y,v,x,!1,!0);let{left:C,top:E,width:N,height:I}=Te,H=N>0||I>0,Q=Pl!=C||Al!=E||Ll!=N||Dl!=I;if(H&&Q&&es(Te),
 Je.setScale&&H&&Q){let ce=C,ae=N,re=E,G=I;if(P.ori==1&&(ce=E,ae=I,re=C,G=N),We&&on(D,zt(ce,D),zt(ce+ae,D)),Ke)for(let U in T){let Ce=T[U];U!=D&&Ce.from==null&&Ce.
-min!=be&&on(U,zt(re+G,U),zt(re,U))}or()}else q.lock&&(q._lock=!q._lock,kn(c,!0,i!=null));i!=null&&(Hn(Pr,Rr),To(Pr,o,xe,Ae,te,O,null))}function pc(i,c,d,m,y,v,x){
-if(q._lock)return;vn(i);let C=nn;if(nn){let E=!0,N=!0,I=10,H,Q;P.ori==0?(H=We,Q=Ke):(H=Ke,Q=We),H&&Q&&(E=xe<=I||xe>=te-I,N=Ae<=I||Ae>=O-I),H&&E&&(xe=xe<Qn?0:te),
-Q&&N&&(Ae=Ae<Zn?0:O),kn(null,!0,!0),nn=!1}xe=-10,Ae=-10,ge.fill(null),kn(null,!0,!0),C&&(nn=C)}function Nl(i,c,d,m,y,v,x){q._lock||(vn(i),Hs(),or(),i!=null&&To(
-ji,o,xe,Ae,te,O,null))}function Il(){A.forEach(op),Fs(o.width,o.height,!0)}Rn(ks,ao,Il);let to={};to.mousedown=$l,to.mousemove=El,to.mouseup=Rl,to.dblclick=Nl,to.
+min!=be&&on(U,zt(re+G,U),zt(re,U))}or()}else q.lock&&(q._lock=!q._lock,kn(c,!0,i!=null));i!=null&&(Vn(Pr,Rr),To(Pr,o,xe,Ae,te,O,null))}function pc(i,c,d,m,y,v,x){
+if(q._lock)return;vn(i);let C=nn;if(nn){let E=!0,N=!0,I=10,H,Q;P.ori==0?(H=We,Q=Ke):(H=Ke,Q=We),H&&Q&&(E=xe<=I||xe>=te-I,N=Ae<=I||Ae>=O-I),H&&E&&(xe=xe<Zn?0:te),
+Q&&N&&(Ae=Ae<Xn?0:O),kn(null,!0,!0),nn=!1}xe=-10,Ae=-10,ge.fill(null),kn(null,!0,!0),C&&(nn=C)}function Nl(i,c,d,m,y,v,x){q._lock||(vn(i),Hs(),or(),i!=null&&To(
+ji,o,xe,Ae,te,O,null))}function Il(){A.forEach(op),Fs(o.width,o.height,!0)}Nn(ks,ao,Il);let no={};no.mousedown=$l,no.mousemove=El,no.mouseup=Rl,no.dblclick=Nl,no.
 setSeries=(i,c,d,m)=>{let y=Re.match[2];d=y(o,c,d),d!=-1&&Ut(d,m,!0,!1)},et&&(tt(Ki,w,$l),tt(Er,w,El),tt(Bi,w,i=>{vn(i),xo(!1)}),tt(Gi,w,pc),tt(ji,w,Nl),Ur.add(
 o),o.syncRect=xo);let ts=o.hooks=e.hooks||{};function Be(i,c,d){Js?wo.push([i,c,d]):i in ts&&ts[i].forEach(m=>{m.call(null,o,c,d)})}(e.plugins||[]).forEach(i=>{
 for(let c in i.hooks)ts[c]=(ts[c]||[]).concat(i.hooks[c])});let Ol=(i,c,d)=>d,Re=Ie({key:null,setSeries:!1,filters:{pub:ra,sub:ra},scales:[D,S[1]?S[1].scale:null],
 match:[la,la,Ol],values:[null,null]},q.sync);Re.match.length==2&&Re.match.push(Ol),q.sync=Re;let Fl=Re.key,sr=nu(Fl);function To(i,c,d,m,y,v,x){Re.filters.pub(i,
-c,d,m,y,v,x)&&sr.pub(i,c,d,m,y,v,x)}sr.sub(o);function mc(i,c,d,m,y,v,x){Re.filters.sub(i,c,d,m,y,v,x)&&to[i](null,c,d,m,y,v,x)}o.pub=mc;function hc(){sr.unsub(
+c,d,m,y,v,x)&&sr.pub(i,c,d,m,y,v,x)}sr.sub(o);function mc(i,c,d,m,y,v,x){Re.filters.sub(i,c,d,m,y,v,x)&&no[i](null,c,d,m,y,v,x)}o.pub=mc;function hc(){sr.unsub(
 o),Ur.delete(o),hn.clear(),Or(ks,ao,Il),p.remove(),me?.remove(),Be("destroy")}o.destroy=hc;function rr(){Be("init",e,t),ml(t||e.data,!1),F[D]?Qs(D,F[D]):Hs(),jo=
 Te.show&&(Te.width>0||Te.height>0),bn=St=!0,Fs(e.width,e.height)}return S.forEach(dl),A.forEach(Gu),n?n instanceof HTMLElement?(n.appendChild(p),rr()):n(o,rr):rr(),
-o}Qe.assign=Ie;Qe.fmtNum=Yr;Qe.rangeNum=xs;Qe.rangeLog=Ms;Qe.rangeAsinh=Gr;Qe.orient=In;Qe.pxRatio=pe;Qe.join=jf;Qe.fmtDate=Qr,Qe.tzDate=rd;Qe.sync=nu;{Qe.addGap=
+o}Qe.assign=Ie;Qe.fmtNum=Yr;Qe.rangeNum=xs;Qe.rangeLog=Ms;Qe.rangeAsinh=Gr;Qe.orient=On;Qe.pxRatio=pe;Qe.join=jf;Qe.fmtDate=Qr,Qe.tzDate=rd;Qe.sync=nu;{Qe.addGap=
 qd,Qe.clipGaps=As;let e=Qe.paths={points:au};e.linear=cu,e.stepped=Wd,e.bars=Kd,e.spline=Gd}var sp=150,rp=60,lp=[1,2,5].flatMap(e=>Array.from({length:10},(t,n)=>e*10**n)).sort((e,t)=>e-t);function mu({title:e,times:t,nodes:n,values:o,format:s,max:l,whole:a}){
-let{ref:u,width:f}=ro(),p=An("(prefers-color-scheme: dark)"),h=Xe(void 0),_=n.map((g,w)=>{let k=o[w].at(-1);return`${Z(g)} ${k==null?"unknown":s(k)}`}),b=ct(1e3*
+let{ref:u,width:f}=ro(),p=Ln("(prefers-color-scheme: dark)"),h=Xe(void 0),_=n.map((g,w)=>{let k=o[w].at(-1);return`${Z(g)} ${k==null?"unknown":s(k)}`}),b=ct(1e3*
 ((t.at(-1)??0)-(t[0]??0)));return de(()=>{if(f===0)return;let g=getComputedStyle(u.current),w=L=>g.getPropertyValue(L),k={stroke:w("--quiet"),font:`11px ${g.fontFamily}`,
 grid:{stroke:w("--line"),width:1},ticks:{show:!1}},M={width:f,height:sp,legend:{show:!1},cursor:{y:!1,points:{size:5}},scales:{x:{range:(L,S,A)=>[Math.min(S,A-rp),
 A]},y:{range:(L,S,A)=>[0,l??Math.max(a?4:0,A*1.15)]}},series:[{},...n.map((L,S)=>({stroke:w(`--series-${S%8}`),width:1.5,points:{show:!1}}))],axes:[{...k,size:24,
@@ -631,38 +631,39 @@ t=${yp}`,{value:s,problem:l}=rt(o,1e3),a=s?.deadLetters??[];return r("section",{
 a.length===0&&r("p",{class:"quiet",children:t.length>0?"There are no more.":"No message, timer or action has run out of attempts."}),r("ul",{class:"plain entrie\
 s",children:a.map(u=>r(Tp,{letter:u},u.number))}),(t.length>0||s?.more)&&r("footer",{children:[r("button",{type:"button",disabled:t.length===0,onClick:()=>n(t.slice(
 0,-1)),children:"Previous"}),r("button",{type:"button",disabled:!s?.more,onClick:()=>n([...t,a.at(-1).number]),children:"Next"})]})]})}function Tp({letter:e}){let t={
-message:`message from ${oo(e.name)}`,timer:`timer ${e.name}`,action:"action"}[e.type];return r("li",{children:[r("div",{class:"what",children:[r("p",{children:[
-r("strong",{children:r(so,{entity:e.entity})}),": ",t]}),r("p",{class:"bad",children:e.error}),r("p",{class:"quiet",children:["No. ",e.number," · ",e.content,"\
+message:`message from ${so(e.name)}`,timer:`timer ${e.name}`,action:"action"}[e.type];return r("li",{children:[r("div",{class:"what",children:[r("p",{children:[
+r("strong",{children:r(An,{entity:e.entity})}),": ",t]}),r("p",{class:"bad",children:e.error}),r("p",{class:"quiet",children:["No. ",e.number," · ",e.content,"\
  · ",ke(e.attempts,"attempt"),", the last at ",ye(e.time)]})]}),r(Ns,{number:e.number})]})}var Cp=/"[^"\\]*(?:\\.[^"\\]*)*"?|\{\}|\[\]|[{}[\],:]|\s+/g;function ll(e){let t=0,n=()=>`
 ${"  ".repeat(Math.max(0,Math.min(t,30)))}`;return e.replace(Cp,o=>{switch(o){case"{":case"[":return t++,o+n();case"}":case"]":return t--,n()+o;case",":return o+
-n();case":":return": ";default:return o.trim()}})}function xu({handler:e,holder:t,holderAnswers:n,items:o,stateBytes:s},l){let a=g=>o.filter(w=>w.status===g),[u]=a("dead"),[f]=a("retrying"),[p]=[...a("running"),
-...a("ready"),...a("held-back")],[h]=a("scheduled").sort((g,w)=>Date.parse(g.due)-Date.parse(w.due)),_=e&&`The handler of ${e.request} has been running for ${ct(
-e.runningMillis)}`,b=(g,w)=>{let k=o.filter(M=>M.heldBackBy===g.number).length;return`The ${Wo(g)} ${w}${k>0?`, and holds back ${ke(k,"later message")}`:""}.`};
-if(e?.hung)return{severity:"critical",text:`${_}, and blocks all other requests.`};if(u)return{severity:"critical",text:b(u,"is a dead letter"),error:u.error};if(f){
-let g=`has failed ${ke(f.attempts,"time")} and is tried again at ${ye(f.nextAttempt)}`;return{severity:"warning",text:b(f,g),error:f.error}}if(t&&!n)return{severity:"\
-warning",text:`Its node ${Z(t)} does not say whether a handler runs.`};if(_)return{severity:"fine",text:`${_}.`};if(p){let g=`The ${Wo(p)} ${p.reason}${t?"":", \
-and no node holds the entity's shard"}.`;return{severity:p.error||!t?"warning":"fine",text:g,error:p.error}}if(h){let g=ct(Date.parse(h.due)-l);return{severity:"\
-fine",text:`It waits for the ${Wo(h)}, which is due in ${g}.`}}return s===0?{severity:"warning",text:"Nothing is stored under this kind and id."}:{severity:"fin\
-e",text:"Nothing is stuck: no message, timer or job waits."}}function Wo(e){return`${e.type} ${$o(e.content)}`}var Mp=750;function Tu({params:e}){let[t,n]=[e.get("kind")??"",e.get("id")??""],o=`api/entity?${new URLSearchParams({kind:t,id:n})}`;return r(Ep,{path:o,kind:t,
+n();case":":return": ";default:return o.trim()}})}function xu({handler:e,holder:t,holderAnswers:n,items:o,stateBytes:s,failedReceivers:l},a){let u=w=>o.filter(k=>k.status===w),[f]=u("dead"),[p]=u("retrying"),[h]=[
+...u("running"),...u("ready"),...u("held-back")],[_]=u("scheduled").sort((w,k)=>Date.parse(w.due)-Date.parse(k.due)),b=e&&`The handler of ${e.request} has been \
+running for ${ct(e.runningMillis)}`,g=(w,k)=>{let M=o.filter(L=>L.heldBackBy===w.number).length;return`The ${Wo(w)} ${k}${M>0?`, and holds back ${ke(M,"later me\
+ssage")}`:""}.`};if(e?.hung)return{severity:"critical",text:`${b}, and blocks all other requests.`};if(f)return{severity:"critical",text:g(f,"is a dead letter"),
+error:f.error};if(p){let w=`has failed ${ke(p.attempts,"time")} and is tried again at ${ye(p.nextAttempt)}`;return{severity:"warning",text:g(p,w),error:p.error}}
+if(l.length>0)return{severity:"critical",text:"A message that it has sent is a dead letter."};if(t&&!n)return{severity:"warning",text:`Its node ${Z(t)} does not\
+ say whether a handler runs.`};if(b)return{severity:"fine",text:`${b}.`};if(h){let w=`The ${Wo(h)} ${h.reason}${t?"":", and no node holds the entity's shard"}.`;
+return{severity:h.error||!t?"warning":"fine",text:w,error:h.error}}if(_){let w=ct(Date.parse(_.due)-a);return{severity:"fine",text:`It waits for the ${Wo(_)}, w\
+hich is due in ${w}.`}}return s===0?{severity:"warning",text:"Nothing is stored under this kind and id."}:{severity:"fine",text:"No message, timer or job waits \
+for it."}}function Wo(e){return`${e.type} ${$o(e.content)}`}var Mp=750;function Tu({params:e}){let[t,n]=[e.get("kind")??"",e.get("id")??""],o=`api/entity?${new URLSearchParams({kind:t,id:n})}`;return r(Ep,{path:o,kind:t,
 id:n},o)}function Ep({path:e,kind:t,id:n}){let{value:o,problem:s,busy:l,reload:a}=xi(e),u=()=>{setTimeout(a,Mp)};return r(ne,{children:[r(hs,{kind:t,id:n}),r("h\
-eader",{class:"entity-title",children:[r("h2",{children:o?oo(o.entity):`${t}/${n}`}),r("button",{type:"button",disabled:l,onClick:a,children:"Refresh"})]}),s&&r(
+eader",{class:"entity-title",children:[r("h2",{children:o?so(o.entity):`${t}/${n}`}),r("button",{type:"button",disabled:l,onClick:a,children:"Refresh"})]}),s&&r(
 "p",{class:"problem",children:s}),!o&&!s&&r("p",{class:"quiet",children:"Reading the entity…"}),o&&r(ne,{children:[r(Pp,{details:o}),o.handler&&r(Ap,{handler:o.
 handler,kind:t,id:n,done:u}),o.items.length>0&&r(Lp,{details:o,done:u}),r(Rp,{...o})]})]})}function Pp({details:e}){let{severity:t,text:n,error:o}=xu(e,z.now());
-return r("div",{class:`notice verdict ${t}`,children:[r("p",{class:"headline",children:n}),o&&r("p",{children:o}),r("p",{class:"quiet holder",children:e.holder?
-`Its shard is on ${e.holder}${e.holderAnswers?"":", which does not answer"}.`:"No node holds its shard."})]})}function Ap({handler:e,kind:t,id:n,done:o}){return r(
-"section",{class:"card","aria-label":"Handler",children:[r("header",{children:[r("h2",{children:["Handler of ",e.request," ",r("small",{class:"quiet",children:[
-"running for ",ct(e.runningMillis)]})]}),e.hung&&r(Ne,{action:{name:"end-handler",verb:"End",title:"End the hung handler",body:{kind:t,id:n},done:o}})]}),r("pre",
-{class:"stack",tabIndex:0,children:e.stack})]})}function Lp({details:e,done:t}){return r("section",{class:"card","aria-label":"Items",children:[r("h2",{children:"\
-Messages, timers and jobs"}),r("ul",{class:"plain entries",children:e.items.map(n=>r(Dp,{item:n,done:t},n.number))}),e.truncated&&r("p",{class:"quiet",children:"\
-There may be more. The list has the first 100 of each type and status."})]})}function Dp({item:e,done:t}){let n=[`${e.type==="timer"?"due":"stored"} at ${ye(e.due)}`,
-e.attempts>0&&ke(e.attempts,"failed attempt"),e.nextAttempt&&`the next at ${ye(e.nextAttempt)}`];return r("li",{"data-status":e.status,children:[r("div",{class:"\
-what",children:[r("p",{children:[r("strong",{children:Nt(Wo(e))})," ",e.reason,"."]}),e.error&&r("p",{class:"bad",children:e.error}),r("p",{class:"quiet",children:[
-"No. ",e.number," · ",r($p,{...e})," · ",n.filter(Boolean).join(" · ")]}),e.json&&r("details",{children:[r("summary",{children:"Content"}),r("pre",{children:ll(
-e.json)})]})]}),e.status==="dead"&&r(Ns,{number:e.number,done:t})]})}function $p({type:e,name:t}){return e!=="message"?r(ne,{children:`${e==="timer"?"name":"id"}\
- ${t}`}):r(ne,{children:["from ",t.includes("/")?r(so,{entity:t}):t]})}function Rp({state:e,stateBytes:t,withData:n}){let o=n?t>0?"The stored bytes are damaged.":
-"No state is stored.":"The state and the content of messages, timers and jobs can be personal data. Only a user who may act sees them.";return r("section",{class:"\
-card","aria-label":"State",children:[r("h2",{children:["State ",r("small",{class:"quiet",children:t>0&&Ct(t)})]}),e===void 0?r("p",{class:"quiet",children:o}):r(
-"pre",{tabIndex:0,children:ll(e)})]})}var Ko=200,Np=3e3;function Is(e,t){let[n,o]=oe({rows:new Map}),s=Xe({first:0,last:0}),l=Xe(()=>{});de(()=>{if(e===void 0)return;let u=!1,f,p=new Map,h=async()=>{
+return r("div",{class:`notice verdict ${t}`,children:[r("p",{class:"headline",children:n}),o&&r("p",{children:o}),e.failedReceivers.map(s=>r("p",{children:[r(An,
+{entity:s})," has failed to handle a message from it."]},s)),r("p",{class:"quiet holder",children:e.holder?`Its shard is on ${e.holder}${e.holderAnswers?"":", w\
+hich does not answer"}.`:"No node holds its shard."})]})}function Ap({handler:e,kind:t,id:n,done:o}){return r("section",{class:"card","aria-label":"Handler",children:[
+r("header",{children:[r("h2",{children:["Handler of ",e.request," ",r("small",{class:"quiet",children:["running for ",ct(e.runningMillis)]})]}),e.hung&&r(Ne,{action:{
+name:"end-handler",verb:"End",title:"End the hung handler",body:{kind:t,id:n},done:o}})]}),r("pre",{class:"stack",tabIndex:0,children:e.stack})]})}function Lp({
+details:e,done:t}){return r("section",{class:"card","aria-label":"Items",children:[r("h2",{children:"Messages, timers and jobs"}),r("ul",{class:"plain entries",
+children:e.items.map(n=>r(Dp,{item:n,done:t},n.number))}),e.truncated&&r("p",{class:"quiet",children:"There may be more. The list has the first 100 of each type\
+ and status."})]})}function Dp({item:e,done:t}){let n=[`${e.type==="timer"?"due":"stored"} at ${ye(e.due)}`,e.attempts>0&&ke(e.attempts,"failed attempt"),e.nextAttempt&&
+`the next at ${ye(e.nextAttempt)}`];return r("li",{"data-status":e.status,children:[r("div",{class:"what",children:[r("p",{children:[r("strong",{children:Nt(Wo(
+e))})," ",e.reason,"."]}),e.error&&r("p",{class:"bad",children:e.error}),r("p",{class:"quiet",children:["No. ",e.number," · ",r($p,{...e})," · ",n.filter(Boolean).
+join(" · ")]}),e.json&&r("details",{children:[r("summary",{children:"Content"}),r("pre",{children:ll(e.json)})]})]}),e.status==="dead"&&r(Ns,{number:e.number,done:t})]})}
+function $p({type:e,name:t}){return e!=="message"?r(ne,{children:`${e==="timer"?"name":"id"} ${t}`}):r(ne,{children:["from ",t.includes("/")?r(An,{entity:t}):t]})}
+function Rp({state:e,stateBytes:t,withData:n}){let o=n?t>0?"The stored bytes are damaged.":"No state is stored.":"The state and the content of messages, timers \
+and jobs can be personal data. Only a user who may act sees them.";return r("section",{class:"card","aria-label":"State",children:[r("h2",{children:["State ",r(
+"small",{class:"quiet",children:t>0&&Ct(t)})]}),e===void 0?r("p",{class:"quiet",children:o}):r("pre",{tabIndex:0,children:ll(e)})]})}var Ko=200,Np=3e3;function Is(e,t){let[n,o]=oe({rows:new Map}),s=Xe({first:0,last:0}),l=Xe(()=>{});de(()=>{if(e===void 0)return;let u=!1,f,p=new Map,h=async()=>{
 clearTimeout(f);let _=Math.floor(s.current.first/Ko)*Ko;try{for(let b=_;b===_||b<s.current.last;b+=Ko){let g=e.includes("?")?"&":"?",w=await En(`${e}${g}offset=${b}\
 &limit=${Ko}`);if(u)return;if(p=new Map(p),w[t].forEach((k,M)=>p.set(b+M,k)),o({path:e,total:w.total,rows:p}),b+Ko>=w.total)break}}catch(b){if(u)return;o({path:e,
 rows:new Map,problem:b.message})}clearTimeout(f),f=setTimeout(h,Np)};return l.current=()=>{h()},h(),()=>{u=!0,clearTimeout(f)}},[e,t]);let a=(u,f)=>{s.current={

@@ -85,10 +85,10 @@ final class EntityApiIT {
                         .as(stored)
                         .isEqualTo(typed.get("state"));
             }
-            assertThat(shop.json("entity?kind=No%0ASuch&id=a%0Ab", OPERATOR)
-                            .get("stateBytes")
-                            .asInt())
+            assertThat(shop.json(entity("no\nsuch"), OPERATOR).get("stateBytes").asInt())
                     .isZero();
+            assertThat(shop.get("entity?kind=order%0A&id=1", OPERATOR).body())
+                    .contains("the kinds are Checkout, Order");
             assertThat(shop.get(entity("x".repeat(5_000)), OPERATOR).statusCode())
                     .isLessThan(500);
             assertThat(shop.get("entity?id=1", OPERATOR).statusCode()).isEqualTo(400);

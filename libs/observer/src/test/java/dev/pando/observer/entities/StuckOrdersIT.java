@@ -79,6 +79,11 @@ final class StuckOrdersIT {
             search("1002", "The message Discount is a dead letter, and holds back 1 later message");
             browser.find("[data-status=held-back]", "Message Ship waits behind the message");
             checkLayout("held-back");
+            browser.find("[data-status=dead] a", "Checkout/1002").click();
+            browser.find(".verdict", "A message that it has sent is a dead letter");
+            checkLayout("sender");
+            browser.find(".verdict a", "Order/1002").click();
+            browser.find(".verdict", "The message Discount");
             act("Discard", "later messages of its sender are delivered");
             shop.awaitStatus("1002", "shipped");
 
@@ -138,13 +143,13 @@ final class StuckOrdersIT {
             assertThat(browser.all("main img, main b")).isEmpty();
             assertThat(logs.with("has read the state of")).hasSize(1);
             act("Discard", "deleted for good");
-            browser.find(".verdict", "Nothing is stuck");
+            browser.find(".verdict", "No message, timer or job waits");
             assertThat(logs.with("has read the state of")).hasSize(2);
             browser.find("main button", "Refresh").click();
             Poll.untilEqual("reads", 3, () -> logs.with("has read the state of").size());
 
             search("unknown", "Nothing is stored under this kind and id");
-            search(ODD_ID, "Nothing is stuck");
+            search(ODD_ID, "No message, timer or job waits");
             assertThat(browser.complaints()).isEmpty();
         }
     }

@@ -219,8 +219,11 @@ public final class MemoryEntityStore implements EntityStore {
         }
         changes.erasure().ifPresent(erasure -> {
             inboxes.remove(key, Item.Type.MESSAGE, erasure.outcomeSenders()::contains);
-            answers.replaceAll((of, answer) ->
-                    of.entity().equals(key) ? new Answer(erasure.blankAnswer(), answer.expires()) : answer);
+            for (String answerKey : erasure.answerKeys()) {
+                answers.computeIfPresent(
+                        new AnswerKey(key, answerKey),
+                        (_, answer) -> new Answer(erasure.blankAnswer(), answer.expires()));
+            }
         });
         for (Changes.Answer answer : changes.answers()) {
             answers.put(
@@ -344,6 +347,16 @@ public final class MemoryEntityStore implements EntityStore {
                 holder(entity.shard()),
                 items,
                 items.size() >= limits.items());
+    }
+
+    @Override
+    public synchronized List<String> answerKeys(Key entity, String first, int max) {
+        return answers.keySet().stream()
+                .filter(of -> of.entity().equals(entity) && of.idempotencyKey().compareTo(first) >= 0)
+                .map(AnswerKey::idempotencyKey)
+                .sorted()
+                .limit(max)
+                .toList();
     }
 
     private static <T> Stream<T> firstOfEach(Stream<T> all, Function<T, Object> group, int max) {

@@ -128,6 +128,11 @@ public record SimulatedEntityStore(
     }
 
     @Override
+    public List<String> answerKeys(Key entity, String first, int max) {
+        return read(() -> tables.answerKeys(entity, first, max));
+    }
+
+    @Override
     public List<Dead> latestDeadLetters(int max, int payloadBytes) {
         return read(() -> tables.latestDeadLetters(max, payloadBytes));
     }

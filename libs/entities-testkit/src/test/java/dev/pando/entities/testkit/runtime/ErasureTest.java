@@ -4,17 +4,22 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.pando.Ask;
 import dev.pando.EntityException.Reason;
 import dev.pando.Erasure;
 import dev.pando.Erasure.Dropped;
+import dev.pando.InMemoryEntity;
 import dev.pando.Inspection.Type;
 import dev.pando.core.Self;
+import dev.pando.core.StateStoreException;
+import dev.pando.core.Step;
 import dev.pando.sql.internal.entities.ClaimedJob;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Operation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +29,12 @@ final class ErasureTest extends RuntimeFixture {
 
     private Erasure erase(Journal journal) {
         return cluster.callOn(otherThan(), pando -> pando.erase(journal));
+    }
+
+    private static boolean erases(List<Operation> batch) {
+        return batch.stream()
+                .anyMatch(one -> one instanceof Operation.Commit commit
+                        && commit.changes().erasure().isPresent());
     }
 
     private String headers() {
@@ -71,15 +82,106 @@ final class ErasureTest extends RuntimeFixture {
     }
 
     @Test
-    void aLongInboxIsErasedInSteps() {
+    void noMessageOfALongInboxIsHandledBetweenTheSteps() {
         start(builder -> builder.attempts(1));
-        holdBack(2500);
+        holdBack(5500);
+        cluster.runFor(MINUTE);
+        List.of("n1", "n2", "n3").forEach(node -> latencies.put(node, Duration.ofMillis(100)));
 
-        Erasure erasure = erase(ADA);
+        assertThat(erase(ADA).dropped()).hasSize(5501);
 
-        assertThat(erasure.dropped().size() + read(ADA).size()).isEqualTo(2501);
-        assertThat(read(ADA)).isEmpty();
         assertThat(cluster.tables().items()).isEmpty();
+        append(BOB, "b", new Journal.Send(ADA, "later"));
+        cluster.runFor(SECOND.multipliedBy(3));
+        assertThat(read(ADA)).containsExactly("later");
+    }
+
+    @Test
+    void theInboxGoesOnIfTheCallerOfAnErasureHasGivenUp() {
+        start(builder -> builder.attempts(1));
+        holdBack(1500);
+        var steps = new AtomicInteger();
+        interceptor = (batch, transaction) -> {
+            if (erases(batch) && steps.incrementAndGet() > 1) {
+                throw new StateStoreException("refused", false, null);
+            }
+            return transaction.apply(batch);
+        };
+
+        assertThat(failure(() -> erase(ADA))).hasMessageContaining("Repeat the erasure");
+
+        cluster.runFor(MINUTE);
+        assertThat(cluster.tables().items()).isEmpty();
+    }
+
+    @Test
+    void manyAnswersAreErasedInSteps() {
+        start();
+        cluster.runOn("n1", pando -> numbers(5100).forEach(key -> pando.callOnce(key, ADA, new Journal.Read())));
+
+        var _ = cluster.callOn("n1", pando -> pando.erase(ADA));
+
+        for (String key : List.of("1", "5099", "999")) {
+            assertThat(failure(() -> cluster.runOn("n2", pando -> pando.callOnce(key, ADA, new Journal.Read()))))
+                    .hasMessageContaining("was erased");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "n2"})
+    void aRequestThatWaitsBehindAHungHandlerBringsNoDataBack(String sender) {
+        start();
+        world.slow.put("hangs", Duration.ofDays(1));
+        cluster.runOn("n1", pando -> pando.send(ADA, Journal.append("hangs")));
+        await(() -> world.runs("hangs") == 1);
+        cluster.runOn(sender, pando -> pando.send(ADA, Journal.append("secret")));
+        cluster.runFor(SECOND.multipliedBy(12));
+
+        var _ = cluster.callOn(sender.equals("n1") ? "n1" : "n3", pando -> pando.erase(ADA));
+
+        cluster.runFor(MINUTE);
+        assertThat(read(ADA)).isEmpty();
+    }
+
+    record Note(String id) implements InMemoryEntity<Note.Write, String> {
+        record Write(String text) implements Ask<Note, String> {}
+
+        @Override
+        public String init() {
+            return "";
+        }
+
+        @Override
+        public Step<String> handle(Write write, String text) {
+            effects().perform(new Journal.Mail(write.text()));
+            return Step.reply(write, write.text(), write.text());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anInMemoryEntityIsErasedAlthoughTheCommitIsInDoubt(boolean applied) {
+        start(builder -> builder.attempts(1), Note.class, Journal.class);
+        world.failing.add("secret");
+        Runnable write =
+                () -> cluster.runOn("n1", pando -> pando.callOnce("key", new Note("n"), new Note.Write("secret")));
+        write.run();
+        awaitDeadLetter();
+        var steps = new AtomicInteger();
+        interceptor = (batch, transaction) -> {
+            if (erases(batch) && steps.incrementAndGet() == 1) {
+                if (applied) {
+                    var _ = transaction.apply(batch);
+                }
+                throw new StateStoreException("the connection is lost", true, null);
+            }
+            return transaction.apply(batch);
+        };
+
+        var _ = cluster.callOn("n1", pando -> pando.erase(new Note("n")));
+
+        assertThat(cluster.tables().items()).isEmpty();
+        assertThat(failure(write::run)).hasMessageContaining("was erased");
     }
 
     @Test
@@ -106,9 +208,7 @@ final class ErasureTest extends RuntimeFixture {
         append(ADA, "a", new Journal.Charge("charge"));
         String owner = owner(ADA);
         interceptor = (batch, transaction) -> {
-            if (batch.stream()
-                    .anyMatch(one -> one instanceof Operation.Commit commit
-                            && commit.changes().erasure().isPresent())) {
+            if (erases(batch)) {
                 var job = cluster.tables().items().getFirst();
                 var key = ((Operation.Commit) batch.getLast()).key();
                 var claimed = new ClaimedJob(key, "Journal$Charge", job, 0, "");

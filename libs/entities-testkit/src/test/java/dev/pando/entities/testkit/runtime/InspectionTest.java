@@ -8,6 +8,7 @@ import dev.pando.Inspection;
 import dev.pando.Inspection.Item;
 import dev.pando.Inspection.Status;
 import dev.pando.Inspection.Type;
+import dev.pando.Pando;
 import dev.pando.core.Self;
 import dev.pando.entities.internal.admin.Support;
 import dev.pando.entities.internal.base.RecentRequests.Figures;
@@ -49,7 +50,8 @@ final class InspectionTest extends RuntimeFixture {
                         true,
                         Optional.empty(),
                         List.of(),
-                        false));
+                        false,
+                        List.of()));
         assertThat(activations("ada")).isZero();
     }
 
@@ -220,5 +222,29 @@ final class InspectionTest extends RuntimeFixture {
         assertThat(figures.getFirst().percentile(0.5)).isLessThan(SECOND);
         cluster.runFor(MINUTE.multipliedBy(10));
         assertThat(support("n1", Support::requests).figures()).isEmpty();
+    }
+
+    @Test
+    void itSaysThatNoNodeRunsTheShard() {
+        start();
+        append(ADA, "a", new Journal.SetTimer("t", MINUTE, "t"));
+        List.of("n1", "n2", "n3").forEach(node -> cluster.runOn(node, Pando::pauseEntities));
+        cluster.runFor(MINUTE.multipliedBy(2));
+
+        assertThat(cluster.callOn("n1", pando -> pando.inspect(ADA)).items())
+                .extracting(Inspection.Item::reason)
+                .containsExactly("waits because no node runs its shard");
+    }
+
+    @Test
+    void itNamesTheReceiverThatHasFailedOnItsMessage() {
+        start(builder -> builder.attempts(1));
+        world.failing.add("poison");
+        var sender = new Journal("a/b");
+        append(sender, "b", new Journal.Send(ADA, "poison"), new Journal.Send(BOB, "fine"));
+        awaitDeadLetter();
+
+        assertThat(inspect(sender).failedReceivers()).containsExactly("Journal/ada");
+        assertThat(inspect(BOB).failedReceivers()).isEmpty();
     }
 }

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// Answers the questions of somebody who looks for stuck entities, from all nodes and regions. Each method throws an
@@ -128,8 +129,9 @@ public record Support(Router router, Cluster cluster) {
 
     public DeadLetterCauses.Retried retry(DeadLetterCauses.Cause cause) {
         int count = 0;
-        boolean complete = true;
-        for (String region : router.reachableGroups()) {
+        Set<String> reachable = router.reachableGroups();
+        boolean complete = router.groups().all().stream().allMatch(group -> reachable.contains(group.region()));
+        for (String region : reachable) {
             StoreQuery.Result result = router.query(region, new StoreQuery.RetryCause(cause));
             if (!(result instanceof StoreQuery.CauseRetried(DeadLetterCauses.Retried retried))) {
                 throw unavailable("the dead letters of " + Address.describe(region) + " are unavailable", result);

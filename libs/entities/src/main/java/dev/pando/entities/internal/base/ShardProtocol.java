@@ -78,7 +78,7 @@ public sealed interface ShardProtocol {
         /// Deletes the entity only if its handler hangs, because the caller has earlier one-way requests that wait.
         @Requires(Feature.HUNG_HANDLERS)
         DELETE_IF_HUNG,
-        /// Answers with an [ErasureStep].
+        /// Its request is the [ErasureStep#next] of the step before, in UTF-8. Answers with an [ErasureStep].
         @Requires(Feature.ENTITY_SUPPORT)
         ERASE,
         /// The shard itself answers with the [RunningHandler], or with no value.
@@ -102,11 +102,11 @@ public sealed interface ShardProtocol {
     @WireName("dev.pando.entities.internal.ShardProtocol$RequestId")
     record RequestId(long caller, long number, long lowestOpen, boolean inDoubt) {}
 
-    /// One commit of an erasure, which removes a bounded number of items.
+    /// One commit of an erasure, which removes a bounded number of items and answers.
     ///
-    /// @param isLast whether it has removed all of them
+    /// @param next the idempotency key at which another step must go on; empty after the last step
     @Requires(Feature.ENTITY_SUPPORT)
-    record ErasureStep(Erasure erased, boolean isLast) {}
+    record ErasureStep(Erasure erased, Optional<String> next) {}
 
     /// The code that an entity runs.
     ///

@@ -1,5 +1,6 @@
 package dev.pando.entities.internal.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.pando.Ask;
@@ -129,25 +130,18 @@ public final class Client {
 
     /// Repeats the request until the entity has no items left.
     public Erasure erase(Entity<?, ?> entity, Duration timeout) {
-        Request request = prepare(entity, Mode.ERASE, null, Optional.empty());
+        Address address = prepare(entity, Mode.ERASE, null, Optional.empty()).address();
         boolean hadState = false;
         List<Erasure.Dropped> dropped = new ArrayList<>();
-        while (true) {
-            ErasureStep step;
-            try {
-                step = answer(request, invoke(request, timeout));
-            } catch (EntityException e) {
-                if (!dropped.isEmpty()) {
-                    log.error("the erasure of {} has failed after it dropped {}", request.key(), dropped);
-                }
-                throw e;
-            }
+        for (Optional<String> next = Optional.of(""); next.isPresent(); ) {
+            List<byte[]> firstKey = List.of(next.get().getBytes(UTF_8));
+            var request = new Request(entity, address, Mode.ERASE, firstKey, Optional.empty(), List.of());
+            ErasureStep step = answer(request, invoke(request, timeout));
             hadState |= step.erased().hadState();
             dropped.addAll(step.erased().dropped());
-            if (step.isLast()) {
-                return new Erasure(hadState, dropped);
-            }
+            next = step.next();
         }
+        return new Erasure(hadState, dropped);
     }
 
     public boolean delete(Entity<?, ?> entity, Duration timeout) {

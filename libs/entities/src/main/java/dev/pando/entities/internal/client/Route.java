@@ -88,10 +88,27 @@ final class Route {
         if (request.mode() == Mode.DELETE) {
             var _ = sends.await(sendsHandled, Collections.min(List.of(timeout.dividedBy(2), DELETION_DELAY_MAX)));
             mode = () -> sendsHandled.getAsBoolean() ? Mode.DELETE : Mode.DELETE_IF_HUNG;
-        } else if (!sends.await(sendsHandled, timeout)) {
+        } else if (!(request.mode() == Mode.ERASE
+                ? awaitEndingHungHandlers(request, sendsHandled, timeout)
+                : sends.await(sendsHandled, timeout))) {
             throw unavailable(request, "earlier one-way requests to it still wait", false);
         }
         return invoke(request, mode, List.of(), timeout.minusNanos(environment.nanos() - start));
+    }
+
+    /// An erasure must not overtake one-way requests, because they would bring data back.
+    private boolean awaitEndingHungHandlers(Request request, BooleanSupplier sendsHandled, Duration timeout) {
+        long deadline = environment.nanos() + timeout.toNanos();
+        Duration interval = Collections.min(List.of(timeout, DELETION_DELAY_MAX));
+        while (!sends.await(sendsHandled, interval)) {
+            if (environment.nanos() - deadline >= 0 || Thread.currentThread().isInterrupted()) {
+                return false;
+            }
+            Invoke end = Invoke.of(request.key(), Mode.END_IF_HUNG, List.of(), 0, interval);
+            var _ = router.attempt(
+                    request.address().region(), end, request.key().shard());
+        }
+        return true;
     }
 
     byte[] invoke(Request request, List<String> callers, Duration timeout) {
@@ -244,6 +261,9 @@ final class Route {
 
     /// An idempotency key protects a repetition only if the first call had it too.
     private static String remedy(Request request, boolean inDoubt) {
+        if (request.mode() == Mode.ERASE) {
+            return "Repeat the erasure. The log of the entity's node lists what it may have dropped so far";
+        }
         if (request.idempotencyKey().isPresent()) {
             return (inDoubt ? "The request may take effect" : "Only an earlier call with this key can take effect")
                     + "; repeat it with the same idempotency key";

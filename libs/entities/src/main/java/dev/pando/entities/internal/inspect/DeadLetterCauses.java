@@ -7,6 +7,8 @@ import dev.pando.entities.internal.base.StoredValues;
 import dev.pando.entities.internal.shard.ShardGroup;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.EntityStore.Dead;
+import dev.pando.sql.internal.entities.Item;
+import dev.pando.sql.internal.entities.Key;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -95,6 +97,17 @@ public record DeadLetterCauses(ShardGroup group) {
             groups.merge(one.cause(), one, Group::plus);
         }
         return List.copyOf(groups.values());
+    }
+
+    /// No index leads from a sender to its messages, so this searches the latest dead letters.
+    List<String> failedReceiversOf(Key sender) {
+        return store().latestDeadLetters(SAMPLE_MAX, 0).stream()
+                .filter(dead -> dead.item().type() == Item.Type.MESSAGE
+                        && dead.item().name().equals(sender.toString())
+                        && !dead.entity().equals(sender))
+                .map(dead -> dead.entity().toString())
+                .distinct()
+                .toList();
     }
 
     private static List<Object> kindAndType(Dead dead) {

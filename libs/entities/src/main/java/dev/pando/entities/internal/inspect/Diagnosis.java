@@ -21,6 +21,7 @@ import java.util.Optional;
 /// @param unknownClasses those of jobs that no node knows
 record Diagnosis(
         List<Entry> entries,
+        boolean hasHolder,
         Optional<RunningHandler> running,
         Instant now,
         long numberBase,
@@ -90,6 +91,6 @@ record Diagnosis(
                     : "waits for a free place of its class";
         }
         return running.map(busy -> "waits for the handler of " + busy.handler().request())
-                .orElse("waits for its turn");
+                .orElse(hasHolder ? "waits for its turn" : "waits because no node runs its shard");
     }
 }

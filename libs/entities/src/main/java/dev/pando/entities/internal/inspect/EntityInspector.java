@@ -37,6 +37,7 @@ public record EntityInspector(ShardGroup group, Key key) {
                 .map(bytes -> (RunningHandler) group.environment().node().decode(bytes));
         var diagnosis = new Diagnosis(
                 stored.items(),
+                stored.holder().isPresent(),
                 running,
                 group.environment().now(),
                 DeadLetterNumbers.base(group.region()),
@@ -49,7 +50,8 @@ public record EntityInspector(ShardGroup group, Key key) {
                 stored.holder().isEmpty() || answer.isPresent(),
                 running.map(RunningHandler::handler),
                 diagnosis.items(),
-                stored.truncated());
+                stored.truncated(),
+                new DeadLetterCauses(group).failedReceiversOf(key));
     }
 
     /// Empty unless the holder itself answers.

@@ -6,6 +6,7 @@ import dev.pando.Job;
 import dev.pando.core.wire.StateMigration;
 import dev.pando.entities.internal.base.JobClasses;
 import dev.pando.entities.internal.base.Kind;
+import dev.pando.entities.internal.base.LogContext;
 import dev.pando.entities.internal.base.Origin;
 import dev.pando.entities.internal.base.Payloads;
 import dev.pando.entities.internal.turn.TurnContext;
@@ -48,7 +49,11 @@ final class JobCode {
     }
 
     Optional<byte[]> failed(String error) {
-        return read() instanceof Job<?> withOutcome ? Optional.of(write(withOutcome.failed(error))) : Optional.empty();
+        try (var _ = LogContext.of(job.entity(), job.item().trace())) {
+            return read() instanceof Job<?> withOutcome
+                    ? Optional.of(write(withOutcome.failed(error)))
+                    : Optional.empty();
+        }
     }
 
     /// It also runs if this build cannot read the id of its entity.

@@ -9,6 +9,7 @@ import dev.pando.core.internal.Pause;
 import dev.pando.entities.internal.base.Counters;
 import dev.pando.entities.internal.base.DeadLetterNumbers;
 import dev.pando.entities.internal.base.Environment;
+import dev.pando.entities.internal.base.LogContext;
 import dev.pando.entities.internal.base.Origin;
 import dev.pando.entities.internal.base.Problems;
 import dev.pando.entities.internal.base.SendTracker;
@@ -85,7 +86,7 @@ final class JobRun implements ProcessBody {
     @Override
     public void run() {
         counters.running().increment();
-        try {
+        try (var _ = LogContext.of(job.entity(), job.item().trace())) {
             if (job.error().equals(Orphans.UNFINISHED)) {
                 runSuspect();
             } else {

@@ -4,6 +4,7 @@ import dev.pando.DeadLetter;
 import dev.pando.core.BackOff;
 import dev.pando.entities.internal.base.DeadLetterNumbers;
 import dev.pando.entities.internal.base.Environment;
+import dev.pando.entities.internal.base.LogContext;
 import dev.pando.entities.internal.base.Problems;
 import dev.pando.entities.internal.transition.Changeset;
 import dev.pando.sql.internal.entities.Item;
@@ -69,7 +70,9 @@ public record Attempts(Environment environment, String region, Quarantine quaran
         count(item);
         Duration delay = RETRIES.delay(attempts - 1);
         if (attempts == 1) {
-            log.warn("{} of {} has failed, and is retried with a back-off", describe(item), entity, fault.cause());
+            try (var _ = LogContext.of(entity, item.trace())) {
+                log.warn("{} of {} has failed, and is retried with a back-off", describe(item), entity, fault.cause());
+            }
         } else if (attempts >= KEEPS_FAILING) {
             report(entity, "has failed " + attempts + " times to handle " + describe(item), delay);
         }
@@ -81,13 +84,15 @@ public record Attempts(Environment environment, String region, Quarantine quaran
         count(item);
         ended(entity, item);
         long number = DeadLetterNumbers.base(region) + item.number();
-        log.error(
-                "{} of {} has failed {} times, and is now the dead letter {}",
-                describe(item),
-                entity,
-                attempts,
-                number,
-                fault.cause());
+        try (var _ = LogContext.of(entity, item.trace())) {
+            log.error(
+                    "{} of {} has failed {} times, and is now the dead letter {}",
+                    describe(item),
+                    entity,
+                    attempts,
+                    number,
+                    fault.cause());
+        }
         return new Settlement.Failed(item.number(), attempts, Optional.empty(), fault.text());
     }
 

@@ -61,6 +61,7 @@ public abstract class FencedTurn implements ProcessBody {
     final AtomicReference<@Nullable RunningCode> runningCode = new AtomicReference<>();
 
     private boolean verified;
+    private boolean overtook;
 
     // The shard reads these once the process has ended.
 
@@ -112,7 +113,14 @@ public abstract class FencedTurn implements ProcessBody {
 
     /// The deletion that has ended a hung handler, if there is one.
     final @Nullable Request urgentRequest() {
-        return taken(queue.pollUrgent());
+        Request deletion = queue.pollUrgent();
+        overtook = deletion != null && !queue.isEmpty();
+        return taken(deletion);
+    }
+
+    /// Whether the current request has overtaken others.
+    final boolean hasOvertaken() {
+        return overtook;
     }
 
     private @Nullable Request taken(@Nullable Request request) {

@@ -51,6 +51,9 @@ final class InboxDelivery {
 
     /// @param afterEach runs between the items
     void deliver(Result.Loaded loaded, Runnable afterEach) {
+        if (activation.failures().holdsInbox(environment.nanos())) {
+            return;
+        }
         boolean continues = false;
         long sliceEnd = environment.nanos() + TIME_SLICE.toNanos();
         for (Item item : InboxOrder.merge(loaded)) {

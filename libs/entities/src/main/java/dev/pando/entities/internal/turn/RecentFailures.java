@@ -5,7 +5,8 @@ import dev.pando.sql.internal.entities.Operation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-/// What an entity remembers of its failures from one turn to the next.
+/// What an entity remembers of its failures, and of an unfinished erasure, from one turn to the next.
+import java.util.OptionalLong;
 
 final class RecentFailures {
 
@@ -23,6 +24,22 @@ final class RecentFailures {
     private int isolatedRunsLeft;
     private int failedLargeCommits;
     private int suspectedItems;
+    private OptionalLong inboxHeldUntil = OptionalLong.empty();
+
+    void holdInbox(long untilNanos) {
+        inboxHeldUntil = OptionalLong.of(untilNanos);
+    }
+
+    void releaseInbox() {
+        inboxHeldUntil = OptionalLong.empty();
+    }
+
+    boolean holdsInbox(long nowNanos) {
+        if (inboxHeldUntil.isPresent() && nowNanos - inboxHeldUntil.getAsLong() >= 0) {
+            releaseInbox();
+        }
+        return inboxHeldUntil.isPresent();
+    }
 
     /// Makes the timers that follow a failed message wait for its retry.
     void awaitRetry(Item message, Instant at) {
@@ -74,6 +91,6 @@ final class RecentFailures {
     /// Returns whether nothing is left to remember.
     boolean becomeIdle() {
         suspectedItems = 0;
-        return retries.isEmpty() && isolatedRunsLeft == 0;
+        return retries.isEmpty() && isolatedRunsLeft == 0 && inboxHeldUntil.isEmpty();
     }
 }

@@ -1,7 +1,11 @@
 package dev.pando.entities.internal.turn;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pando.entities.internal.base.LogContext;
 import dev.pando.entities.internal.base.Origin;
 import dev.pando.entities.internal.base.ShardProtocol.Answer;
+import dev.pando.entities.internal.base.ShardProtocol.ErasureStep;
 import dev.pando.entities.internal.base.ShardProtocol.Failure;
 import dev.pando.entities.internal.base.ShardProtocol.Forgotten;
 import dev.pando.entities.internal.base.ShardProtocol.Invoke;
@@ -102,9 +106,13 @@ record RequestHandling(FencedTurn turn, WorkingCopy entity, IdempotentAnswers id
 
     private void erase(Part part) {
         entity.commit();
-        finish(part, new Value(turn.environment.node().encode(new Eraser(turn, entity).prepare())), true);
+        ErasureStep step = new Eraser(turn, entity).prepare(new String(part.payload(), UTF_8));
+        finish(part, new Value(turn.environment.node().encode(step)), true);
         entity.commit();
         idempotent.erase();
+        if (step.next().isEmpty()) {
+            turn.activation.failures().releaseInbox();
+        }
     }
 
     /// Runs the read of an `await`, which needs no record because it changes nothing.
@@ -160,11 +168,13 @@ record RequestHandling(FencedTurn turn, WorkingCopy entity, IdempotentAnswers id
 
     private Outcome failure(Part part, Handler handler, Fault fault) {
         if (part.isOneWay()) {
-            log.error(
-                    "{} has failed to handle the one-way request {}, which is dropped",
-                    handler.entityName(),
-                    handler.requestName(),
-                    fault.cause());
+            try (var _ = LogContext.of(turn.key, handler.origin().trace())) {
+                log.error(
+                        "{} has failed to handle the one-way request {}, which is dropped",
+                        handler.entityName(),
+                        handler.requestName(),
+                        fault.cause());
+            }
             turn.context
                     .attempts()
                     .report(turn.key, "has dropped the one-way request " + handler.requestName(), Duration.ZERO);

@@ -2,6 +2,7 @@ package dev.pando.entities.internal.turn;
 
 import dev.pando.core.Resources;
 import dev.pando.entities.internal.base.Environment;
+import dev.pando.entities.internal.base.LogContext;
 import dev.pando.entities.internal.base.StoredText;
 import dev.pando.entities.internal.base.WriteContext;
 import dev.pando.entities.internal.base.WriteContext.Completion;
@@ -15,6 +16,7 @@ import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +35,7 @@ public final class RequestWrites {
     private final Environment environment;
     private final boolean regional;
     private final List<Write> sql;
+    private final Supplier<LogContext> logContext;
 
     // Of the latest attempt, which has a connection object of its own.
     private @Nullable Connection attempt;
@@ -40,7 +43,8 @@ public final class RequestWrites {
     private Queue<Completion> completions = new ConcurrentLinkedQueue<>();
     private @Nullable Fault thrown;
 
-    RequestWrites(Environment environment, boolean regional, List<Write> writes) {
+    RequestWrites(Environment environment, boolean regional, List<Write> writes, Supplier<LogContext> logContext) {
+        this.logContext = logContext;
         this.environment = environment;
         this.regional = regional;
         this.sql = writes.stream()
@@ -104,7 +108,11 @@ public final class RequestWrites {
     }
 
     private <T> UserProcess.Ending<T> await(Callable<T> code) {
-        var process = new UserProcess<T>(() -> ScopedValue.where(RUNNING, true).call(code::call));
+        var process = new UserProcess<T>(() -> {
+            try (var _ = logContext.get()) {
+                return ScopedValue.where(RUNNING, true).call(code::call);
+            }
+        });
         try {
             return process.await(deadlineNanos - environment.nanos())
                     .orElseGet(() -> new UserProcess.Threw<>(Fault.of(process.snapshot("the write has not returned"))));

@@ -7,6 +7,7 @@ import dev.pando.entities.internal.base.Address;
 import dev.pando.entities.internal.base.Envelope;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.JobClasses;
+import dev.pando.entities.internal.base.LogContext;
 import dev.pando.entities.internal.base.Origin;
 import dev.pando.entities.internal.base.Settings;
 import dev.pando.entities.internal.base.WriteContext;
@@ -172,10 +173,11 @@ final class WorkingCopy {
         var writes = new RequestWrites(
                 environment,
                 !context.region().equals(Address.GLOBAL),
-                handled.changes().writes());
+                handled.changes().writes(),
+                () -> LogContext.of(activation.key, handled.trace()));
         pending.writes = writes.sql();
-        pending.afterCommit.add(
-                () -> writes.complete(WriteContext.Outcome.COMMITTED).forEach(code -> runAfterCommit(code, callers)));
+        pending.afterCommit.add(() -> writes.complete(WriteContext.Outcome.COMMITTED)
+                .forEach(code -> runAfterCommit(code, callers, handled.trace())));
         List<String> formerTimers = List.copyOf(changedTimers);
         boolean formerCancelledAll = cancelledAllTimers;
         success.record(handled, apply(handled, callers));
@@ -186,7 +188,7 @@ final class WorkingCopy {
         } catch (FencedTurn.Aborted e) {
             var outcome =
                     e.abort instanceof Abort.InDoubt ? WriteContext.Outcome.UNKNOWN : WriteContext.Outcome.ROLLED_BACK;
-            writes.complete(outcome).forEach(code -> runAfterCommit(code, callers));
+            writes.complete(outcome).forEach(code -> runAfterCommit(code, callers, handled.trace()));
             Fault fault = switch (e.abort) {
                 case Abort.Refused(String cause) -> Fault.of(cause);
                 case Abort.WriteRefused(String error) -> writes.fault(error);
@@ -242,7 +244,7 @@ final class WorkingCopy {
             pending.actions.add(new Changes.Action(
                     id.toString(), queue, action.work() instanceof Job, action.payload(), handled.trace()));
         }
-        changes.afterCommit().forEach(next -> addAfterCommit(next, callers));
+        changes.afterCommit().forEach(next -> addAfterCommit(next, callers, handled.trace()));
         return changed;
     }
 
@@ -267,7 +269,7 @@ final class WorkingCopy {
         }
     }
 
-    private void addAfterCommit(Changeset.AfterCommit next, List<String> callers) {
+    private void addAfterCommit(Changeset.AfterCommit next, List<String> callers, String trace) {
         switch (next) {
             case Changeset.Publication publication -> {
                 // Even without a change, a node that has lost the shard must not publish its stale state.
@@ -277,14 +279,16 @@ final class WorkingCopy {
             }
             case Changeset.Code(Runnable code) -> {
                 pending.hasUserCode = true;
-                pending.afterCommit.add(() -> runAfterCommit(code, callers));
+                pending.afterCommit.add(() -> runAfterCommit(code, callers, trace));
             }
         }
     }
 
-    private void runAfterCommit(Runnable code, List<String> callers) {
+    private void runAfterCommit(Runnable code, List<String> callers, String trace) {
         Callable<Boolean> task = () -> {
-            code.run();
+            try (var _ = LogContext.of(activation.key, trace)) {
+                code.run();
+            }
             return true;
         };
         if (watchdog.run(task, "afterCommit code", callers) instanceof UserProcess.Threw<Boolean>(Fault fault)) {
@@ -379,7 +383,7 @@ final class WorkingCopy {
         }
         if (!(abort instanceof Abort.InDoubt)) {
             unpublished = Set.of();
-        } else if (activation.kind.inMemory && !changes.settled.isEmpty()) {
+        } else if (activation.kind.inMemory && !changes.settled.isEmpty() && changes.erasure.isEmpty()) {
             // The items may be gone. Keeping their results makes the delivery at-least-once.
             activation.state = state;
             activation.header = header.write();

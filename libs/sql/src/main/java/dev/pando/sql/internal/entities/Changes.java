@@ -42,9 +42,9 @@ public record Changes(
     /// Removes what remains of an entity once its row is replaced and its items are settled.
     ///
     /// @param outcomeSenders those of the settled jobs, which may have finished since they were read
-    /// @param blankAnswer replaces the content of each stored answer
+    /// @param blankAnswer replaces the content of the stored answers under `answerKeys`
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
-    public record Erasure(List<String> outcomeSenders, byte[] blankAnswer) {}
+    public record Erasure(List<String> outcomeSenders, List<String> answerKeys, byte[] blankAnswer) {}
 
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
     public record Timer(String name, Instant due, byte[] payload, String trace) {}

@@ -148,6 +148,9 @@ public interface EntityStore extends AutoCloseable {
     /// Reads an entity without a token. Its items are those of one moment.
     EntitySnapshot snapshot(Key entity, EntitySnapshot.Limits limits);
 
+    /// Lists the idempotency keys of an entity's stored answers from `first` on, in ascending order.
+    List<String> answerKeys(Key entity, String first, int max);
+
     /// Lists the dead letters with numbers above `after`, in ascending order.
     default List<Dead> deadLetters(long after, int max) {
         return deadLetters(after, max, Integer.MAX_VALUE);

@@ -16,20 +16,24 @@ create table if not exists pando_entity_sweep (
 -- jobs, so it sees an outcome that was stored while that deletion waited.
 create or replace function pando_entity_erase(
     erase_guard integer[], erase_owner bytea[], erase_blank bytea[],
-    outcome_sender text[] = null
+    outcome_sender text[] = null, answer_key text[] = null
 ) returns setof pando_entity_result language plpgsql set lock_timeout = '20ms'
 as $$
 declare
     fenced  boolean[] := current_setting('pando.fenced');
     erasure record;
+    key     text;
 begin
     for erasure in
         select * from unnest(erase_guard, erase_owner, erase_blank) e (guard, owner, blank) where not fenced[e.guard]
     loop
         delete from pando_entity_item
         where owner = erasure.owner and type = 0 /* message */ and name = any(outcome_sender);
-        update pando_entity_answer set content = erasure.blank
-        where owner = erasure.owner and content <> erasure.blank;
+        -- A single statement may get a plan that reads all keys of the entity.
+        foreach key in array coalesce(answer_key, '{}') loop
+            update pando_entity_answer set content = erasure.blank
+            where owner = erasure.owner and idempotency_key = key collate "C" and content <> erasure.blank;
+        end loop;
     end loop;
 end
 $$;

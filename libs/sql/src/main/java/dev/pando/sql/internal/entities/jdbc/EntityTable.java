@@ -66,9 +66,20 @@ record EntityTable(Statements sql, int cluster) {
                 answer.content());
     }
 
-    void overwriteAnswers(Key key, byte[] content) throws SQLException {
+    List<String> answerKeys(Key key, String first, int max) throws SQLException {
+        String query = """
+            select idempotency_key from pando_entity_answer where owner = ? and idempotency_key >= ?
+            order by owner, idempotency_key limit ?
+            """;
+        return sql.list(query, row -> row.getString(1), Columns.owner(cluster, key), first, max);
+    }
+
+    void overwriteAnswer(Key key, String idempotencyKey, byte[] content) throws SQLException {
         var _ = sql.update(
-                "update pando_entity_answer set content = ? where owner = ?", content, Columns.owner(cluster, key));
+                "update pando_entity_answer set content = ? where owner = ? and idempotency_key = ?",
+                content,
+                Columns.owner(cluster, key),
+                idempotencyKey);
     }
 
     List<String> ids(String kind, Optional<String> after, int max) throws SQLException {

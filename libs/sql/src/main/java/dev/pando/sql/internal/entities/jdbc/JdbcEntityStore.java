@@ -259,6 +259,11 @@ public final class JdbcEntityStore implements EntityStore {
     }
 
     @Override
+    public List<String> answerKeys(Key entity, String first, int max) {
+        return runForCaller(Mode.READ, sql -> new EntityTable(sql, cluster).answerKeys(entity, first, max));
+    }
+
+    @Override
     public List<Dead> latestDeadLetters(int max, int payloadBytes) {
         return runForCaller(Mode.READ, sql -> new ItemQueries(sql, cluster).latestDeadLetters(max, payloadBytes));
     }

@@ -108,6 +108,7 @@ final class PostgresBatch {
             "trace bytea");
     private final ArrayArguments erasures = new ArrayArguments("erase", "guard int4", "owner bytea", "blank bytea");
     private final ArrayArguments erasedOutcomes = new ArrayArguments("outcome", "sender text");
+    private final ArrayArguments erasedAnswers = new ArrayArguments("answer", "key text");
     private final ArrayArguments answers =
             new ArrayArguments("answer", "guard int4", "owner bytea", "key text", "content bytea", "expires int8");
     private final ArrayArguments moves = new ArrayArguments("move", "shard int4", "acquires bool", "above int8");
@@ -260,6 +261,7 @@ final class PostgresBatch {
         changes.erasure().ifPresent(erasure -> {
             erasures.add(guard, Columns.owner(cluster, key), erasure.blankAnswer());
             erasure.outcomeSenders().forEach(erasedOutcomes::add);
+            erasure.answerKeys().forEach(erasedAnswers::add);
         });
         for (Changes.Answer answer : changes.answers()) {
             answers.add(
@@ -338,7 +340,7 @@ final class PostgresBatch {
         calls.addIfUsed("pando_entity_write_outcomes", List.of(cluster, now, ITEMS_MAX), done, delays);
         calls.addIfUsed("pando_entity_write_cancellations", List.of(), cancelAll, cancels);
         calls.addIfUsed("pando_entity_add_items", List.of(cluster), items);
-        calls.addIfUsed("pando_entity_erase", List.of(), erasures, erasedOutcomes);
+        calls.addIfUsed("pando_entity_erase", List.of(), erasures, erasedOutcomes, erasedAnswers);
         calls.addIfUsed("pando_entity_write_answers", List.of(cluster, now), answers);
         jobs.addCalls(calls, holder, now);
         calls.addIfUsed("pando_entity_peek", List.of(now, Peek.ITEMS_MAX, Peek.BYTES_MAX), peeks);

@@ -149,7 +149,9 @@ final class SerialBatch {
             for (String sender : changes.erasure().get().outcomeSenders()) {
                 items.deleteMessages(key, sender);
             }
-            entities.overwriteAnswers(key, changes.erasure().get().blankAnswer());
+            for (String answerKey : changes.erasure().get().answerKeys()) {
+                entities.overwriteAnswer(key, answerKey, changes.erasure().get().blankAnswer());
+            }
         }
         for (Changes.Answer answer : changes.answers()) {
             entities.writeAnswer(key, answer, now);
