@@ -15,9 +15,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+
 /// An entity that does what each [Script] says, and answers with its former state. There is one for each shape of
 /// state.
-
 sealed interface Puppet<S> extends Entity<Script, S> {
 
     String TOPIC = "puppets";

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.function.LongSupplier;
-/// The entities of one node that do not work, for its health checks. Thread-safe.
 
+/// The entities of one node that do not work, for its health checks. Thread-safe.
 public final class Problems {
 
     private static final int ENTITIES_PER_TYPE_MAX = 1000;

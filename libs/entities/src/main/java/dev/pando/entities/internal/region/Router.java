@@ -20,8 +20,8 @@ import dev.pando.entities.internal.turn.TurnContext;
 import java.time.Duration;
 import java.util.NavigableSet;
 import java.util.Optional;
-/// Reaches any shard group: directly if this node runs it, and otherwise through a [Gateway]. Thread-safe.
 
+/// Reaches any shard group: directly if this node runs it, and otherwise through a [Gateway]. Thread-safe.
 public record Router(Environment environment, ShardGroups groups, Gateways gateways)
         implements ShardGroup.InternalTurns {
 

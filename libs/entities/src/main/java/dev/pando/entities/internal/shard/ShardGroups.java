@@ -4,9 +4,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+
 /// The shard groups that one node runs. Its shards find their group here, as a resource of the node. All groups are
 /// added before the node's processes start.
-
 public final class ShardGroups {
 
     private final List<ShardGroup> groups = new CopyOnWriteArrayList<>();

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
+
 /// All that one request changes, serialized and checked. Applying it cannot fail, and needs no rule of its own.
 ///
 /// @param state the next stored form, see [StoredState]
@@ -17,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /// @param cancelsAllTimers applies before `timers`
 /// @param timers the last change of each timer, by its stored name; empty for a cancellation
 /// @param bytes of the timers, messages and actions
-
 public record Changeset(
         @Nullable Object state,
         Value answer,

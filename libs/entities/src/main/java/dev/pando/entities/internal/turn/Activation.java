@@ -5,8 +5,8 @@ import dev.pando.sql.internal.entities.Key;
 import java.util.SequencedMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-/// An entity in memory. It has a process only during a [Turn]. A node may have millions, so it is small.
 
+/// An entity in memory. It has a process only during a [Turn]. A node may have millions, so it is small.
 public final class Activation {
 
     public final Kind kind;

@@ -4,10 +4,10 @@ import dev.pando.entities.internal.base.Address;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+
 /// The entities whose handlers wait for the current one, so that a call to one of them is known as a deadlock.
 ///
 /// @param callers each as its kind and id, or as a pseudonym
-
 public record CallChain(List<String> callers, Address entity) {
 
     private static final ScopedValue<CallChain> CURRENT = ScopedValue.newInstance();

@@ -4,12 +4,12 @@ import dev.pando.core.ExitReason;
 import dev.pando.entities.internal.base.StoredText;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+
 /// How the user's code has failed. Reading it runs none of that code.
 ///
 /// @param text one line
 /// @param cause for the log
 /// @param wasEnded whether the code hung, and a deletion or an operator has ended it
-
 public record Fault(String text, String stack, Throwable cause, boolean wasEnded) {
 
     /// The stack goes to the caller's node, and contains messages of any length.

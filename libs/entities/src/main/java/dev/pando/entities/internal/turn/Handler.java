@@ -20,9 +20,9 @@ import dev.pando.entities.internal.transition.Transition;
 import dev.pando.sql.internal.entities.Key;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+
 /// One run of an entity's handler, from the bytes of its request to its [Changeset]. It runs in a [UserProcess],
 /// and shares nothing mutable with its turn.
-
 final class Handler implements Callable<Handler.Handled>, Transition.Destinations {
 
     /// @param idleNanos how long an in-memory entity keeps its state; 0 for ever

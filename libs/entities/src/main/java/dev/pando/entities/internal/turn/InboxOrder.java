@@ -4,8 +4,8 @@ import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Result;
 import java.util.ArrayList;
 import java.util.List;
-/// Merges the loaded messages and timers of an inbox in the order of time.
 
+/// Merges the loaded messages and timers of an inbox in the order of time.
 final class InboxOrder {
 
     private InboxOrder() {}

@@ -1,8 +1,8 @@
 package dev.pando.entities.internal.turn;
 
 import java.time.Duration;
-/// Measures how long an entity takes for each request while others wait, commits included.
 
+/// Measures how long an entity takes for each request while others wait, commits included.
 final class Pace {
 
     private static final Duration WINDOW_MIN = Duration.ofSeconds(1);

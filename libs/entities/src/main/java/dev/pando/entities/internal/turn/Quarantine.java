@@ -5,10 +5,10 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.function.LongSupplier;
+
 /// Keeps a poison item from turning its innocent neighbours into dead letters. After a crash, all items that were
 /// running are suspects. The last attempt of a suspect runs while no other suspect does, so a crash is its own.
 /// One for each node, and thread-safe.
-
 public final class Quarantine {
 
     /// A suspect that hangs must not hold up the others.

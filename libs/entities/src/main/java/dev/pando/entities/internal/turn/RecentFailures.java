@@ -5,9 +5,9 @@ import dev.pando.sql.internal.entities.Operation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-/// What an entity remembers of its failures, and of an unfinished erasure, from one turn to the next.
 import java.util.OptionalLong;
 
+/// What an entity remembers of its failures, and of an unfinished erasure, from one turn to the next.
 final class RecentFailures {
 
     /// More than the handlers whose results share one commit.

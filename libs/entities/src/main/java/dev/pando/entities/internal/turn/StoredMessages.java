@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-/// Reads the messages, timers and actions that any build has stored. Thread-safe.
 
+/// Reads the messages, timers and actions that any build has stored. Thread-safe.
 public final class StoredMessages {
 
     private static final Logger log = LoggerFactory.getLogger(StoredMessages.class);

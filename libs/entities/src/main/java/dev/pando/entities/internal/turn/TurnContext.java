@@ -9,10 +9,10 @@ import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Result;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+
 /// What the turns of one shard group share on a node. Thread-safe.
 ///
 /// @param runningTurns without those that hang
-
 public record TurnContext(
         Environment environment,
         String region,

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
+
 /// Runs the user's code once, in a process of its own. Whatever that code throws, links to or receives, and
 /// whether it ever returns, its owner stays in control. Only the owner's process may use this.
-
 public final class UserProcess<T> {
 
     public sealed interface Ending<T> {}
