@@ -152,7 +152,7 @@ public interface EntitySource {
     /// Whether the children of a distributed supervisor are shards.
     boolean runsShards(String supervisor);
 
-    /// @param bounded whether the count of dead letters, which costs a row each, stops at a limit
+    /// With `bounded`, the count of dead letters, which costs a row each, stops at a limit.
     Summary summary(boolean bounded) throws Unavailable;
 
     /// Reads a bounded number of rows, and returns within a few seconds whatever fails.
@@ -161,7 +161,7 @@ public interface EntitySource {
     /// The dead letters of the [#application].
     Section<OfCause> causes();
 
-    /// @param withData whether to include personal data
+    /// Includes personal data only `withData`.
     Details inspect(String kind, String id, boolean withData) throws Unavailable;
 
     /// Returns the entity as it was before, without personal data.
