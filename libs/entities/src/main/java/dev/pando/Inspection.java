@@ -8,10 +8,8 @@ import java.util.Optional;
 /// What an entity has and does at one moment, to find out why it is stuck. See [Pando#inspect].
 ///
 /// ```java
-/// void explain(Pando pando, Entity<?, ?> entity) {
-///     for (Inspection.Item item : pando.inspect(entity).items()) {
-///         IO.println(item.type() + " " + item.content() + " " + item.reason());
-///     }
+/// for (Inspection.Item item : pando.inspect(new Order("17")).items()) {
+///     IO.println(item.type() + " " + item.content() + " " + item.reason());
 /// }
 /// ```
 ///

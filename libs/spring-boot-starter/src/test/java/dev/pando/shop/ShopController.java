@@ -7,6 +7,8 @@ import dev.pando.Pando;
 import dev.pando.cluster.topics.Presence;
 import dev.pando.cluster.topics.Topic;
 import dev.pando.spring.EventStreams;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -45,10 +47,14 @@ public final class ShopController {
         return sum;
     }
 
+    /// It sends its answer itself, because Spring Boot's graceful shutdown waits only until the servlet returns.
     @GetMapping("/slow/{id}")
-    long slow(@PathVariable String id) throws InterruptedException {
+    void slow(@PathVariable String id, HttpServletResponse response) throws InterruptedException, IOException {
         gate.acquire();
-        return add(id, 1);
+        String sum = Long.toString(add(id, 1));
+        response.setContentLength(sum.length());
+        response.getOutputStream().print(sum);
+        response.flushBuffer();
     }
 
     @GetMapping("/fail/{reason}")

@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 public final class BlockingWriter {
 
     private static final Duration GRACE = Duration.ofMillis(500);
-    private static final Duration INTERRUPTS_MAX = Duration.ofSeconds(2);
+
+    /// On a busy machine it can take seconds until an interrupt meets the running writer.
+    private static final Duration INTERRUPTS_MAX = Duration.ofSeconds(20);
 
     private @Nullable Thread thread;
     private boolean interrupted;
