@@ -15,7 +15,7 @@ public final class LogContext implements AutoCloseable {
 
     private LogContext() {}
 
-    /// @param trace see [StoredTrace]
+    /// Takes the trace as a [StoredTrace].
     public static LogContext of(Key entity, String trace) {
         return of(entity, StoredTrace.read(trace));
     }

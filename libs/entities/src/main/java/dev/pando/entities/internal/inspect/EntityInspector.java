@@ -26,7 +26,8 @@ public record EntityInspector(ShardGroup group, Key key) {
     private static final EntitySnapshot.Limits LIMITS = new EntitySnapshot.Limits(true, 100, 8 << 10);
     private static final Duration HOLDER_TIMEOUT = Duration.ofSeconds(2);
 
-    /// @param endsHungHandler the result still shows that handler
+    /// With `endsHungHandler`, the result still shows that handler.
+    ///
     /// @throws dev.pando.core.StateStoreException if the database is unavailable
     public Inspection inspect(boolean endsHungHandler) {
         EntitySnapshot stored = group.database().store().snapshot(key, LIMITS);

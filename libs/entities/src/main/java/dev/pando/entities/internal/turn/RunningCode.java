@@ -25,7 +25,7 @@ public final class RunningCode {
         this.startNanos = startNanos;
     }
 
-    /// @param endsIfHung makes the [Watchdog] end the code, if it has been running for long enough
+    /// With `endsIfHung`, the [Watchdog] then ends code that has been running for long enough.
     public RunningHandler describe(long nowNanos, boolean endsIfHung) {
         Duration time = Duration.ofNanos(nowNanos - startNanos);
         boolean hung = time.compareTo(Watchdog.HUNG_THRESHOLD) >= 0;
