@@ -96,14 +96,14 @@ final class EntityTracesIT {
         }
     }
 
-    record Account(int id) implements Entity<Account.Request, Boolean> {
-        sealed interface Request {}
+    record Account(int id) implements Entity<Account.Command, Boolean> {
+        sealed interface Command {}
 
-        record Pay() implements Request, Ask<Account, Void> {}
+        record Pay() implements Command, Ask<Account, Void> {}
 
-        record Paid() implements Request {}
+        record Paid() implements Command {}
 
-        record Where() implements Request, Ask<Account, String> {}
+        record Locate() implements Command, Ask<Account, String> {}
 
         record Charge() implements Job<Paid> {
             @Override
@@ -125,8 +125,8 @@ final class EntityTracesIT {
         }
 
         @Override
-        public Step<Boolean> handle(Request request, Boolean paid) {
-            if (request instanceof Where where) {
+        public Step<Boolean> handle(Command request, Boolean paid) {
+            if (request instanceof Locate where) {
                 return Step.reply(where, Self.node().name().name(), paid);
             }
             Outside.log();
@@ -177,7 +177,8 @@ final class EntityTracesIT {
         Pando web = start("web");
         start("orders");
         start("accounts");
-        int account = first(id -> web.call(new Account(id), new Account.Where()).equals("accounts"));
+        int account =
+                first(id -> web.call(new Account(id), new Account.Locate()).equals("accounts"));
         var order =
                 new Order(first(id -> web.call(new Order(id), new Order.Where()).equals("orders")));
 

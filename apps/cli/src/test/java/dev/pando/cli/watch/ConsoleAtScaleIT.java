@@ -63,7 +63,7 @@ final class ConsoleAtScaleIT {
 
     private final int consolePort = FreePorts.take(1).getFirst();
 
-    private String url;
+    private String url = "";
 
     @Test
     void eachPageReadsFewOfAMillionEntitiesAndAHundredThousandDeadLetters(@TempDir Path folder) throws Exception {

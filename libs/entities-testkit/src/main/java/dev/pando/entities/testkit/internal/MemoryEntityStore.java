@@ -343,7 +343,7 @@ public final class MemoryEntityStore implements EntityStore {
         return new EntitySnapshot(
                 Optional.ofNullable(rows.get(entity))
                         .filter(_ -> limits.readsState())
-                        .map(written -> written.row().state()),
+                        .flatMap(written -> Optional.ofNullable(written.row().state())),
                 holder(entity.shard()),
                 items,
                 items.size() >= limits.items());

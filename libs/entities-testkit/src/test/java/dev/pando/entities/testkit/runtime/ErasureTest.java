@@ -9,7 +9,7 @@ import dev.pando.EntityException.Reason;
 import dev.pando.Erasure;
 import dev.pando.Erasure.Dropped;
 import dev.pando.InMemoryEntity;
-import dev.pando.Inspection.Type;
+import dev.pando.Inspection;
 import dev.pando.core.Self;
 import dev.pando.core.StateStoreException;
 import dev.pando.core.Step;
@@ -74,9 +74,9 @@ final class ErasureTest extends RuntimeFixture {
         assertThat(erasure.dropped())
                 .extracting(Dropped::type, Dropped::name, Dropped::content)
                 .containsExactly(
-                        tuple(Type.MESSAGE, "Journal/bob", "Journal$Append"),
-                        tuple(Type.MESSAGE, "Journal/bob", "Journal$Append"),
-                        tuple(Type.JOB, world.mails.getFirst().id(), "Journal$Charge"));
+                        tuple(Inspection.Type.MESSAGE, "Journal/bob", "Journal$Append"),
+                        tuple(Inspection.Type.MESSAGE, "Journal/bob", "Journal$Append"),
+                        tuple(Inspection.Type.JOB, world.mails.getFirst().id(), "Journal$Charge"));
         assertThat(cluster.tables().items()).isEmpty();
         assertThat(erase(ADA)).isEqualTo(new Erasure(false, List.of()));
     }
@@ -181,7 +181,7 @@ final class ErasureTest extends RuntimeFixture {
         var _ = cluster.callOn("n1", pando -> pando.erase(new Note("n")));
 
         assertThat(cluster.tables().items()).isEmpty();
-        assertThat(failure(write::run)).hasMessageContaining("was erased");
+        assertThat(failure(write)).hasMessageContaining("was erased");
     }
 
     @Test

@@ -7,7 +7,6 @@ import dev.pando.EntityException.Reason;
 import dev.pando.Inspection;
 import dev.pando.Inspection.Item;
 import dev.pando.Inspection.Status;
-import dev.pando.Inspection.Type;
 import dev.pando.Pando;
 import dev.pando.core.Self;
 import dev.pando.entities.internal.admin.Support;
@@ -79,11 +78,11 @@ final class InspectionTest extends RuntimeFixture {
         assertThat(found.items())
                 .extracting(Item::type, Item::content, Item::status, Item::attempts, Item::heldBackBy)
                 .containsExactly(
-                        tuple(Type.MESSAGE, "Journal$Append", Status.DEAD, 1, Optional.empty()),
-                        tuple(Type.MESSAGE, "Journal$Append", Status.HELD_BACK, 0, Optional.of(dead)),
-                        tuple(Type.TIMER, "Journal$Append", Status.SCHEDULED, 0, Optional.empty()),
-                        tuple(Type.JOB, "Journal$Charge", Status.RETRYING, 1, Optional.empty()),
-                        tuple(Type.ACTION, "Journal$Mail", Status.RUNNING, 0, Optional.empty()));
+                        tuple(Inspection.Type.MESSAGE, "Journal$Append", Status.DEAD, 1, Optional.empty()),
+                        tuple(Inspection.Type.MESSAGE, "Journal$Append", Status.HELD_BACK, 0, Optional.of(dead)),
+                        tuple(Inspection.Type.TIMER, "Journal$Append", Status.SCHEDULED, 0, Optional.empty()),
+                        tuple(Inspection.Type.JOB, "Journal$Charge", Status.RETRYING, 1, Optional.empty()),
+                        tuple(Inspection.Type.ACTION, "Journal$Mail", Status.RUNNING, 0, Optional.empty()));
         assertThat(found.items().getFirst().number()).isEqualTo(dead);
         assertThat(found.items().get(1).json()).contains("{\"@type\":\"Append\",\"text\":\"behind\",\"extras\":[]}");
         assertThat(found.items().get(3).error().orElseThrow()).contains("declined fails");

@@ -3,7 +3,6 @@ package dev.pando.sql.internal.entities.jdbc;
 import dev.pando.sql.internal.entities.EntitySnapshot;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
-import dev.pando.sql.internal.entities.Row;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -16,22 +15,15 @@ import java.util.Optional;
 /// Reads an [EntitySnapshot].
 record SnapshotQuery(Statements sql, int cluster, Key entity, EntitySnapshot.Limits limits) {
 
-    private static final String FIRST_ITEMS = """
-        select * from (
-            select %s, i.status, i.queue, i.was_job, i.wake_at, i.error, i.holder,
-                (select l.node from pando_entity_lease l where l.cluster = i.cluster and l.holder = i.holder) as node
-            from {items i by inbox} where i.owner = ? and i.status = {%s} and i.type = {%s}
-            order by i.owner, i.status, i.type, i.wake_at, i.nr limit %s) part
-        """;
-
     private static final String HOLDER = """
         select l.node from pando_entity_shard s, pando_entity_lease l
         where s.cluster = ? and s.shard = ? and l.cluster = s.cluster and l.holder = s.holder and %s
         """.formatted(ShardTable.LEASED);
 
     EntitySnapshot read() throws SQLException {
-        Optional<byte[]> state =
-                limits.readsState() ? new EntityTable(sql, cluster).read(entity).map(Row::state) : Optional.empty();
+        Optional<byte[]> state = limits.readsState()
+                ? new EntityTable(sql, cluster).read(entity).flatMap(row -> Optional.ofNullable(row.state()))
+                : Optional.empty();
         Optional<String> holder = sql.first(HOLDER, row -> row.getString(1), cluster, entity.shard());
         List<EntitySnapshot.Entry> items = items();
         items.sort(Comparator.comparingLong(entry -> entry.item().number()));
@@ -43,13 +35,22 @@ record SnapshotQuery(Statements sql, int cluster, Key entity, EntitySnapshot.Lim
         List<String> parts = new ArrayList<>();
         for (Status status : Status.values()) {
             for (Item.Type type : Item.Type.values()) {
-                parts.add(FIRST_ITEMS.formatted(
-                        ItemTable.itemCutOff(limits.payloadBytes()), status, type, limits.items()));
+                parts.add(firstItems(status, type));
             }
         }
         Object[] owners = Collections.nCopies(parts.size(), Columns.owner(cluster, entity))
                 .toArray();
         return sql.list(String.join(" union all ", parts), SnapshotQuery::entry, owners);
+    }
+
+    private String firstItems(Status status, Item.Type type) {
+        return """
+            select * from (
+                select %s, i.status, i.queue, i.was_job, i.wake_at, i.error, i.holder,
+                    (select l.node from pando_entity_lease l where l.cluster = i.cluster and l.holder = i.holder) as node
+                from {items i by inbox} where i.owner = ? and i.status = {%s} and i.type = {%s}
+                order by i.owner, i.status, i.type, i.wake_at, i.nr limit %s) part
+            """.formatted(ItemTable.itemCutOff(limits.payloadBytes()), status, type, limits.items());
     }
 
     private static EntitySnapshot.Entry entry(ResultSet row) throws SQLException {
