@@ -9,7 +9,7 @@ public final class DonationProtocols {
 
     /// For [dev.pando.core.Node#start].
     public static Protocols all() {
-        return Protocols.of(DonationWorker.class, DonationRouter.class)
+        return Protocols.of(DonationWorker.class, PooledWorker.class, DonationRouter.class)
                 .with(ValueCodec.of(Money.class, Money::toString, Money::parse));
     }
 

@@ -7,6 +7,7 @@ import dev.pando.core.ExitReason;
 import dev.pando.core.From;
 import dev.pando.core.GenServer;
 import dev.pando.core.Name;
+import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
@@ -29,6 +30,7 @@ public final class DonationRouter implements GenServer<DonationRouter.Message, D
     public static final Name NAME = new Name("donations.router");
 
     private final Workers workers;
+    private final Optional<PooledWorkers> pool;
     private final Router<String> router;
 
     public sealed interface Message {}
@@ -59,7 +61,8 @@ public final class DonationRouter implements GenServer<DonationRouter.Message, D
     public record State() {}
 
     public DonationRouter(Workers workers) {
-        this.workers = workers;
+        this.pool = workers instanceof PooledWorkers pooled ? Optional.of(pooled) : Optional.empty();
+        this.workers = pool.map(PooledWorkers::single).orElse(workers);
         this.router = Router.<String>to(workers.node(), workers::startOrGet).alsoAfter(DonationRouter::mayPass);
     }
 
@@ -92,19 +95,35 @@ public final class DonationRouter implements GenServer<DonationRouter.Message, D
     }
 
     private Routed process(Route route, Optional<ClientKey> key) {
-        String id = route.donation().id();
-        if (LedgerWatchdog.isCutOff(workers.node())) {
-            return new Unrouted(id, ExitReason.Other.of(workers.node() + " cannot reach the ledger"));
+        Node node = workers.node();
+        if (LedgerWatchdog.isCutOff(node)) {
+            return new Unrouted(route.donation().id(), ExitReason.Other.of(node + " cannot reach the ledger"));
         }
+        if (pool.isEmpty()) {
+            return callOwnWorker(route, key, route.within());
+        }
+        long start = node.host().clock().nanos();
+        Optional<Receipt> receipt = pool.get().attempt(route, key);
+        if (receipt.isPresent()) {
+            return receipt.get();
+        }
+        Duration left = route.within().minusNanos(node.host().clock().nanos() - start);
+        return left.isPositive()
+                ? callOwnWorker(route, key, left)
+                : new Unrouted(route.donation().id(), new ExitReason.Timeout(route.within()));
+    }
+
+    private Routed callOwnWorker(Route route, Optional<ClientKey> key, Duration within) {
+        String id = route.donation().id();
         Call<Receipt> request = key.isPresent()
                 ? new DonationWorker.ProcessKeyed(route.donation(), route.source(), key.get())
                 : new DonationWorker.ProcessDonation(route.donation(), route.source());
         try {
             String workerId = workers instanceof HordeWorkers horde ? horde.workerId(route.donation()) : id;
-            return router.call(workerId, request, route.within());
+            return router.call(workerId, request, within);
         } catch (ExitException e) {
             boolean isOlderWorker = key.isPresent() && e.reason() instanceof ExitReason.NotAccepted;
-            return isOlderWorker ? process(route, Optional.empty()) : new Unrouted(id, e.reason());
+            return isOlderWorker ? callOwnWorker(route, Optional.empty(), within) : new Unrouted(id, e.reason());
         }
     }
 

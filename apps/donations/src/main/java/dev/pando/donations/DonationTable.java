@@ -40,6 +40,11 @@ final class DonationTable {
         return rows;
     }
 
+    /// Whether [#write] has found the entry's total locked for too long, and does not wait for it.
+    boolean isTotalBlocked(Entry entry) {
+        return totals.isBlocked(Group.of(entry));
+    }
+
     /// The donor of an erased row could be anybody.
     static boolean isSame(Donation existing, Donation other) {
         Donor donor = existing.donor().equals(Donor.ERASED) ? Donor.ERASED : other.donor();

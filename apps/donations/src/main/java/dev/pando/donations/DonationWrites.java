@@ -4,14 +4,15 @@ import dev.pando.core.Token;
 import dev.pando.core.spi.Host;
 import dev.pando.donations.internal.imports.ErasedIds;
 import dev.pando.sql.Admission;
-import dev.pando.sql.FencedTable;
 import dev.pando.sql.TokenFence;
 import dev.pando.sql.internal.jdbc.Product;
+import dev.pando.sql.internal.jdbc.SingleTripTable;
 import dev.pando.sql.internal.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,16 +23,25 @@ import java.util.stream.Stream;
 /// Writes donations with their clients' keys, and recognizes a donation that the ledger has under another id: one of
 /// its [ClientKey], or the one that an erasure has given it ([ErasedIds]).
 ///
-/// @param roundTrip gets a sample from each lookup and each probe, so it is current on busy and idle nodes
-record DonationWrites(DonationTable table, RoundTrip roundTrip)
-        implements FencedTable<DonationWrites.Write, Recording> {
+/// @param roundTrip gets a sample from each lookup, probe and single-trip commit, so it stays current
+record DonationWrites(DonationTable table, RoundTrip roundTrip, boolean keepsPlans)
+        implements SingleTripTable<DonationWrites.Write, Recording> {
 
     private static final List<String> PROBES = Stream.concat(
                     DonationTable.PROBES.stream(),
                     Stream.of("insert into client_key (id) select id from client_key where 1 = 0"))
             .toList();
 
-    record Write(Entry entry, Optional<Submission.Key> key) {
+    /// @param isClaimed whether the entry's token is a claim on the donation. Otherwise the write may bypass the fence
+    record Write(Entry entry, Optional<Submission.Key> key, boolean isClaimed) {
+
+        Write(Entry entry, Optional<Submission.Key> key) {
+            this(entry, key, true);
+        }
+
+        boolean mayBeErased() {
+            return key.isEmpty() && ErasedIds.revealsDonor(id());
+        }
 
         String id() {
             return entry.donation().id();
@@ -51,7 +61,7 @@ record DonationWrites(DonationTable table, RoundTrip roundTrip)
 
     /// For a caller that needs no estimate of the round trip.
     DonationWrites() {
-        this(new DonationTable(), new RoundTrip(Host.jvm().clock()));
+        this(new DonationTable(), new RoundTrip(Host.jvm().clock()), false);
     }
 
     @Override
@@ -67,6 +77,20 @@ record DonationWrites(DonationTable table, RoundTrip roundTrip)
     @Override
     public Token token(Write write) {
         return write.entry().token();
+    }
+
+    @Override
+    public Map<String, Recording> commitAtOnce(Connection connection, String begin, List<Write> writes)
+            throws SQLException {
+        List<Write> ordinary = new ArrayList<>(writes);
+        ordinary.removeIf(write -> write.mayBeErased() || table.isTotalBlocked(write.entry()));
+        Map<String, Recording> answers = new HashMap<>();
+        if (!ordinary.isEmpty()) {
+            for (Write write : roundTrip.measure(() -> PostgresDonations.commit(connection, begin, ordinary))) {
+                answers.put(write.id(), new Recording.Recorded());
+            }
+        }
+        return answers;
     }
 
     /// What is in the table is a duplicate to every worker, so that trying again is harmless to a former one too.
@@ -89,7 +113,7 @@ record DonationWrites(DonationTable table, RoundTrip roundTrip)
                 ClientKeys.DONATION
                         .find(connection, write.key().get(), id -> Optional.ofNullable(rows.get(id)))
                         .ifPresent(row -> known.put(write.id(), duplicate(row, write)));
-            } else if (ErasedIds.revealsDonor(write.id())) {
+            } else if (write.mayBeErased()) {
                 maybeErased.add(write);
             }
         }

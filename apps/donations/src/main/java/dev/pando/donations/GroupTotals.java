@@ -62,6 +62,10 @@ final class GroupTotals {
         return _ -> false;
     }
 
+    boolean isBlocked(Group group) {
+        return blocked.contains(group);
+    }
+
     /// Takes counted donations out of the sums and their slots, in the transaction that deletes them.
     static void remove(Connection connection, List<Entry> entries) throws SQLException {
         SortedMap<Group, Sum> sums = new TreeMap<>();

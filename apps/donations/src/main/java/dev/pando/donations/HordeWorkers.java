@@ -51,6 +51,10 @@ final class HordeWorkers implements Workers {
         return new HordeWorkers(cluster, options(RegionalIds.placement(within)), Optional.of(new RegionalIds(cluster)));
     }
 
+    DistributedSupervisor supervisor() {
+        return supervisor;
+    }
+
     String workerId(Donation donation) {
         return regions.map(ids -> ids.of(donation)).orElse(donation.id());
     }

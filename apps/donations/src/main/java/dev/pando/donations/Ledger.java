@@ -69,7 +69,7 @@ public final class Ledger implements AutoCloseable {
                 host,
                 "ledger " + config.place(),
                 pool,
-                new DonationWrites(new DonationTable(), roundTrip),
+                new DonationWrites(new DonationTable(), roundTrip, LedgerPool.allowsNamedStatements(config)),
                 BatchConfig.standard());
     }
 
@@ -133,6 +133,12 @@ public final class Ledger implements AutoCloseable {
     public Recording record(Entry entry, ClientKey key) {
         key.requireId(entry.donation().id());
         return record(new DonationWrites.Write(entry, Optional.of(Submission.Key.of(key))));
+    }
+
+    /// As [#record(Entry, ClientKey)], for a caller that has no claim on the donation.
+    Recording recordUnclaimed(Entry entry, Optional<ClientKey> key) {
+        key.ifPresent(given -> given.requireId(entry.donation().id()));
+        return record(new DonationWrites.Write(entry, key.map(Submission.Key::of), false));
     }
 
     private Recording record(DonationWrites.Write write) {

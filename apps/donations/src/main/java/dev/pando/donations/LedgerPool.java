@@ -44,6 +44,11 @@ final class LedgerPool {
                 : url;
     }
 
+    /// Whether [PostgresDonations] may be an exception to [#url]. Its plan fits tables of any size.
+    static boolean allowsNamedStatements(LedgerConfig config) {
+        return !config.url().contains("prepareThreshold=0");
+    }
+
     private static HikariConfig settings(LedgerConfig config) {
         var pool = new HikariConfig();
         pool.setPoolName("ledger");

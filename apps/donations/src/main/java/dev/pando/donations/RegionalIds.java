@@ -22,16 +22,20 @@ record RegionalIds(Cluster cluster) {
     }
 
     String of(Donation donation) {
-        boolean hasNode = donation.region().equals(cluster.labels().get(LABEL));
+        boolean hasNode = isIn(cluster, cluster.node().name(), donation.region());
         for (NodeName peer : cluster.nodes()) {
             if (!cluster.node().understands(peer, Feature.REGIONAL_WORKERS)) {
                 return donation.id();
             }
-            hasNode |= cluster.labels(peer)
-                    .filter(labels -> donation.region().equals(labels.get(LABEL)))
-                    .isPresent();
+            hasNode |= isIn(cluster, peer, donation.region());
         }
         return hasNode && !donation.id().contains(SEPARATOR) ? regional(donation) : donation.id();
+    }
+
+    static boolean isIn(Cluster cluster, NodeName node, String region) {
+        return cluster.labels(node)
+                .filter(labels -> region.equals(labels.get(LABEL)))
+                .isPresent();
     }
 
     static String regional(Donation donation) {

@@ -4,12 +4,12 @@ import dev.pando.core.spi.Clock;
 import java.sql.SQLException;
 import java.time.Duration;
 
-/// Estimates the round trip to the database from cheap statements that run anyway. Thread-safe.
+/// Estimates the round trip to the database from statements that run anyway. Thread-safe.
 ///
 /// The estimate is the shorter of the last two samples, so that one lock wait or lost packet does not count.
 final class RoundTrip {
 
-    /// A commit takes 10 round trips on PostgreSQL. A donation may wait for one that is under way, and about as
+    /// A commit takes up to 11 round trips on PostgreSQL. A donation may wait for one that is under way, and about as
     /// long again for totals that another distant node has locked.
     private static final int ROUND_TRIPS_PER_TIMEOUT = 30;
 

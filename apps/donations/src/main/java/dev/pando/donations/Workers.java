@@ -20,9 +20,9 @@ import java.util.Optional;
 /// The workers of donations as one node sees them: who keeps their names, and who starts them. All
 /// that the application has to know of whether it is one node or many is decided here.
 ///
-/// A service that runs for long uses [#local(Node, Duration)] or [#horde(Cluster, Placement)], whose workers end when
-/// they have had nothing to do for a while. With the other methods, there is a worker for each donation that ever came.
-public sealed interface Workers extends Supervisable permits NamedWorkers, GlobalWorkers, HordeWorkers {
+/// A service that runs for long uses [#pooled(Node)] or [#pooled(Cluster, Placement)]. The other methods start a worker
+/// for each donation, which stays for ever unless the method says when it ends.
+public sealed interface Workers extends Supervisable permits NamedWorkers, GlobalWorkers, HordeWorkers, PooledWorkers {
 
     /// Names and supervision of this node alone: its workers are gone with it.
     static Workers local(Node node) {
@@ -68,6 +68,23 @@ public sealed interface Workers extends Supervisable permits NamedWorkers, Globa
     /// @param placement chooses among the region's nodes; the same on all nodes
     static Workers regional(Cluster cluster, Placement placement) {
         return HordeWorkers.regional(cluster, placement);
+    }
+
+    /// As [#local(Node, Duration)] with [#idleTime], but a [DonationRouter] sends all donations to one long-lived
+    /// worker, which records them concurrently. A donation gets a worker of its own only if that attempt fails.
+    static Workers pooled(Node node) {
+        return new PooledWorkers(local(node, idleTime()), (_, _) -> Optional.of(node.name()));
+    }
+
+    /// As [#regional], with one long-lived worker on each node. A [DonationRouter] uses that of its own node, unless
+    /// the node is drained or only other nodes are in the donation's region. A donation gets a worker of its own if
+    /// that attempt fails, and while a node of release 0.3 or earlier is in the cluster.
+    ///
+    /// @param placement the same on all nodes. Its quorum applies to all workers. It chooses a node only for
+    ///     the workers of single donations
+    static Workers pooled(Cluster cluster, Placement placement) {
+        HordeWorkers single = HordeWorkers.regional(cluster, placement);
+        return new PooledWorkers(single, new NearestNode(cluster, single.supervisor()));
     }
 
     /// How long workers stay when nothing comes: 30 seconds, or less in proportion where the heap is below 2 GiB.

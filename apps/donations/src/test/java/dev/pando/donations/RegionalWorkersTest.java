@@ -7,6 +7,7 @@ import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.Cookie;
 import dev.pando.cluster.spi.Firewall;
 import dev.pando.core.Node;
+import dev.pando.core.NodeName;
 import dev.pando.core.Resources;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisor;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.joda.money.Money;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -47,6 +49,19 @@ class RegionalWorkersTest {
 
     /// A node that is named as its region.
     private Node start(String region, Set<Feature> features) {
+        return start(
+                region,
+                features,
+                cluster -> features.contains(Feature.REGIONAL_WORKERS)
+                        ? Workers.regional(cluster, Placement.consistentHash())
+                        : Workers.horde(cluster, Placement.consistentHash()));
+    }
+
+    private Node startPooled(String region, Set<Feature> features, Placement placement) {
+        return start(region, features, cluster -> Workers.pooled(cluster, placement));
+    }
+
+    private Node start(String region, Set<Feature> features, Function<Cluster, Workers> workersOf) {
         Node node = Node.start(region, DonationProtocols.all(), Resources.of(ledger));
         ClusterConfig config = ClusterConfig.of("test")
                 .cookie(cookie)
@@ -55,9 +70,7 @@ class RegionalWorkersTest {
         nodes.add(node);
         Cluster cluster = Cluster.of(
                 node, () -> Cluster.engine(config, Firewall.open()), new TreeMap<>(Map.of("region", region)), features);
-        Workers workers = features.contains(Feature.REGIONAL_WORKERS)
-                ? Workers.regional(cluster, Placement.consistentHash())
-                : Workers.horde(cluster, Placement.consistentHash());
+        Workers workers = workersOf.apply(cluster);
         node.start(Supervisor.of(Strategy.REST_FOR_ONE, cluster, workers, new DonationRouter(workers).childSpec()));
         return node;
     }
@@ -91,6 +104,63 @@ class RegionalWorkersTest {
 
         us.close();
         assertThat(processors(eu, "us", "orphaned")).containsExactly(eu.name().toString());
+    }
+
+    @Test
+    void pooledWorkersPreferTheReceivingNodeWhereTheRegionAllowsItAndStartNoWorker() throws InterruptedException {
+        Node eu = startPooled("eu", Feature.all(), Placement.consistentHash());
+        Node us = startPooled("us", Feature.all(), Placement.consistentHash());
+        awaitCluster();
+
+        assertThat(processors(eu, "us", "remote")).containsExactly(us.name().toString());
+        assertThat(processors(eu, "eu", "local")).containsExactly(eu.name().toString());
+        assertThat(processors(us, "ap", "unknown")).containsExactly(us.name().toString());
+        assertThat(singleWorkers()).isEmpty();
+
+        us.close();
+        assertThat(processors(eu, "us", "orphaned")).containsExactly(eu.name().toString());
+    }
+
+    @Test
+    void pooledWorkersAreNotUsedWithANodeOfRelease03() throws InterruptedException {
+        Node eu = startPooled("eu", Feature.all(), Placement.consistentHash());
+        var _ = start("us", EnumSet.complementOf(EnumSet.of(Feature.POOLED_WORKERS)));
+        awaitCluster();
+
+        assertThat(processors(eu, "eu", "mixed")).containsExactly(eu.name().toString());
+        assertThat(singleWorkers()).hasSize(DONATIONS);
+    }
+
+    @Test
+    void aDonationGetsItsOwnWorkerIfThePooledOneIsMissing() throws InterruptedException {
+        Node eu = startPooled("eu", Feature.all(), Placement.consistentHash());
+        Node us = start("us", Feature.all());
+        awaitCluster();
+
+        assertThat(processors(eu, "us", "remote")).containsExactly(us.name().toString());
+    }
+
+    @Test
+    void aPooledWorkerRecordsNothingInAMinority() throws InterruptedException {
+        Placement quorum = Placement.quorum(NodeName.of("eu"), NodeName.of("us"), NodeName.of("ap"));
+        Node eu = startPooled("eu", Feature.all(), quorum);
+        var route = new DonationRouter.Route(Samples.donation("refused", "EUR 1.00"), "test", Duration.ofMillis(300));
+        assertThat(eu.call(DonationRouter.NAME, route, LIMIT)).isInstanceOf(DonationRouter.Unrouted.class);
+
+        Node us = startPooled("us", Feature.all(), quorum);
+        awaitCluster();
+        assertThat(processors(eu, "eu", "majority")).hasSize(1);
+
+        us.close();
+        Poll.until(() -> !eu.call(DonationRouter.NAME, new DonationRouter.Ready(1), LIMIT));
+        assertThat(eu.call(DonationRouter.NAME, route, LIMIT)).isInstanceOf(DonationRouter.Unrouted.class);
+        assertThat(ledger.find("refused")).isEmpty();
+    }
+
+    private List<String> singleWorkers() {
+        return nodes.stream()
+                .flatMap(node -> node.call(DonationRouter.NAME, new DonationRouter.Here(), LIMIT).stream())
+                .toList();
     }
 
     @Test

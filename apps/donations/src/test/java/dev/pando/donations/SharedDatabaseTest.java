@@ -149,6 +149,8 @@ class SharedDatabaseTest {
                 .isEqualTo("0");
         assertThat(text("select idx_scan from pg_stat_user_indexes where indexrelname = 'donation_group'"))
                 .isEqualTo("0");
+        assertThat(text("select idx_tup_read from pg_stat_user_indexes where indexrelname = 'donation_id'"))
+                .isEqualTo("0");
     }
 
     private FluentConfiguration flyway() {

@@ -8,6 +8,8 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// A TCP connection to a local port that a test can break and restore.
 public final class Wire implements AutoCloseable {
@@ -15,6 +17,8 @@ public final class Wire implements AutoCloseable {
     private final int target;
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+    private final AtomicInteger roundTrips = new AtomicInteger();
+    private volatile boolean losesAnswer;
     private volatile boolean cut;
     private volatile boolean silent;
     private volatile Duration roundTrip = Duration.ZERO;
@@ -45,6 +49,16 @@ public final class Wire implements AutoCloseable {
         this.roundTrip = roundTrip;
     }
 
+    /// Ends the connection on which the next answer arrives.
+    void loseNextAnswer() {
+        losesAnswer = true;
+    }
+
+    /// How often a client has sent something after an answer.
+    int roundTrips() {
+        return roundTrips.get();
+    }
+
     public void mend() {
         if (silent) {
             // The open connections have lost data.
@@ -65,19 +79,27 @@ public final class Wire implements AutoCloseable {
                 if (cut) {
                     cut();
                 }
-                Thread.startVirtualThread(() -> copy(client, server, true));
-                Thread.startVirtualThread(() -> copy(server, client, false));
+                var isAnswered = new AtomicBoolean();
+                Thread.startVirtualThread(() -> copy(client, server, true, isAnswered));
+                Thread.startVirtualThread(() -> copy(server, client, false, isAnswered));
             } catch (IOException _) {
                 // Closed.
             }
         }
     }
 
-    private void copy(Socket from, Socket to, boolean isRequest) {
+    private void copy(Socket from, Socket to, boolean isRequest, AtomicBoolean isAnswered) {
         try (from;
                 to) {
             byte[] buffer = new byte[8192];
             for (int length; (length = from.getInputStream().read(buffer)) >= 0; ) {
+                if (isAnswered.getAndSet(!isRequest) && isRequest) {
+                    roundTrips.incrementAndGet();
+                }
+                if (!isRequest && losesAnswer) {
+                    losesAnswer = false;
+                    return;
+                }
                 if (isRequest && roundTrip.isPositive()) {
                     Thread.sleep(roundTrip);
                 }

@@ -2,7 +2,9 @@ package dev.pando.sql;
 
 import dev.pando.core.Token;
 import dev.pando.sql.internal.jdbc.Session;
+import dev.pando.sql.internal.jdbc.SingleTripTable;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +31,7 @@ final class BatchTransaction<W, R> {
     ///
     /// @param committed runs after a commit, before its callers are answered
     void run(Runnable committed) throws SQLException {
-        batch.writes().stream().filter(QueuedWrite::start).forEach(write -> open.put(write.key(), write));
+        start();
         answerKnown(open);
         checkTokens();
         if (open.isEmpty()) {
@@ -50,6 +52,26 @@ final class BatchTransaction<W, R> {
         }
     }
 
+    /// Instead of [#run], commits in one round trip as many writes as the table can, and returns the others.
+    Backlog.Batch<W, R> runAtOnce(SingleTripTable<W, R> single, Duration lockTimeout, Runnable committed)
+            throws SQLException {
+        start();
+        Map<String, R> answers = session.commitAtOnce(single, writes(open), lockTimeout);
+        if (!answers.isEmpty()) {
+            committed.run();
+        }
+        answer(open, answers);
+        return batch.with(List.copyOf(open.values()));
+    }
+
+    private void start() {
+        for (QueuedWrite<W, R> write : batch.writes()) {
+            if (write.start()) {
+                open.put(write.key(), write);
+            }
+        }
+    }
+
     /// The writes that were left out because another transaction has locked their keys.
     List<QueuedWrite<W, R>> locked() {
         return locked;
@@ -62,13 +84,17 @@ final class BatchTransaction<W, R> {
 
     private void answerKnown(SortedMap<String, QueuedWrite<W, R>> writes) throws SQLException {
         if (!writes.isEmpty()) {
-            table.known(session.connection(), writes(writes), batch.inDoubt()).forEach((key, answer) -> {
-                QueuedWrite<W, R> write = writes.remove(key);
-                if (write != null) {
-                    write.answer(answer);
-                }
-            });
+            answer(writes, table.known(session.connection(), writes(writes), batch.inDoubt()));
         }
+    }
+
+    private void answer(SortedMap<String, QueuedWrite<W, R>> writes, Map<String, R> answers) {
+        answers.forEach((key, answer) -> {
+            QueuedWrite<W, R> write = writes.remove(key);
+            if (write != null) {
+                write.answer(answer);
+            }
+        });
     }
 
     private void checkTokens() throws SQLException {

@@ -6,6 +6,7 @@ import dev.pando.sql.Backlog.Batch;
 import dev.pando.sql.internal.jdbc.Fault;
 import dev.pando.sql.internal.jdbc.Product;
 import dev.pando.sql.internal.jdbc.Session;
+import dev.pando.sql.internal.jdbc.SingleTripTable;
 import dev.pando.sql.internal.jdbc.SqlFailures;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -73,7 +74,14 @@ public final class BatchWriter<W, R> implements AutoCloseable {
     /// All other keys wait while the writer's thread waits for a lock, so it soon gives up and retries later.
     private static final Duration LOCK_TIMEOUT = Duration.ofMillis(50);
 
+    /// Longer, because the transactions of all nodes may queue for one row. After a timeout the batch takes several
+    /// round trips, holds that row for longer, and so makes others time out too.
+    private static final Duration SINGLE_TRIP_LOCK_TIMEOUT = Duration.ofMillis(250);
+
     private static final Duration PROBE_LOCK_TIMEOUT = Duration.ofMillis(500);
+
+    private static final int GATHERED_WRITES_MAX = 32;
+    private static final Duration GATHER_TIME_MAX = Duration.ofMillis(20);
 
     /// A pool with a free connection is faster than this.
     private static final Duration LINGER_MIN = Duration.ofMillis(1);
@@ -200,7 +208,7 @@ public final class BatchWriter<W, R> implements AutoCloseable {
                     probe(session);
                 }
                 // New writes, halves of failed batches and retries take turns, so that none starves the others.
-                busy = tryToCommit(session, Optional.of(Batch.of(queue.take(backlog.keys()))));
+                busy = tryToCommitNew(session, Batch.of(queue.take(backlog.keys())));
                 busy |= tryToCommit(session, backlog.pollReady());
                 busy |= tryToCommit(session, backlog.pollDelayed(now()));
                 if (!busy && linger >= LINGER_MIN.toNanos() && now() - asked < LINGER_PERIOD.toNanos()) {
@@ -250,6 +258,10 @@ public final class BatchWriter<W, R> implements AutoCloseable {
 
     private void begin(Session session, Duration lockTimeout) throws SQLException {
         session.begin(lockTimeout);
+        checkDurability(session);
+    }
+
+    private void checkDurability(Session session) throws SQLException {
         if (!durabilityChecked) {
             session.durabilityProblem().ifPresent(problem -> log.warn("{} {}", name, problem));
             durabilityChecked = true;
@@ -260,6 +272,59 @@ public final class BatchWriter<W, R> implements AutoCloseable {
         if (queue.report(null)) {
             log.info("{} can be reached again", name);
         }
+    }
+
+    /// @return whether there was anything to try
+    private boolean tryToCommitNew(Session session, Batch<W, R> batch) throws SQLException {
+        if (batch.writes().isEmpty()
+                || session.product() != Product.POSTGRES
+                || !(table instanceof SingleTripTable<W, R> single)) {
+            return tryToCommit(session, Optional.of(batch));
+        }
+        long start = now();
+        Tracing.together("commit writes", batch.writes(), QueuedWrite::context, () -> {
+            Batch<W, R> rest = commitAtOnce(session, single, batch);
+            if (!rest.writes().isEmpty()) {
+                commit(session, rest);
+            }
+        });
+        gather(batch.writes().size(), now() - start);
+        return true;
+    }
+
+    /// A commit in one round trip is so quick that batches would stay small and costly. So the writer briefly waits
+    /// for the callers that it has just answered. A lone caller's next write ends the wait.
+    private void gather(int answered, long commitNanos) {
+        queue.gather(
+                Math.min(answered + queue.size(), GATHERED_WRITES_MAX),
+                Math.min(2 * commitNanos, GATHER_TIME_MAX.toNanos()));
+    }
+
+    /// Returns the writes that need the usual steps.
+    ///
+    /// @throws SQLException if the database is unavailable. The batch is then in the backlog
+    private Batch<W, R> commitAtOnce(Session session, SingleTripTable<W, R> single, Batch<W, R> batch)
+            throws SQLException {
+        try {
+            long start = now();
+            checkDurability(session);
+            return new BatchTransaction<>(session, table, batch)
+                    .runAtOnce(single, SINGLE_TRIP_LOCK_TIMEOUT, () -> committed(start));
+        } catch (SQLException | RuntimeException | Error thrown) {
+            Exception cause = SqlFailures.first(thrown);
+            Fault fault = session.recover(cause);
+            if (fault != Fault.UNAVAILABLE) {
+                return cause instanceof SQLException ? batch : batch.doubted();
+            }
+            commitAbandoned = true;
+            backlog.failed(batch.doubted(), fault, cause, now());
+            throw new SQLException(SqlFailures.line(cause), cause);
+        }
+    }
+
+    private void committed(long startNanos) {
+        counter.committed(now() - startNanos);
+        reached();
     }
 
     /// @return whether there was anything to try
@@ -280,10 +345,7 @@ public final class BatchWriter<W, R> implements AutoCloseable {
         try {
             long start = now();
             begin(session, LOCK_TIMEOUT);
-            transaction.run(() -> {
-                counter.committed(now() - start);
-                reached();
-            });
+            transaction.run(() -> committed(start));
             backlog.locked(batch.with(transaction.locked()), now());
         } catch (SQLException | RuntimeException | Error thrown) {
             Exception cause = SqlFailures.first(thrown);

@@ -158,9 +158,12 @@ public final class TokenFence {
     }
 
     /// Makes the transaction's commit wait for a synchronous standby, which a commit without changes would not.
-    /// PostgreSQL logs the lock of a row as a change.
+    /// PostgreSQL logs an insert even if it is undone. No holder has the empty key.
     void touch(Connection connection) throws SQLException {
-        Sql.execute(connection, "select 1 from " + table + " limit 1 for key share");
+        Sql.execute(
+                connection,
+                "savepoint touch; insert into " + table
+                        + " (fence_key, stamp, node, incarnation) values ('', 0, '', 0); rollback to touch");
     }
 
     /// Throws if the table cannot be written. Changes nothing.

@@ -38,6 +38,9 @@ final class WriteQueue<W, R> {
     private boolean closed;
     private long closedNanos;
 
+    /// While the writer gathers a batch, fewer writes than these do not wake it.
+    private int awaitedWrites;
+
     /// A caller has requested a probe.
     private boolean probeRequested;
 
@@ -87,7 +90,9 @@ final class WriteQueue<W, R> {
             }
             writes.add(write);
             expectResponse();
-            work.signal();
+            if (writes.size() >= awaitedWrites) {
+                work.signal();
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw failure(Reason.UNAVAILABLE, "the caller was interrupted");
@@ -200,6 +205,23 @@ final class WriteQueue<W, R> {
         } catch (InterruptedException e) {
             throw new IllegalStateException("nobody interrupts the writer's thread", e);
         } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Waits briefly until so many writes are queued.
+    void gather(int count, long nanos) {
+        lock.lock();
+        try {
+            awaitedWrites = count;
+            long left = nanos;
+            while (!closed && writes.size() < count && left > 0) {
+                left = work.awaitNanos(left);
+            }
+        } catch (InterruptedException e) {
+            throw new IllegalStateException("nobody interrupts the writer's thread", e);
+        } finally {
+            awaitedWrites = 0;
             lock.unlock();
         }
     }

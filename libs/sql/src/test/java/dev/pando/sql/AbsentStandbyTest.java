@@ -13,7 +13,9 @@ import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.testkit.FreePorts;
 import dev.pando.tools.Tools;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -78,6 +80,23 @@ final class AbsentStandbyTest {
                 requireStandby(server, "");
                 assertThat(store.write("key", token, change, Duration.ofMinutes(1)))
                         .isTrue();
+            }
+        }
+    }
+
+    @Test
+    void touchingAnEmptyFenceWaitsForTheStandby() throws Exception {
+        try (PostgresServer server = start()) {
+            connectTo(server.url(PostgresServer.USER));
+            TokenFence fence = TokenFence.in("fence");
+            Database.at(server.url(PostgresServer.USER)).run(fence.createTable());
+            requireStandby(server, "absent");
+            try (Connection connection = source.getConnection()) {
+                connection.setAutoCommit(false);
+                fence.touch(connection);
+
+                assertThatThrownBy(connection::commit).hasRootCauseInstanceOf(SocketTimeoutException.class);
+                assertThat(server.query(WAITING)).containsExactly("1");
             }
         }
     }

@@ -91,7 +91,7 @@ record ServiceNode(
     }
 
     private int runAlone(List<Supervisable> last) {
-        Workers workers = Workers.local(node, Workers.idleTime());
+        Workers workers = Workers.pooled(node);
         Notices notices = Notices.local(node, region);
         List<Supervisable> children =
                 new ArrayList<>(List.of(workers.childSpec(), new DonationRouter(workers).childSpec(), notices));
@@ -124,7 +124,7 @@ record ServiceNode(
             Placement placement,
             int expected) {
         Cluster cluster = topologies.cluster();
-        Workers workers = Workers.regional(cluster, placement);
+        Workers workers = Workers.pooled(cluster, placement);
         Notices notices = Notices.of(cluster, region);
         Topics topics = Topics.of(cluster);
         // The last one stops first, so the node hands its workers over while it still has the cluster.

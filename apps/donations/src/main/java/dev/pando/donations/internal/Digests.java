@@ -6,9 +6,20 @@ import java.security.NoSuchAlgorithmException;
 /// Hash functions without a checked exception.
 public final class Digests {
 
+    /// Never updated. A copy costs less than the reflection in `getInstance`.
+    private static final MessageDigest EMPTY_SHA_256 = lookUp();
+
     private Digests() {}
 
     public static MessageDigest sha256() {
+        try {
+            return (MessageDigest) EMPTY_SHA_256.clone();
+        } catch (CloneNotSupportedException _) {
+            return lookUp();
+        }
+    }
+
+    private static MessageDigest lookUp() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

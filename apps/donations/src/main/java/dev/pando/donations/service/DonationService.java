@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// ```java
 /// Node node = Node.start("donations", DonationProtocols.all(), Resources.of(ledger));
-/// Workers workers = Workers.local(node, Workers.idleTime());
+/// Workers workers = Workers.pooled(node);
 /// Notices notices = Notices.local(node, Optional.of("eu-west"));
 /// DonationService service = DonationService.of(node, config, notices, Probes.start(node, checks));
 /// node.start(Supervisor.of(

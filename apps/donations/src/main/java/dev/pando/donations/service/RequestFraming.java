@@ -165,13 +165,13 @@ final class RequestFraming {
 
     /// A line with its end, or the beginning of one that is too long.
     private String line() {
-        var line = new ByteArrayOutputStream();
+        var line = new StringBuilder();
         byte last;
         do {
             last = source.read();
-            line.write(last);
-        } while (last != '\n' && line.size() <= LINE_BYTES_MAX);
-        return line.toString(StandardCharsets.ISO_8859_1);
+            line.append((char) Byte.toUnsignedInt(last));
+        } while (last != '\n' && line.length() <= LINE_BYTES_MAX);
+        return line.toString();
     }
 
     private static byte[] bytes(String text) {

@@ -90,7 +90,7 @@ final class TestService implements AutoCloseable {
         this.node = node;
         ledger = node.resources().get(Ledger.class);
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        Workers workers = Workers.local(node);
+        Workers workers = Workers.pooled(node);
         var own = new ServiceHealth(node);
         own.bindTo(meters);
         health = DonationService.journalOf(node).isPresent()

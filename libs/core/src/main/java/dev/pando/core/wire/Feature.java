@@ -94,7 +94,10 @@ public enum Feature {
     AWAITED_READS,
 
     /// The node erases and inspects entities, ends their hung handlers, and reports the figures of their requests.
-    ENTITY_SUPPORT;
+    ENTITY_SUPPORT,
+
+    /// The node knows the long-lived workers that record any donation.
+    POOLED_WORKERS;
 
     private static final Set<Feature> ALL = Collections.unmodifiableSet(EnumSet.allOf(Feature.class));
 

@@ -2,7 +2,10 @@ package dev.pando.sql.internal.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
+import java.util.WeakHashMap;
 import org.postgresql.PGConnection;
 import org.postgresql.jdbc.AutoSave;
 
@@ -10,6 +13,9 @@ import org.postgresql.jdbc.AutoSave;
 ///
 /// @param prepareThreshold as the application has set it
 record PostgresDriver(PGConnection driver, int prepareThreshold) {
+
+    /// The results of [#keepsItsSession], which outlive the loan of a pooled connection.
+    private static final Map<PGConnection, Boolean> KEEPS_SESSION = Collections.synchronizedMap(new WeakHashMap<>());
 
     /// Empty if the connection is not one of that driver.
     static Optional<PostgresDriver> of(Connection connection) throws SQLException {
@@ -43,15 +49,24 @@ record PostgresDriver(PGConnection driver, int prepareThreshold) {
     /// Whether the connection has one server session for its whole life. A pooler that exchanges sessions has to
     /// invent the process id that it reports at the login. Call this between two transactions.
     boolean keepsItsSession(Connection connection) throws SQLException {
-        String process = Sql.text(connection, "select pg_backend_pid()");
-        connection.rollback();
-        return process.equals(Integer.toString(driver.getBackendPID()));
+        Boolean keeps = KEEPS_SESSION.get(driver);
+        if (keeps == null) {
+            String process = Sql.text(connection, "select pg_backend_pid()");
+            connection.rollback();
+            keeps = process.equals(Integer.toString(driver.getBackendPID()));
+            KEEPS_SESSION.put(driver, keeps);
+        }
+        return keeps;
     }
 
     /// Runs work with named statements, unless the application has turned them off.
     <T> T withNamedStatements(Connection connection, Database.Work<T> work) throws SQLException {
         // With -1 the driver would describe each statement first, and then split its round trip.
-        driver.setPrepareThreshold(Math.abs(prepareThreshold));
+        return withPrepareThreshold(Math.abs(prepareThreshold), connection, work);
+    }
+
+    <T> T withPrepareThreshold(int threshold, Connection connection, Database.Work<T> work) throws SQLException {
+        driver.setPrepareThreshold(threshold);
         try {
             return work.run(connection);
         } finally {

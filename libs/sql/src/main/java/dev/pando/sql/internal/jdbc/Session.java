@@ -9,6 +9,7 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -134,6 +135,20 @@ public final class Session implements AutoCloseable {
             return true;
         });
         stopWatchdog();
+    }
+
+    /// Runs [SingleTripTable#commitAtOnce] as a transaction. Only for PostgreSQL.
+    public <W, R> Map<String, R> commitAtOnce(SingleTripTable<W, R> table, List<W> writes, Duration lockTimeout)
+            throws SQLException {
+        begin(new TransactionControl.Options(Database.Mode.SELF_CONTAINED, lockTimeout, Optional.empty(), false));
+        Database.Work<Map<String, R>> work =
+                _ -> table.commitAtOnce(connection, PostgresControl.beginSingleTrip(lockTimeout), writes);
+        boolean isNamed =
+                table.keepsPlans() && postgres.isPresent() && postgres.get().keepsItsSession(connection);
+        Map<String, R> answers =
+                committing(isNamed ? _ -> postgres.orElseThrow().withPrepareThreshold(1, connection, work) : work);
+        stopWatchdog();
+        return answers;
     }
 
     /// As [#committing], for the work of [Database.Mode#SELF_CONTAINED]. It only calls functions, so the server may

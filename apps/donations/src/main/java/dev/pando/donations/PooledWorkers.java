@@ -1,0 +1,91 @@
+package dev.pando.donations;
+
+import dev.pando.core.ChildSpec;
+import dev.pando.core.ExitException;
+import dev.pando.core.Node;
+import dev.pando.core.NodeName;
+import dev.pando.core.Pid;
+import dev.pando.core.Self;
+import dev.pando.core.Strategy;
+import dev.pando.core.Supervisor;
+import dev.pando.observer.console.Console;
+import dev.pando.observer.http.HealthChecks;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// One long-lived [PooledWorker] on each node, in front of workers for single donations.
+///
+/// **Problem.** Starting a [DonationWorker] in a cluster costs more than recording its donation.
+///
+/// **Approach.** A pooled worker makes the first attempt. If that fails in any way, the [DonationRouter] starts the
+/// donation's own worker, and retries there.
+///
+/// **Invariant.** A pooled worker claims no donation, so only the ledger's keys keep one from being recorded twice.
+///
+/// See `docs/internals/adr/0057-pooled-workers.md`.
+record PooledWorkers(Workers single, Choice choice) implements Workers {
+
+    /// Chooses the node whose pooled worker gets a donation; none if the donation needs a worker of its own.
+    @FunctionalInterface
+    interface Choice {
+        Optional<NodeName> nodeFor(Donation donation, Duration within);
+    }
+
+    /// Returns nothing if the donation is not known to be recorded. Call this in a process.
+    Optional<Receipt> attempt(DonationRouter.Route route, Optional<ClientKey> key) {
+        try {
+            Optional<NodeName> chosen = choice.nodeFor(route.donation(), route.within());
+            var attempt = new PooledWorker.Attempt(route.donation(), route.source(), key);
+            return chosen.isEmpty()
+                    ? Optional.empty()
+                    : Self.call(PooledWorker.NAME.on(chosen.get()), attempt, route.within());
+        } catch (ExitException _) {
+            Self.checkpoint();
+            return Optional.empty();
+        }
+    }
+
+    /// The pooled worker stops last, when the other nodes have stopped choosing this one.
+    @Override
+    public ChildSpec childSpec() {
+        ChildSpec pooled =
+                ChildSpec.of(PooledWorker.NAME.value(), new PooledWorker()).name(PooledWorker.NAME);
+        return ChildSpec.of("donations.pool", Supervisor.of(Strategy.ONE_FOR_ONE, pooled, single));
+    }
+
+    @Override
+    public Node node() {
+        return single.node();
+    }
+
+    @Override
+    public Console shownBy(Console console) {
+        return single.shownBy(console);
+    }
+
+    @Override
+    public HealthChecks checkedBy(HealthChecks health) {
+        return single.checkedBy(health);
+    }
+
+    @Override
+    public boolean isReady(int nodes) {
+        return single.isReady(nodes);
+    }
+
+    @Override
+    public Pid startOrGet(String donationId, Duration within) {
+        return single.startOrGet(donationId, within);
+    }
+
+    @Override
+    public List<String> here() {
+        return single.here();
+    }
+
+    @Override
+    public int missing(NodeName lost) {
+        return single.missing(lost);
+    }
+}
