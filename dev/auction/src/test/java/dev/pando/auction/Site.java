@@ -35,7 +35,9 @@ final class Site implements AutoCloseable {
 
     static final int INSTANCES = 3;
 
-    private static final Path JAR = Path.of("../../target/auction/example/target/auction.jar");
+    static final Path PROJECT = Path.of("../../target/auction/example");
+
+    private static final Path JAR = PROJECT.resolve("target/auction.jar");
     private static final Path README = Path.of("../../examples/auction/README.md");
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
@@ -76,9 +78,14 @@ final class Site implements AutoCloseable {
 
     /// Starts instances at the same time, and waits until they are ready.
     void start(int... instances) throws IOException, InterruptedException {
+        start(List.of("-jar", JAR), instances);
+    }
+
+    /// @param program the JVM's arguments up to the jar
+    void start(List<Object> program, int... instances) throws IOException, InterruptedException {
         for (int instance : instances) {
             var command = Command.smallJvm(256)
-                    .with("-jar", JAR, "--server.address=127.0.0.1", "--server.port=" + ports.get(instance))
+                    .with(program, "--server.address=127.0.0.1", "--server.port=" + ports.get(instance))
                     .with(
                             "--spring.datasource.url=" + database + "?user=" + PostgresServer.USER,
                             "--auction.report-cron=*/2 * * * * *");
