@@ -3,6 +3,7 @@ package dev.pando.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.pando.bench.child.MeasuredProcess;
 import dev.pando.cli.Json;
 import dev.pando.cli.Main;
 import dev.pando.postgres.PostgresServer;
@@ -59,6 +60,15 @@ final class EntitiesIT {
             assertThat(figure.at("/jdbc/0").asDouble() + figure.at("/dbos/0").asDouble())
                     .isPositive();
         });
+    }
+
+    @Test
+    void busyHandlersAreLimitedByTheProcessorsOfTheirNodes() throws IOException {
+        Tools.need(MeasuredProcess.isInstalled("taskset"), "this test needs taskset (Debian: util-linux)");
+        JsonNode figures = figures("--only scaling --warm-up 1");
+
+        assertThat(figures.at("/2/pando/0").asDouble()).isStrictlyBetween(0.0, 200.0);
+        assertThat(figures.at("/5/pando/0").asDouble()).isStrictlyBetween(0.0, 400.0);
     }
 
     @Test

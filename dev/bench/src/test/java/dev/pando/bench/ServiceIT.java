@@ -36,7 +36,9 @@ class ServiceIT {
         ServiceReport report = ServiceBench.run(settings, _ -> {});
 
         assertThat(report.faults()).isEmpty();
-        assertThat(report.rates()).extracting(Rate::server).containsExactly(Part.PLAIN, Part.ONE, Part.THREE);
+        assertThat(report.rates())
+                .extracting(Rate::server)
+                .containsExactly(Part.PLAIN, Part.ONE, Part.THREE, Part.TUNED);
         assertThat(report.rates()).allSatisfy(rate -> {
             assertThat(rate.perSecond()).isPositive();
             assertThat(rate.p99Millis()).isGreaterThan(rate.medianMillis());

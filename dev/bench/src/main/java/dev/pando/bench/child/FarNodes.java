@@ -25,6 +25,10 @@ public final class FarNodes implements AutoCloseable {
         nodes.remove().close();
     }
 
+    public List<ProcessHandle> handles() {
+        return nodes.stream().map(MeasuredProcess::handle).toList();
+    }
+
     /// The processor time that all of them have taken.
     public Duration processorTime() {
         return nodes.stream().map(MeasuredProcess::processorTime).reduce(Duration.ZERO, Duration::plus);

@@ -18,6 +18,15 @@ public final class MeasuredJvm {
     /// The line that a node prints when the next one may start.
     public static final String READY = "ready";
 
+    /// The manual's options for a node with one processor or less.
+    public static final List<String> ONE_PROCESSOR = List.of(
+            "-XX:+UseSerialGC",
+            "-XX:FreqInlineSize=80",
+            "-XX:InlineSmallCode=800",
+            "-XX:MaxInlineLevel=6",
+            "-XX:CICompilerCount=6",
+            "-XX:-UseDynamicNumberOfCompilerThreads");
+
     static final String RESULT = "result ";
 
     private static final int FAILED = 1;

@@ -143,6 +143,10 @@ public final class MeasuredProcess implements AutoCloseable {
         return lines;
     }
 
+    ProcessHandle handle() {
+        return process.toHandle();
+    }
+
     /// The processor time that it has taken.
     public Duration processorTime() {
         return processorTime(process.toHandle());

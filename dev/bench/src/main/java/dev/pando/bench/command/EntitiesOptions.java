@@ -19,7 +19,8 @@ final class EntitiesOptions extends BenchCommand.Format {
             names = "--only",
             paramLabel = "PART",
             split = ",",
-            description = "Measures only these parts: changes, writes, sagas, activations, population, failover.")
+            description =
+                    "Measures only these parts: changes, writes, sagas, activations, population, failover, scaling.")
     private List<String> only = new ArrayList<>();
 
     @Option(
@@ -62,6 +63,12 @@ final class EntitiesOptions extends BenchCommand.Format {
             description = "How many in-memory entities three nodes hold. Default: ${DEFAULT-VALUE}.")
     private int population = 10_000_000;
 
+    @Option(
+            names = "--warm-up",
+            paramLabel = "S",
+            description = "The seconds of load before each rate of scaling. Default: ${DEFAULT-VALUE}.")
+    private int warmUp = 150;
+
     EntitiesBench.Settings settings() {
         return new EntitiesBench.Settings(
                 SuiteOptions.select(only, List.of(Part.values())),
@@ -69,7 +76,8 @@ final class EntitiesOptions extends BenchCommand.Format {
                 atLeast("--rounds", rounds, 1),
                 Duration.ofSeconds(atLeast("--seconds", seconds, 1)),
                 atLeast("--entities", entities, 1),
-                atLeast("--population", population, 1));
+                atLeast("--population", population, 1),
+                Duration.ofSeconds(atLeast("--warm-up", warmUp, 1)));
     }
 
     /// Does some work with the given database, or with a server that ends with the work.

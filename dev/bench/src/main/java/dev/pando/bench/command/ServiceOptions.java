@@ -27,7 +27,7 @@ final class ServiceOptions extends BenchCommand.Format {
             names = "--only",
             paramLabel = "PART",
             split = ",",
-            description = "Measures only these parts: plain, one, three, start.")
+            description = "Measures only these parts: plain, one, three, tuned, start.")
     private List<Part> only = new ArrayList<>();
 
     @Option(

@@ -21,7 +21,8 @@ public final class EntitiesBench {
         SAGAS,
         ACTIVATIONS,
         POPULATION,
-        FAILOVER;
+        FAILOVER,
+        SCALING;
 
         @Override
         public String toString() {
@@ -36,7 +37,9 @@ public final class EntitiesBench {
     /// @param turn how long one turn of changes, writes or sagas takes
     /// @param entities how many a turn activates, and how many a failover calls
     /// @param population how many in-memory entities there are
-    public record Settings(List<Part> parts, int nodes, int rounds, Duration turn, int entities, int population) {}
+    /// @param warmUp of the nodes with one processor, whose rates are then measured for all rounds of turns
+    public record Settings(
+            List<Part> parts, int nodes, int rounds, Duration turn, int entities, int population, Duration warmUp) {}
 
     /// Measures the chosen parts on the database at this JDBC URL.
     ///
@@ -53,6 +56,13 @@ public final class EntitiesBench {
                     case ACTIVATIONS -> figures.add(new BesidePekko(schema, settings, log).activations());
                     case POPULATION -> figures.addAll(Population.measure(schema.url(), settings.population()));
                     case FAILOVER -> figures.addAll(Failover.measure(schema.url(), settings, log));
+                    case SCALING -> {
+                        Duration time = settings.turn().multipliedBy(settings.rounds());
+                        figures.addAll(ScaleOut.measure(url, 1, settings.warmUp(), time, log)
+                                .figures("one node"));
+                        figures.addAll(ScaleOut.measure(url, 2, settings.warmUp(), time, log)
+                                .figures("two nodes"));
+                    }
                 }
             }
         }

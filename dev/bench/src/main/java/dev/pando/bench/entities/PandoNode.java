@@ -111,6 +111,7 @@ final class PandoNode implements AutoCloseable {
                 connections,
                 Account.class,
                 ListedAccount.class,
+                PinnedNode.BusyAccount.class,
                 Room.class,
                 Probe.class,
                 PandoSaga.Order.class,

@@ -89,6 +89,13 @@ record Installation(List<Path> classPath, List<String> options) {
         return with("-XX:AOTCache=" + cache).with("-XX:AOTMode=on").with("-XX:+VerifySharedSpaces");
     }
 
+    Installation forOneProcessor() {
+        return new Installation(
+                classPath,
+                Stream.concat(options.stream(), MeasuredJvm.ONE_PROCESSOR.stream())
+                        .toList());
+    }
+
     private Installation with(String option) {
         return new Installation(
                 classPath, Stream.concat(options.stream(), Stream.of(option)).toList());

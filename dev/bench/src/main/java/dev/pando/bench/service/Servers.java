@@ -115,8 +115,8 @@ final class Servers implements AutoCloseable {
         return Wrk.against(ports, tokens, folder);
     }
 
-    Duration processorTime() {
-        return processes.processorTime();
+    List<ProcessHandle> handles() {
+        return processes.handles();
     }
 
     @Override

@@ -1,6 +1,9 @@
 package dev.pando.bench.service;
 
 import dev.pando.bench.child.TemporaryPostgres;
+import dev.pando.bench.measure.ProcessorTime;
+import dev.pando.bench.measure.Throughput;
+import dev.pando.bench.measure.WarmUp;
 import dev.pando.bench.service.ServiceReport.Rate;
 import dev.pando.bench.service.ServiceReport.Start;
 import dev.pando.donations.LedgerConfig;
@@ -8,6 +11,8 @@ import dev.pando.postgres.PostgresServer;
 import dev.pando.testkit.TemporaryFolder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Consumer;
 
 /// Measures `pando serve`: how many donations it takes from [Wrk] beside a [PlainServer], and how soon it is ready.
@@ -30,6 +34,7 @@ public final class ServiceBench {
     private final Path folder;
     private final Consumer<String> log;
     private final Installation pando;
+    private final Optional<Installation> cached;
     private final List<String> faults = new ArrayList<>();
 
     /// What can be measured. All but [#START] are rates.
@@ -40,6 +45,8 @@ public final class ServiceBench {
         ONE,
         /// A cluster of three nodes.
         THREE,
+        /// The same, with the manual's JVM options for one processor.
+        TUNED,
         /// The time until one node is ready.
         START
     }
@@ -68,12 +75,15 @@ public final class ServiceBench {
     public record Settings(Set<Part> parts, Load load, int rounds, int starts, Optional<Path> release) {}
 
     private ServiceBench(LedgerConfig database, Settings settings, Path folder, Consumer<String> log)
-            throws IOException {
+            throws IOException, InterruptedException {
         this.database = database;
         this.settings = settings;
         this.folder = folder;
         this.log = log;
         this.pando = Installation.current();
+        log.accept(pando.hasOnlyJars() ? "creates the ahead-of-time cache" : "runs without an ahead-of-time cache");
+        this.cached =
+                pando.hasOnlyJars() ? Optional.of(pando.withCache(folder.resolve("pando.aot"))) : Optional.empty();
     }
 
     /// Runs the measurements one after the other.
@@ -98,7 +108,7 @@ public final class ServiceBench {
         boolean isPostgres = ScratchSchema.isPostgres(database);
         List<Rate> rates = new ArrayList<>();
         for (int round = 0; round < settings.rounds(); round++) {
-            for (Part part : List.of(Part.PLAIN, Part.ONE, Part.THREE)) {
+            for (Part part : List.of(Part.PLAIN, Part.ONE, Part.THREE, Part.TUNED)) {
                 if (settings.parts().contains(part) && (isPostgres || part != Part.PLAIN)) {
                     rates.add(rate(part));
                 }
@@ -111,34 +121,43 @@ public final class ServiceBench {
 
     private Rate rate(Part part) throws IOException, InterruptedException, SQLException {
         Load load = settings.load();
-        // Begins each key, since the ledger may hold the donations of another run.
-        String run = UUID.randomUUID().toString();
         try (ScratchSchema schema = ScratchSchema.in(database);
                 Servers servers = new Servers(schema.config(), folder)) {
             if (part == Part.PLAIN) {
                 servers.startPlain();
             } else {
-                servers.startPando(pando, part == Part.ONE ? 1 : CLUSTER_NODES);
+                Installation build = cached.orElse(pando);
+                servers.startPando(
+                        part == Part.TUNED ? build.forOneProcessor() : build, part == Part.ONE ? 1 : CLUSTER_NODES);
             }
             Wrk wrk = servers.client();
-            Wrk.Answers warmUp = wrk.run(run + "-warm-up", load.connections(), load.warmUp());
-            log.accept(ServiceReport.label(part) + ": " + warmUp.accepted() + " donations in the warm-up");
-            long before = schema.donations();
-            Duration processor = servers.processorTime();
-            Wrk.Answers answers = wrk.run(run + "-measured", load.connections(), load.time());
-            double micros = servers.processorTime().minus(processor).toNanos() / 1e3;
-            check(ServiceReport.label(part), warmUp, answers, schema.donations() - before);
-            return new Rate(
-                    part,
-                    answers.accepted() / answers.seconds(),
-                    micros / Math.max(1, answers.accepted()),
-                    answers.medianMillis(),
-                    answers.p99Millis());
+            Optional<ProcessHandle> postgres = postgres();
+            Optional<Double> firstMinute = WarmUp.run(
+                    load.warmUp(), time -> wrk.run(load.connections(), time).perSecond());
+            long rows = schema.donations();
+            ProcessorTime before = ProcessorTime.of(servers.handles(), postgres);
+            Wrk.Answers answers = wrk.run(load.connections(), load.time());
+            ProcessorTime each =
+                    ProcessorTime.of(servers.handles(), postgres).since(before, Math.max(1, answers.accepted()));
+            check(ServiceReport.label(part), answers, schema.donations() - rows);
+            var throughput = new Throughput(answers.perSecond(), firstMinute, each);
+            log.accept(ServiceReport.label(part) + ": " + throughput.text());
+            return new Rate(part, throughput, answers.medianMillis(), answers.p99Millis());
+        }
+    }
+
+    private Optional<ProcessHandle> postgres() throws SQLException {
+        if (!ScratchSchema.isPostgres(database)) {
+            return Optional.empty();
+        }
+        try (Connection connection =
+                DriverManager.getConnection(database.url(), database.user(), database.password())) {
+            return ProcessorTime.postgres(connection);
         }
     }
 
     /// `wrk` does not wait for the requests in flight when its time is up, neither in the warm-up nor afterwards.
-    private void check(String server, Wrk.Answers warmUp, Wrk.Answers answers, long recorded) {
+    private void check(String server, Wrk.Answers answers, long recorded) {
         long unknown = 2L * settings.load().connections() + answers.unanswered();
         if (recorded < answers.accepted() || recorded > answers.accepted() + unknown) {
             faults.add("%s: %s donations were confirmed, and %s are in the ledger"
@@ -147,8 +166,8 @@ public final class ServiceBench {
         if (answers.refused() > 0) {
             faults.add(server + ": " + answers.refused() + " donations were refused, one with " + answers.refusal());
         }
-        if (warmUp.accepted() == 0) {
-            faults.add(server + ": nothing was recorded in the warm-up");
+        if (answers.accepted() == 0) {
+            faults.add(server + ": nothing was recorded");
         }
     }
 
@@ -164,10 +183,7 @@ public final class ServiceBench {
                 builds.put(Build.RELEASE, release);
                 var _ = secondsUntilReady(release, released);
             }
-            if (pando.hasOnlyJars()) {
-                log.accept("creates the ahead-of-time cache");
-                builds.put(Build.CACHED, pando.withCache(folder.resolve("pando.aot")));
-            }
+            cached.ifPresent(build -> builds.put(Build.CACHED, build));
             List<Start> starts = new ArrayList<>();
             for (int round = 0; round < settings.starts(); round++) {
                 for (Map.Entry<Build, Installation> build : builds.entrySet()) {

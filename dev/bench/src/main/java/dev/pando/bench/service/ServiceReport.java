@@ -1,6 +1,8 @@
 package dev.pando.bench.service;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.pando.bench.measure.Statistics;
+import dev.pando.bench.measure.Throughput;
 import dev.pando.bench.service.ServiceBench.Build;
 import dev.pando.bench.service.ServiceBench.Part;
 import java.util.List;
@@ -16,9 +18,20 @@ public record ServiceReport(String database, List<Rate> rates, List<Start> start
 
     /// The throughput of one server in one round.
     ///
-    /// @param perSecond donations that were recorded and confirmed
-    /// @param processorMicros the processor time of the server's JVMs for one donation
-    public record Rate(Part server, double perSecond, double processorMicros, double medianMillis, double p99Millis) {}
+    /// @param throughput of donations that were recorded and confirmed
+    public record Rate(Part server, Throughput throughput, double medianMillis, double p99Millis) {
+
+        @JsonProperty
+        public double perSecond() {
+            return throughput.perSecond();
+        }
+
+        /// The processor time of the server's JVMs for one donation, with their compilers.
+        @JsonProperty
+        public double processorMicros() {
+            return throughput.each().jvms() + throughput.each().compilers();
+        }
+    }
 
     /// The time from the start of a JVM until `/ready` answers 200.
     public record Start(Build build, double seconds) {}
@@ -57,10 +70,9 @@ public record ServiceReport(String database, List<Rate> rates, List<Start> start
         for (Rate rate : rates) {
             text.append(String.format(
                     Locale.ROOT,
-                    "%-21s %,6.0f donations/s, %,4.0f µs of JVM processor time each, median %.1f ms, p99 %.1f ms%s\n",
+                    "%-21s %s; median %.1f ms, p99 %.1f ms%s\n",
                     label(rate.server()),
-                    rate.perSecond(),
-                    rate.processorMicros(),
+                    rate.throughput().text(),
                     rate.medianMillis(),
                     rate.p99Millis(),
                     rate.server() == Part.PLAIN ? "" : ratio(rate.perSecond(), perSecond(Part.PLAIN), "plain")));
@@ -92,6 +104,7 @@ public record ServiceReport(String database, List<Rate> rates, List<Start> start
             case PLAIN -> "plain Helidon";
             case ONE -> "one node";
             case THREE -> "three nodes";
+            case TUNED -> "three tuned nodes";
             case START -> "start";
         };
     }

@@ -9,6 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 /// The HTTP benchmark `wrk`, which sends donations as fast as they are answered.
@@ -34,7 +35,12 @@ final class Wrk {
             long unanswered,
             double seconds,
             double medianMillis,
-            double p99Millis) {}
+            double p99Millis) {
+
+        double perSecond() {
+            return accepted / seconds;
+        }
+    }
 
     private Wrk(Path script, List<Integer> ports, List<String> tokens) {
         this.script = script;
@@ -54,9 +60,7 @@ final class Wrk {
     }
 
     /// Sends donations for so long, with a thread for each node.
-    ///
-    /// @param run different for each run, so that no donation is taken for one of another run
-    Answers run(String run, int connections, Duration time) throws IOException {
+    Answers run(int connections, Duration time) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(
                 COMMAND,
                 "--threads=" + ports.size(),
@@ -64,7 +68,8 @@ final class Wrk {
                 "--duration=" + time.toSeconds() + "s",
                 "--script=" + script,
                 "http://127.0.0.1:" + ports.getFirst());
-        builder.environment().put("PANDO_RUN", run);
+        // Begins each key, since the ledger may hold the donations of another run.
+        builder.environment().put("PANDO_RUN", UUID.randomUUID().toString());
         builder.environment()
                 .put("PANDO_PORTS", ports.stream().map(String::valueOf).collect(Collectors.joining(" ")));
         builder.environment().put("PANDO_TOKENS", String.join(" ", tokens));

@@ -63,6 +63,7 @@ public final class Checkout {
     Map<String, String> pages() throws IOException {
         Results results = results();
         String page = replace(PAGE, read(PAGE), "table", Markdown.table(results));
+        page = replace(PAGE, page, "costs", Markdown.costs(results));
         return Map.of(
                 PAGE, replace(PAGE, page, "behind", Markdown.behind(results)),
                 README, replace(README, read(README), "headlines", Markdown.headlines(results)));

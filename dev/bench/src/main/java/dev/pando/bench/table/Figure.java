@@ -1,6 +1,8 @@
 package dev.pando.bench.table;
 
+import dev.pando.bench.measure.ProcessorTime;
 import dev.pando.bench.measure.Statistics;
+import dev.pando.bench.measure.Throughput;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Optional;
@@ -10,7 +12,14 @@ import java.util.Optional;
 /// @param version empty for Pando, whose version is that of the checkout
 /// @param range empty if there was only one sample, or the run did not record it
 /// @param samples how many rounds, turns or messages the median is taken of
-record Figure(Product product, Optional<String> version, double median, Optional<Range> range, int samples) {
+/// @param throughput the details of a server under full load
+record Figure(
+        Product product,
+        Optional<String> version,
+        double median,
+        Optional<Range> range,
+        int samples,
+        Optional<Throughput> throughput) {
 
     /// One digit more than the pages show.
     private static final MathContext STORED_DIGITS = new MathContext(4);
@@ -22,6 +31,19 @@ record Figure(Product product, Optional<String> version, double median, Optional
             throw new IllegalArgumentException(
                     product + " needs a positive median and a sample, but has " + median + " and " + samples);
         }
+    }
+
+    Figure(Product product, Optional<String> version, double median, Optional<Range> range, int samples) {
+        this(product, version, median, range, samples, Optional.empty());
+    }
+
+    static Figure of(Product product, Throughput measured) {
+        ProcessorTime each = measured.each();
+        var stored = new Throughput(
+                rounded(measured.perSecond()),
+                measured.firstMinute().map(Figure::rounded),
+                new ProcessorTime(rounded(each.jvms()), rounded(each.compilers()), rounded(each.database())));
+        return new Figure(product, Optional.empty(), stored.perSecond(), Optional.empty(), 1, Optional.of(stored));
     }
 
     static Figure of(Product product, Optional<String> version, Statistics statistics) {

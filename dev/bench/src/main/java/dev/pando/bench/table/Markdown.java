@@ -2,13 +2,16 @@ package dev.pando.bench.table;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.pando.bench.measure.Throughput;
 import dev.pando.bench.measure.Unit;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Renders the generated regions of the pages.
@@ -32,6 +35,41 @@ final class Markdown {
             lines.add((runs.indexOf(run) + 1) + ". " + run.day() + ", " + run.machine() + ": `" + run.command() + "`");
         }
         return String.join("\n", lines);
+    }
+
+    /// The further columns of the rows that measure servers under full load. A peer of two rows is shown once.
+    static String costs(Results results) {
+        List<String> lines =
+                new ArrayList<>(head("", "warm", "seconds 45 to 60", "JVMs", "their compilers", "database"));
+        Set<Figure> shown = new HashSet<>();
+        for (Result result : results.rows()) {
+            for (Figure figure : result.figures()) {
+                if (figure.throughput().isPresent() && shown.add(figure)) {
+                    String title =
+                            figure.product() == Product.PANDO ? result.row().title() : "… " + figure.name();
+                    lines.add(costLine(title, figure.throughput().get()));
+                }
+            }
+        }
+        return String.join("\n", lines);
+    }
+
+    private static String costLine(String title, Throughput measured) {
+        return line(
+                title,
+                value(Unit.PER_SECOND, measured.perSecond()),
+                measured.firstMinute()
+                        .map(rate -> value(Unit.PER_SECOND, rate) + " (" + Math.round(100 * rate / measured.perSecond())
+                                + " %)")
+                        .orElse(""),
+                value(Unit.MICROS, Math.rint(measured.each().jvms())),
+                value(Unit.MICROS, Math.rint(measured.each().compilers())),
+                value(Unit.MICROS, Math.rint(measured.each().database())));
+    }
+
+    private static String value(Unit unit, double value) {
+        Scale scale = Scale.of(unit, value);
+        return scale.number(value) + scale.suffix();
     }
 
     /// One sentence for each row in which Pando is behind.
@@ -88,7 +126,9 @@ final class Markdown {
     }
 
     private static Optional<Figure> jvmPeer(Result result) {
-        return result.figure(Product.PEKKO).or(() -> result.figure(Product.HELIDON));
+        return result.figure(Product.PEKKO)
+                .or(() -> result.figure(Product.HELIDON))
+                .or(() -> result.figure(Product.ONE_NODE));
     }
 
     private static String jvmPeers(List<Result> rows) {
@@ -114,7 +154,7 @@ final class Markdown {
     /// The median with its unit, and the range at the same scale.
     private static String cell(Unit unit, Figure figure, boolean bold) {
         Scale scale = Scale.of(unit, figure.median());
-        String median = scale.number(figure.median()) + scale.suffix();
+        String median = value(unit, figure.median());
         String range = figure.range()
                 .map(all -> " (" + scale.number(all.min()) + "–" + scale.number(all.max()) + ")")
                 .orElse(figure.samples() == 1 ? " (once)" : "");

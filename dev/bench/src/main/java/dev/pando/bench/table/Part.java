@@ -12,6 +12,7 @@ public enum Part {
     GLOBAL("`GlobalRegistry`, three voters"),
     TOPICS("Topics, three nodes"),
     SERVICE("Donation service on PostgreSQL"),
+    SCALING("Entities on two nodes with one processor each"),
     /// The last part, because Pekko's connection pools stay open in the command's own JVM.
     ENTITIES("Entities on PostgreSQL");
 

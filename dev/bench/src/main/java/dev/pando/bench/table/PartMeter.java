@@ -8,8 +8,9 @@ import dev.pando.bench.child.MeasuredProcess;
 import dev.pando.bench.child.TemporaryPostgres;
 import dev.pando.bench.entities.EntitiesBench;
 import dev.pando.bench.entities.EntitiesReport;
+import dev.pando.bench.entities.ScaleOut;
 import dev.pando.bench.measure.Statistics;
-import dev.pando.bench.measure.Unit;
+import dev.pando.bench.measure.Throughput;
 import dev.pando.bench.service.ServiceBench;
 import dev.pando.bench.service.ServiceReport;
 import dev.pando.bench.topics.TopicsBench;
@@ -39,11 +40,11 @@ record PartMeter(int rounds, Consumer<String> progress) implements Table.Meter {
     private static final int ENTITIES_TURNS = 5;
     private static final Duration ENTITIES_TURN = Duration.ofSeconds(3);
 
-    private static final ServiceBench.Load SERVICE_LOAD =
-            new ServiceBench.Load(96, Duration.ofSeconds(45), Duration.ofSeconds(10));
+    /// Servers under full load have one round, because of this warm-up.
+    private static final Duration SERVER_WARM_UP = Duration.ofSeconds(150);
 
-    /// A round of the service takes over three minutes.
-    private static final int SERVICE_ROUNDS_MAX = 2;
+    private static final Duration SERVER_TIME = Duration.ofSeconds(15);
+    private static final ServiceBench.Load SERVICE_LOAD = new ServiceBench.Load(96, SERVER_WARM_UP, SERVER_TIME);
 
     /// Without this check, a run would fail late, or publish a table without Erlang.
     ///
@@ -57,7 +58,10 @@ record PartMeter(int rounds, Consumer<String> progress) implements Table.Meter {
         if (parts.contains(Part.SERVICE)) {
             checkProgram("wrk", "wrk");
         }
-        if (parts.contains(Part.SERVICE) || parts.contains(Part.ENTITIES)) {
+        if (parts.contains(Part.SCALING)) {
+            checkProgram("taskset", "util-linux");
+        }
+        if (parts.contains(Part.SERVICE) || parts.contains(Part.SCALING) || parts.contains(Part.ENTITIES)) {
             var _ = TemporaryPostgres.programs();
         }
     }
@@ -76,6 +80,7 @@ record PartMeter(int rounds, Consumer<String> progress) implements Table.Meter {
             case LOCAL, SAVINA, CLUSTER, REGISTRY, FAILOVER, GLOBAL -> suite(part, run);
             case TOPICS -> topics(run);
             case SERVICE -> service(run);
+            case SCALING -> scaling(run);
             case ENTITIES -> entities(run);
         };
     }
@@ -140,23 +145,20 @@ record PartMeter(int rounds, Consumer<String> progress) implements Table.Meter {
 
     private List<Result> service(Run run) throws Exception {
         ServiceBench.Settings settings = new ServiceBench.Settings(
-                EnumSet.allOf(ServiceBench.Part.class),
-                SERVICE_LOAD,
-                Math.min(rounds, SERVICE_ROUNDS_MAX),
-                rounds,
-                Optional.empty());
+                EnumSet.allOf(ServiceBench.Part.class), SERVICE_LOAD, 1, rounds, Optional.empty());
         return results(ServiceBench.run(settings, progress), run);
     }
 
     static List<Result> results(ServiceReport report, Run run) {
         report.requireSound();
-        Figure plain = Figure.of(
-                Product.HELIDON,
-                Optional.empty(),
-                Statistics.of(Unit.PER_SECOND, report.perSecond(ServiceBench.Part.PLAIN)));
+        Figure plain = served(Product.HELIDON, report, ServiceBench.Part.PLAIN);
+        Figure one = served(Product.PANDO, report, ServiceBench.Part.ONE);
+        Figure three = served(Product.PANDO, report, ServiceBench.Part.THREE);
+        Figure tuned = served(Product.PANDO, report, ServiceBench.Part.TUNED);
         List<Result> results = new ArrayList<>(List.of(
-                result(PublishedRow.DONATIONS, run, report.perSecond(ServiceBench.Part.ONE), List.of(plain)),
-                result(PublishedRow.DONATIONS_CLUSTER, run, report.perSecond(ServiceBench.Part.THREE), List.of(plain)),
+                new Result(PublishedRow.DONATIONS, run, List.of(one, plain)),
+                new Result(PublishedRow.DONATIONS_CLUSTER, run, List.of(three, plain)),
+                new Result(PublishedRow.DONATIONS_TUNED, run, List.of(tuned, plain)),
                 result(PublishedRow.READY_UNCACHED, run, report.startSeconds(ServiceBench.Build.UNCACHED), List.of())));
         // Only a build of jars has a cache.
         List<Double> cached = report.startSeconds(ServiceBench.Build.CACHED);
@@ -164,6 +166,28 @@ record PartMeter(int rounds, Consumer<String> progress) implements Table.Meter {
             results.add(result(PublishedRow.READY, run, cached, List.of()));
         }
         return results;
+    }
+
+    private static Figure served(Product product, ServiceReport report, ServiceBench.Part server) {
+        return report.rates().stream()
+                .filter(rate -> rate.server() == server)
+                .map(rate -> Figure.of(product, rate.throughput()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private List<Result> scaling(Run run) throws Exception {
+        return TemporaryPostgres.use(EntitiesBench.CONNECTIONS_PER_NODE, url -> {
+            ScaleOut one = ScaleOut.measure(url, 1, SERVER_WARM_UP, SERVER_TIME, progress);
+            ScaleOut two = ScaleOut.measure(url, 2, SERVER_WARM_UP, SERVER_TIME, progress);
+            return List.of(
+                    scaling(PublishedRow.SCALING_QUICK, run, two.quick(), one.quick()),
+                    scaling(PublishedRow.SCALING_BUSY, run, two.busy(), one.busy()));
+        });
+    }
+
+    private static Result scaling(PublishedRow row, Run run, Throughput two, Throughput one) {
+        return new Result(row, run, List.of(Figure.of(Product.PANDO, two), Figure.of(Product.ONE_NODE, one)));
     }
 
     private static Result result(PublishedRow row, Run run, List<Double> pando, List<Figure> peers) {
@@ -187,7 +211,7 @@ record PartMeter(int rounds, Consumer<String> progress) implements Table.Meter {
     private Result entities(String url, EntitiesBench.Part part, PublishedRow row, Run run) throws Exception {
         int turns = part == EntitiesBench.Part.FAILOVER ? rounds : ENTITIES_TURNS;
         EntitiesBench.Settings settings =
-                new EntitiesBench.Settings(List.of(part), 1, turns, ENTITIES_TURN, STORED_ENTITIES, 1);
+                new EntitiesBench.Settings(List.of(part), 1, turns, ENTITIES_TURN, STORED_ENTITIES, 1, SERVER_WARM_UP);
         EntitiesReport.Figure measured =
                 EntitiesBench.run(url, settings, progress).figures().getFirst();
         List<Figure> peers =

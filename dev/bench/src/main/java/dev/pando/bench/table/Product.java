@@ -6,7 +6,9 @@ enum Product {
     PEKKO("Pekko"),
     ERLANG("Erlang/OTP"),
     /// A web server with one `INSERT` for each request.
-    HELIDON("plain Helidon");
+    HELIDON("plain Helidon"),
+    /// Pando on half of the processors.
+    ONE_NODE("one such node");
 
     private final String title;
 

@@ -37,8 +37,12 @@ enum PublishedRow {
     FAN_OUT(Part.TOPICS, Unit.MILLIS, "1 KiB reaches 1,000,000 subscribers"),
     DONATIONS(Part.SERVICE, Unit.PER_SECOND, "donations over HTTP, one node"),
     DONATIONS_CLUSTER(Part.SERVICE, Unit.PER_SECOND, "donations over HTTP, three nodes"),
+    DONATIONS_TUNED(
+            Part.SERVICE, Unit.PER_SECOND, "donations over HTTP, three nodes with the options for one processor"),
     READY(Part.SERVICE, Unit.SECONDS, "start until ready"),
     READY_UNCACHED(Part.SERVICE, Unit.SECONDS, "start without the ahead-of-time cache"),
+    SCALING_QUICK(Part.SCALING, Unit.PER_SECOND, "entity changes on two nodes, trivial handlers"),
+    SCALING_BUSY(Part.SCALING, Unit.PER_SECOND, "entity changes on two nodes, handlers of 5 ms"),
     ENTITY_CHANGES(Part.ENTITIES, Unit.PER_SECOND, "committed entity changes, 64 callers"),
     ENTITY_ACTIVATIONS(Part.ENTITIES, Unit.PER_SECOND, "activations of stored entities"),
     ENTITY_FAILOVER(Part.ENTITIES, Unit.MILLIS, "from a `kill -9` until all 1,024 shards answer");
@@ -115,10 +119,11 @@ enum PublishedRow {
             case BIG, CHAMENEOS -> "because nearly every message costs a switch of virtual threads";
             case GLOBAL_REGISTER ->
                 "because the voters force each name to one shared disk, whereas Erlang's `global` stores nothing";
-            case DONATIONS -> "because each donation starts a worker, and adds rows to three tables instead of one";
-            case DONATIONS_CLUSTER ->
-                "because each donation starts a distributed worker, and three JVMs on the same processors are still"
-                        + " compiling that code";
+            case DONATIONS -> "because each donation adds entries to four indexes instead of one";
+            case DONATIONS_CLUSTER -> "because three JVMs share the same processors, and each commits smaller batches";
+            case DONATIONS_TUNED -> "because three JVMs share the same processors, and trade speed for a short warm-up";
+            case SCALING_QUICK ->
+                "because half of the calls cross the network, and the database loses its free processor";
             default -> "and the cause is not known";
         };
     }
