@@ -10,6 +10,7 @@
   <logger name="dev.pando" level="${pando.log:-WARN}"/>
   <!-- Who has refunded a donation or erased a donor. -->
   <logger name="dev.pando.donations.audit" level="INFO"/>
+  <logger name="dev.pando.observer.console.Console" level="INFO"/>
   <!-- The engine reports each lost connection; what matters of it comes from dev.pando. -->
   <logger name="org.jgroups" level="${pando.log.engine:-OFF}"/>
   <!-- So does the algorithm of the voters with each election and each change of them. -->

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Takes each donation to its worker: starts the worker where there is none, calls it, and tries
-/// again when it has just moved or its node is lost.
+/// again when it has just moved or its node is lost. With [Workers#pooled(Node)], it tries a long-lived worker first.
 ///
 /// Any number of donations are under way at once; each is a process of its own, so a slow one holds
 /// up nobody. Trying again cannot record a donation twice.
@@ -103,9 +103,9 @@ public final class DonationRouter implements GenServer<DonationRouter.Message, D
             return callOwnWorker(route, key, route.within());
         }
         long start = node.host().clock().nanos();
-        Optional<Receipt> receipt = pool.get().attempt(route, key);
-        if (receipt.isPresent()) {
-            return receipt.get();
+        Optional<Routed> outcome = pool.get().attempt(route, key);
+        if (outcome.isPresent()) {
+            return outcome.get();
         }
         Duration left = route.within().minusNanos(node.host().clock().nanos() - start);
         return left.isPositive()

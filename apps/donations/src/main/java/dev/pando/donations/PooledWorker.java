@@ -11,6 +11,7 @@ import dev.pando.core.Signal;
 import dev.pando.core.Step;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Requires;
+import dev.pando.donations.DonationRouter.Routed;
 import java.util.List;
 import java.util.Optional;
 import org.joda.money.Money;
@@ -25,9 +26,9 @@ record PooledWorker() implements GenServer<PooledWorker.Attempt, Integer> {
 
     private static final Logger log = LoggerFactory.getLogger(DonationWorker.class);
 
-    /// The answer is empty if the donation is not known to be recorded.
+    /// The answer is empty if a retry may help.
     @Requires(Feature.POOLED_WORKERS)
-    record Attempt(Donation donation, String source, Optional<ClientKey> key) implements Call<Optional<Receipt>> {}
+    record Attempt(Donation donation, String source, Optional<ClientKey> key) implements Call<Optional<Routed>> {}
 
     @Override
     public List<Class<?>> resources() {
@@ -42,22 +43,31 @@ record PooledWorker() implements GenServer<PooledWorker.Attempt, Integer> {
 
     @Override
     public Step<Integer> handle(Attempt attempt, Integer inFlight) {
-        From<Optional<Receipt>> from = Self.from(attempt);
+        From<Optional<Routed>> from = Self.from(attempt);
         Self.spawnLink(() -> {
-            Optional<Receipt> receipt = Optional.empty();
+            Optional<Routed> outcome = Optional.empty();
             try {
-                receipt = record(attempt);
+                outcome = record(attempt);
             } catch (LedgerException e) {
-                // The donation's own worker warns if it fails too.
-                log.debug("the first attempt at a donation has failed: {}", e.getMessage());
+                outcome = failure(attempt.donation(), e);
             } finally {
-                from.reply(receipt);
+                from.reply(outcome);
             }
         });
         return Step.noReply(inFlight + 1);
     }
 
-    private static Optional<Receipt> record(Attempt attempt) {
+    private static Optional<Routed> failure(Donation donation, LedgerException e) {
+        if (e.refusesRow() && !e.isTemporary() && !e.violatesUniqueKey()) {
+            return Optional.of(
+                    new DonationRouter.Unrouted(donation.id(), ExitReason.Other.of(String.valueOf(e.getMessage()))));
+        }
+        // The donation's own worker warns if it fails too.
+        log.debug("the first attempt at a donation has failed: {}", e.getMessage());
+        return Optional.empty();
+    }
+
+    private static Optional<Routed> record(Attempt attempt) {
         Donation donation = attempt.donation();
         Money zakat = Zakat.of(donation.amount());
         // The pid and the token identify this attempt's row after a commit whose answer was lost.

@@ -8,6 +8,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisor;
+import dev.pando.donations.DonationRouter.Routed;
 import dev.pando.observer.console.Console;
 import dev.pando.observer.http.HealthChecks;
 import java.time.Duration;
@@ -18,7 +19,7 @@ import java.util.Optional;
 ///
 /// **Problem.** Starting a [DonationWorker] in a cluster costs more than recording its donation.
 ///
-/// **Approach.** A pooled worker makes the first attempt. If that fails in any way, the [DonationRouter] starts the
+/// **Approach.** A pooled worker makes the first attempt. If a retry may help, the [DonationRouter] starts the
 /// donation's own worker, and retries there.
 ///
 /// **Invariant.** A pooled worker claims no donation, so only the ledger's keys keep one from being recorded twice.
@@ -26,20 +27,26 @@ import java.util.Optional;
 /// See `docs/internals/adr/0057-pooled-workers.md`.
 record PooledWorkers(Workers single, Choice choice) implements Workers {
 
+    /// As for an attempt of a `Router`. A silent node must leave time for a retry.
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(5);
+
     /// Chooses the node whose pooled worker gets a donation; none if the donation needs a worker of its own.
     @FunctionalInterface
     interface Choice {
         Optional<NodeName> nodeFor(Donation donation, Duration within);
     }
 
-    /// Returns nothing if the donation is not known to be recorded. Call this in a process.
-    Optional<Receipt> attempt(DonationRouter.Route route, Optional<ClientKey> key) {
+    /// Returns nothing if a retry may help. Call this in a process.
+    Optional<Routed> attempt(DonationRouter.Route route, Optional<ClientKey> key) {
+        Duration timeout = route.within().compareTo(ATTEMPT_TIMEOUT) < 0 ? route.within() : ATTEMPT_TIMEOUT;
+        long start = node().host().clock().nanos();
         try {
-            Optional<NodeName> chosen = choice.nodeFor(route.donation(), route.within());
+            Optional<NodeName> chosen = choice.nodeFor(route.donation(), timeout);
+            Duration left = timeout.minusNanos(node().host().clock().nanos() - start);
             var attempt = new PooledWorker.Attempt(route.donation(), route.source(), key);
-            return chosen.isEmpty()
+            return chosen.isEmpty() || !left.isPositive()
                     ? Optional.empty()
-                    : Self.call(PooledWorker.NAME.on(chosen.get()), attempt, route.within());
+                    : Self.call(PooledWorker.NAME.on(chosen.get()), attempt, left);
         } catch (ExitException _) {
             Self.checkpoint();
             return Optional.empty();

@@ -78,7 +78,8 @@ public sealed interface Workers extends Supervisable permits NamedWorkers, Globa
 
     /// As [#regional], with one long-lived worker on each node. A [DonationRouter] uses that of its own node, unless
     /// the node is drained or only other nodes are in the donation's region. A donation gets a worker of its own if
-    /// that attempt fails, and while a node of release 0.3 or earlier is in the cluster.
+    /// that attempt fails, and while a node of release 0.3 or earlier is in the cluster. Each node needs a
+    /// [Ledger].
     ///
     /// @param placement the same on all nodes. Its quorum applies to all workers. It chooses a node only for
     ///     the workers of single donations

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,8 +43,7 @@ class CutOffNodeTest {
     private Node alpha;
     private Node beta;
 
-    @BeforeEach
-    void start() throws IOException, InterruptedException {
+    private void start(boolean isPooled) throws IOException, InterruptedException {
         String port = server.config().url().replaceFirst(".*:(\\d+)/.*", "$1");
         wire = new Wire(Integer.parseInt(port));
         LedgerConfig direct = server.config().timeout(DATABASE);
@@ -56,20 +54,23 @@ class CutOffNodeTest {
                 direct.password(),
                 direct.connections(),
                 direct.timeout()));
-        alpha = node("alpha", 0, ledger);
-        beta = node("beta", 1, cutOff);
+        alpha = node("alpha", 0, ledger, isPooled);
+        beta = node("beta", 1, cutOff, isPooled);
         Poll.until(() -> isReady(alpha) && isReady(beta));
     }
 
-    private Node node(String name, int index, Ledger ledger) {
+    private Node node(String name, int index, Ledger ledger, boolean isPooled) {
         Node node = Node.start(name, DonationProtocols.all(), Resources.of(ledger));
         Cluster cluster = Cluster.of(
                 node,
                 ClusterConfig.of("test")
                         .cookie(cookie)
+                        .label("region", index == 0 ? "us-east" : "eu-west")
                         .hosts(ports.stream().map(port -> "127.0.0.1:" + port).toList())
                         .listen("127.0.0.1", ports.get(index)));
-        Workers workers = Workers.horde(cluster, Placement.consistentHash());
+        Workers workers = isPooled
+                ? Workers.pooled(cluster, Placement.consistentHash())
+                : Workers.horde(cluster, Placement.consistentHash());
         node.start(Supervisor.of(
                 Strategy.REST_FOR_ONE,
                 cluster.childSpec(),
@@ -93,7 +94,9 @@ class CutOffNodeTest {
     }
 
     @Test
-    void theOthersRunTheWorkersOfANodeThatIsCutOffFromTheLedgerUntilItIsBack() throws InterruptedException {
+    void theOthersRunTheWorkersOfANodeThatIsCutOffFromTheLedgerUntilItIsBack()
+            throws IOException, InterruptedException {
+        start(false);
         List<Donation> donations = donationsOf(beta).limit(9).toList();
         donations
                 .subList(0, 3)
@@ -116,6 +119,25 @@ class CutOffNodeTest {
                 .forEach(donation -> assertThat(send(beta, donation)).isInstanceOf(Receipt.class));
         assertThat(workers(beta)).hasSize(3);
         assertThat(ledger.report().rows()).isEqualTo(9);
+    }
+
+    @Test
+    void aPooledWorkerGetsTheDonationsOfItsRegionOnlyWhileItReachesTheLedger()
+            throws IOException, InterruptedException {
+        start(true);
+        assertThat(processorOf("before")).isEqualTo(beta.name().toString());
+
+        wire.cut();
+        assertThat(processorOf("during")).isEqualTo(alpha.name().toString());
+
+        wire.mend();
+        Poll.until(() -> isReady(alpha) && isReady(beta));
+        assertThat(processorOf("after")).isEqualTo(beta.name().toString());
+    }
+
+    private String processorOf(String id) {
+        assertThat(send(alpha, Samples.donation(id, "USD 5.00"))).isInstanceOf(Receipt.class);
+        return ledger.find(id).orElseThrow().node();
     }
 
     /// Donations whose workers belong on a node.

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Resources;
+import dev.pando.core.Strategy;
+import dev.pando.core.Supervisor;
 import dev.pando.donations.Recording.Recorded;
 import dev.pando.tools.Jdbc;
 import dev.pando.tools.Poll;
@@ -18,9 +20,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.joda.money.Money;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Donations that no worker has claimed, and their commit in one round trip to PostgreSQL.
 class PooledRecordingTest {
@@ -58,6 +63,27 @@ class PooledRecordingTest {
 
         // The pool tests its connection after a pause of the machine.
         assertThat(wire.roundTrips() - before).isBetween(100, 110);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"", "preferQueryMode=simple", "stringtype=unspecified", "binaryTransfer=false", "autosave=always"
+            })
+    void textStaysTextWithAnyOptionOfTheDriver(String option) throws SQLException {
+        LedgerConfig direct = place.config();
+        try (Ledger own = Ledger.open(
+                LedgerConfig.of(direct.url() + "?" + option, direct.user(), "").timeout(TIMEOUT))) {
+            for (String text : List.of("NULL", "{a,\"b\"}", "O'Brien\\", " 王伟?; ")) {
+                Entry entry =
+                        Samples.entry(new Donation(text, new Donor(text), Money.parse("EUR 2"), text, Samples.TIME));
+
+                assertThat(own.recordUnclaimed(entry, Optional.empty())).isEqualTo(new Recorded());
+                assertThat(ledger.find(text)).contains(entry);
+            }
+        }
+        assertThat(Jdbc.number(place::connect, "select count(*) from token_fence"))
+                .as("donations that took the usual steps")
+                .isZero();
     }
 
     @Test
@@ -106,9 +132,27 @@ class PooledRecordingTest {
         assertDonations(2);
     }
 
+    @Test
+    void aRowThatAConstraintRefusesIsNotRetriedAndNamesTheCause() throws SQLException {
+        place.run("alter table donation add check (amount < 100)");
+        try (Node node = Node.start("alpha", DonationProtocols.all(), Resources.of(ledger))) {
+            Workers workers = Workers.pooled(node);
+            node.start(Supervisor.of(Strategy.REST_FOR_ONE, workers, new DonationRouter(workers).childSpec()));
+            var route = new DonationRouter.Route(Samples.donation("large", "EUR 100"), "test", Node.FOREVER);
+
+            assertThat(node.call(DonationRouter.NAME, route, TIMEOUT))
+                    .isInstanceOfSatisfying(
+                            DonationRouter.Unrouted.class,
+                            refusal -> assertThat(refusal.reason().describe()).contains("23514"));
+        }
+    }
+
     private static Optional<Receipt> attempt(Node node, Pid worker, String id) {
         return node.call(
-                worker, new PooledWorker.Attempt(Samples.donation(id, "EUR 2.00"), "test", Optional.empty()), TIMEOUT);
+                        worker,
+                        new PooledWorker.Attempt(Samples.donation(id, "EUR 2.00"), "test", Optional.empty()),
+                        TIMEOUT)
+                .map(Receipt.class::cast);
     }
 
     private static Recording record(Ledger ledger, String text) {

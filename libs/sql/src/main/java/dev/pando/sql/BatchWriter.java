@@ -12,11 +12,14 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Commits the writes of many callers in one transaction (group commit), under their tokens.
 ///
@@ -80,6 +83,8 @@ public final class BatchWriter<W, R> implements AutoCloseable {
 
     private static final Duration PROBE_LOCK_TIMEOUT = Duration.ofMillis(500);
 
+    private static final String UNIQUE_VIOLATION = "23505";
+
     private static final int GATHERED_WRITES_MAX = 32;
     private static final Duration GATHER_TIME_MAX = Duration.ofMillis(20);
 
@@ -100,6 +105,7 @@ public final class BatchWriter<W, R> implements AutoCloseable {
     private final Backlog<W, R> backlog = new Backlog<>();
     private final CountDownLatch ended = new CountDownLatch(1);
     private final CommitCounter counter = new CommitCounter();
+    private final Set<String> reportedErrors = new TreeSet<>();
     private boolean durabilityChecked;
     private boolean commitAbandoned;
 
@@ -314,12 +320,23 @@ public final class BatchWriter<W, R> implements AutoCloseable {
             Exception cause = SqlFailures.first(thrown);
             Fault fault = session.recover(cause);
             if (fault != Fault.UNAVAILABLE) {
+                reportFallback(fault, cause);
                 return cause instanceof SQLException ? batch : batch.doubted();
             }
             commitAbandoned = true;
             backlog.failed(batch.doubted(), fault, cause, now());
             throw new SQLException(SqlFailures.line(cause), cause);
         }
+    }
+
+    /// Races with other nodes are ordinary. The message of an error may quote a row, so it is left out.
+    private void reportFallback(Fault fault, Exception cause) {
+        String error = cause instanceof SQLException sql
+                ? SqlErrors.state(sql)
+                : cause.getClass().getName();
+        boolean warns = fault != Fault.CONFLICT && !error.equals(UNIQUE_VIOLATION) && reportedErrors.add(error);
+        log.atLevel(warns ? Level.WARN : Level.DEBUG)
+                .log("{} has refused a batch with error {}; such a batch is retried in slower steps", name, error);
     }
 
     private void committed(long startNanos) {

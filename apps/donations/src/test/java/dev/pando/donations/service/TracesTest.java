@@ -45,7 +45,7 @@ final class TracesTest {
         assertThat(exporter.getFinishedSpanItems())
                 .extracting(SpanData::getName)
                 .contains("POST /donations", "commit writes")
-                .anyMatch(name -> name.endsWith(".DonationWorker/ProcessKeyed"));
+                .anyMatch(name -> name.endsWith(".PooledWorker/Attempt"));
         assertThat(exporter.getFinishedSpanItems())
                 .extracting(SpanData::getTraceId)
                 .containsOnly(TRACE);

@@ -117,6 +117,9 @@ enum PublishedRow {
             case PROCESS_HEAP ->
                 "because a process in `receive` keeps its virtual thread and stack, which an idle server does not";
             case BIG, CHAMENEOS -> "because nearly every message costs a switch of virtual threads";
+            case BANKING ->
+                "because nearly every transfer starts a virtual thread for an idle account, and suspends the"
+                        + " calling account, whereas Pekko's accounts never block";
             case GLOBAL_REGISTER ->
                 "because the voters force each name to one shared disk, whereas Erlang's `global` stores nothing";
             case DONATIONS -> "because each donation adds entries to four indexes instead of one";

@@ -41,11 +41,12 @@ record PostgresControl() implements TransactionControl {
                         .orElse("");
     }
 
-    /// Begins a transaction that is sent in one piece with its commit. It is never idle, and the [Session] cancels it
-    /// after the statement timeout. The statements return no rows.
+    /// Begins a transaction that is sent in one piece with its commit. It is never idle. The statements return no
+    /// rows.
     static String beginSingleTrip(Duration lockTimeout) {
         return begin(Optional.empty())
                 + "; set local lock_timeout = " + millis(lockTimeout)
+                + "; set local statement_timeout = " + millis(Session.STATEMENT_TIMEOUT)
                 + "; set local enable_seqscan = off; set local jit = off";
     }
 
