@@ -154,7 +154,7 @@ final class Kernel {
             // A thread that was given the baton and has not taken it is waiting for a processor, or for its
             // wake-up.
             boolean given = kernelBaton || (fiber != null && fiber.baton);
-            Thread.State state = given ? Thread.State.RUNNABLE : stateOf(thread);
+            Thread.State state = given ? Thread.State.RUNNABLE : stateOf(thread, this);
             if (watchdog.isOver(state, System.nanoTime()) && !driverBaton) {
                 // The run is lost: the thread keeps the baton.
                 throw fail(
@@ -174,7 +174,7 @@ final class Kernel {
     /// lasted too long, and returns whether it did.
     boolean isLost(Watchdog watchdog) {
         Fiber fiber = running;
-        if (fiber == null || !watchdog.isOver(stateOf(fiber.thread), System.nanoTime())) {
+        if (fiber == null || !watchdog.isOver(stateOf(fiber.thread, this), System.nanoTime())) {
             return false;
         }
         fail(stuck(fiber.toString(), fiber.thread));
@@ -182,8 +182,12 @@ final class Kernel {
     }
 
     /// A thread that waits for a lock counts as blocked, because the lock's holder may be waiting for a processor.
-    private static Thread.State stateOf(Thread thread) {
+    /// One that waits for the baton counts as runnable, because its giver may have been preempted halfway.
+    static Thread.State stateOf(Thread thread, Object kernel) {
         Object blocker = LockSupport.getBlocker(thread);
+        if (kernel.equals(blocker)) {
+            return Thread.State.RUNNABLE;
+        }
         boolean isLock = blocker != null && blocker.getClass().getName().startsWith(REENTRANT_LOCKS);
         return isLock ? Thread.State.BLOCKED : thread.getState();
     }

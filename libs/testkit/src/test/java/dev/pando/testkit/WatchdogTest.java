@@ -2,7 +2,9 @@ package dev.pando.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pando.tools.Poll;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +62,22 @@ final class WatchdogTest {
         for (int i = 0; i < 100_000; i++) {
             now += 100;
             assertThat(watchdog.isOver(Thread.State.RUNNABLE, now)).isFalse();
+        }
+    }
+
+    @Test
+    void aThreadThatWaitsForTheBatonDoesNotBlockOutsideOfTheSimulation() {
+        Object kernel = new Object();
+        Thread waiting = Thread.startVirtualThread(() -> {
+            while (!Thread.interrupted()) {
+                LockSupport.park(kernel);
+            }
+        });
+        try {
+            Poll.until(() -> Kernel.stateOf(waiting, "another kernel") == Thread.State.WAITING);
+            assertThat(Kernel.stateOf(waiting, kernel)).isEqualTo(Thread.State.RUNNABLE);
+        } finally {
+            waiting.interrupt();
         }
     }
 
