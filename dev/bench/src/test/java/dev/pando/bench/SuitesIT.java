@@ -65,7 +65,8 @@ final class SuitesIT {
         boolean mayBeZero = work == Work.KILLS || work == Work.CONTEND || work.isStream();
         assertThat(findings.samples())
                 .noneMatch(Sample::isWrong)
-                .allMatch(sample -> sample.value() > 0 || (mayBeZero && sample.value() == 0));
+                // The heap of a running node varies by more than a hundred names take.
+                .allMatch(sample -> sample.value() > 0 || work == Work.COPIES || (mayBeZero && sample.value() == 0));
     }
 
     @Tag("thorough")
