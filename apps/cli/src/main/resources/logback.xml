@@ -8,7 +8,7 @@
     </encoder>
   </appender>
   <logger name="dev.pando" level="${pando.log:-WARN}"/>
-  <!-- Who has refunded a donation or erased a donor. -->
+  <!-- Who has refunded a donation, erased a donor or operated the console. -->
   <logger name="dev.pando.donations.audit" level="INFO"/>
   <logger name="dev.pando.observer.console.Console" level="INFO"/>
   <!-- The engine reports each lost connection; what matters of it comes from dev.pando. -->
