@@ -67,7 +67,7 @@ final class EntitiesOptions extends BenchCommand.Format {
             names = "--warm-up",
             paramLabel = "S",
             description = "The seconds of load before each rate of scaling. Default: ${DEFAULT-VALUE}.")
-    private int warmUp = 150;
+    private int warmUp = 100;
 
     EntitiesBench.Settings settings() {
         return new EntitiesBench.Settings(

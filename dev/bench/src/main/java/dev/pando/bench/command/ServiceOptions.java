@@ -46,7 +46,7 @@ final class ServiceOptions extends BenchCommand.Format {
     @Option(
             names = "--warm-up",
             paramLabel = "N",
-            description = "The seconds of load before each rate. Default: as --seconds.")
+            description = "The seconds of load before each rate, doubled for a cluster. Default: as --seconds.")
     private @Nullable Integer warmUp;
 
     @Option(names = "--connections", paramLabel = "N", description = "How many requests are in flight. Default: 96.")

@@ -18,11 +18,17 @@ import java.util.stream.Stream;
 /// @param database 0 unless it is a PostgreSQL server on this machine
 public record ProcessorTime(double jvms, double compilers, double database) {
 
+    /// The positions of `cutime` and `cstime` in `/proc/PID/stat`, which count ticks of 10 ms.
+    private static final List<Integer> CHILD_TIMES = List.of(15, 16);
+
+    private static final double TICK_MICROS = 10_000;
+
     /// The time since the processes have started.
     public static ProcessorTime of(List<ProcessHandle> jvms, Optional<ProcessHandle> postgres) {
         double compilers =
                 jvms.stream().mapToDouble(ProcessorTime::compilerMicros).sum();
-        double database = micros(postgres.stream().flatMap(ProcessHandle::children));
+        double database = micros(postgres.stream().flatMap(ProcessHandle::children))
+                + postgres.map(ProcessorTime::microsOfEndedChildren).orElse(0.0);
         return new ProcessorTime(micros(jvms.stream()) - compilers, compilers, database);
     }
 
@@ -50,6 +56,21 @@ public record ProcessorTime(double jvms, double compilers, double database) {
                 .mapToDouble(process ->
                         process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos() / 1e3)
                 .sum();
+    }
+
+    /// Without it, the end of an autovacuum would subtract its time.
+    private static double microsOfEndedChildren(ProcessHandle parent) {
+        try {
+            String[] fields =
+                    Files.readString(Path.of("/proc/" + parent.pid() + "/stat")).split(" ", -1);
+            return CHILD_TIMES.stream()
+                            .mapToLong(at -> Long.parseLong(fields[at]))
+                            .sum()
+                    * TICK_MICROS;
+        } catch (IOException _) {
+            // Only Linux has this file.
+            return 0;
+        }
     }
 
     private static double compilerMicros(ProcessHandle jvm) {

@@ -10,6 +10,7 @@ import dev.pando.donations.LedgerConfig;
 import dev.pando.postgres.PostgresServer;
 import dev.pando.testkit.TemporaryFolder;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -22,12 +23,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Measures `pando serve`: how many donations it takes from [Wrk] beside a [PlainServer], and how soon it is ready.
 public final class ServiceBench {
 
     private static final int CLUSTER_NODES = 3;
-    private static final int DATABASE_CONNECTIONS = 100;
+    private static final int DATABASE_CONNECTIONS = 200;
+    private static final Duration TURN = Duration.ofSeconds(4);
 
     private final LedgerConfig database;
     private final Settings settings;
@@ -63,8 +66,8 @@ public final class ServiceBench {
 
     /// The load of one rate.
     ///
-    /// @param warmUp for how long donations are sent before they are counted
-    /// @param time for how long they are counted
+    /// @param warmUp for how long donations are sent before they are counted; twice as long for a cluster
+    /// @param time for how long they are counted, in turns of at least 4 seconds
     public record Load(int connections, Duration warmUp, Duration time) {}
 
     /// What to measure, and for how long.
@@ -73,6 +76,8 @@ public final class ServiceBench {
     /// @param starts how often the start of each build is timed
     /// @param release a folder with the jars of another release
     public record Settings(Set<Part> parts, Load load, int rounds, int starts, Optional<Path> release) {}
+
+    private record WarmPart(Part part, ScratchSchema schema, Servers servers, Optional<Double> firstMinute) {}
 
     private ServiceBench(LedgerConfig database, Settings settings, Path folder, Consumer<String> log)
             throws IOException, InterruptedException {
@@ -106,44 +111,70 @@ public final class ServiceBench {
 
     private ServiceReport measure() throws IOException, InterruptedException, SQLException {
         boolean isPostgres = ScratchSchema.isPostgres(database);
+        List<Part> parts = Stream.of(Part.PLAIN, Part.ONE, Part.THREE, Part.TUNED)
+                .filter(part -> settings.parts().contains(part) && (isPostgres || part != Part.PLAIN))
+                .toList();
         List<Rate> rates = new ArrayList<>();
         for (int round = 0; round < settings.rounds(); round++) {
-            for (Part part : List.of(Part.PLAIN, Part.ONE, Part.THREE, Part.TUNED)) {
-                if (settings.parts().contains(part) && (isPostgres || part != Part.PLAIN)) {
-                    rates.add(rate(part));
-                }
-            }
+            rates.addAll(warmUpAndCompare(parts, new ArrayList<>()));
         }
         List<Start> starts = settings.parts().contains(Part.START) ? starts() : List.of();
         String name = isPostgres ? "PostgreSQL" : database.sqliteFile().isPresent() ? "SQLite" : "H2";
         return new ServiceReport(name, rates, starts, faults);
     }
 
-    private Rate rate(Part part) throws IOException, InterruptedException, SQLException {
+    /// Warms up the parts one by one, and keeps them running until all have been measured.
+    private List<Rate> warmUpAndCompare(List<Part> cold, List<WarmPart> warm)
+            throws IOException, InterruptedException, SQLException {
+        if (cold.isEmpty()) {
+            return compare(warm);
+        }
+        Part part = cold.getFirst();
         Load load = settings.load();
         try (ScratchSchema schema = ScratchSchema.in(database);
-                Servers servers = new Servers(schema.config(), folder)) {
-            if (part == Part.PLAIN) {
-                servers.startPlain();
-            } else {
-                Installation build = cached.orElse(pando);
-                servers.startPando(
-                        part == Part.TUNED ? build.forOneProcessor() : build, part == Part.ONE ? 1 : CLUSTER_NODES);
+                Servers servers = new Servers(schema.config(), Files.createTempDirectory(folder, "servers"))) {
+            Installation build = cached.orElse(pando);
+            switch (part) {
+                case PLAIN -> servers.startPlain();
+                case ONE, START -> servers.startPando(build, 1);
+                case THREE -> servers.startPando(build, CLUSTER_NODES);
+                case TUNED -> servers.startPando(build.forOneProcessor(), CLUSTER_NODES);
             }
+            log.accept(ServiceReport.label(part) + ": warms up");
             Wrk wrk = servers.client();
-            Optional<ProcessHandle> postgres = postgres();
-            Optional<Double> firstMinute = WarmUp.run(
-                    load.warmUp(), time -> wrk.run(load.connections(), time).perSecond());
-            long rows = schema.donations();
-            ProcessorTime before = ProcessorTime.of(servers.handles(), postgres);
-            Wrk.Answers answers = wrk.run(load.connections(), load.time());
-            ProcessorTime each =
-                    ProcessorTime.of(servers.handles(), postgres).since(before, Math.max(1, answers.accepted()));
-            check(ServiceReport.label(part), answers, schema.donations() - rows);
-            var throughput = new Throughput(answers.perSecond(), firstMinute, each);
-            log.accept(ServiceReport.label(part) + ": " + throughput.text());
-            return new Rate(part, throughput, answers.medianMillis(), answers.p99Millis());
+            Duration warmUp = load.warmUp().multipliedBy(servers.handles().size() == 1 ? 1 : 2);
+            Optional<Double> firstMinute =
+                    WarmUp.run(warmUp, time -> wrk.run(load.connections(), time).perSecond());
+            warm.add(new WarmPart(part, schema, servers, firstMinute));
+            return warmUpAndCompare(cold.subList(1, cold.size()), warm);
         }
+    }
+
+    /// The parts take turns, so that a change in the machine's speed affects all of them.
+    private List<Rate> compare(List<WarmPart> parts) throws IOException, SQLException {
+        Duration time = settings.load().time();
+        long turns = Math.max(1, time.dividedBy(TURN));
+        List<Rate> rates = new ArrayList<>();
+        for (long turn = 0; turn < turns; turn++) {
+            for (WarmPart part : parts) {
+                rates.add(rate(part, time.dividedBy(turns)));
+            }
+        }
+        return rates;
+    }
+
+    private Rate rate(WarmPart warm, Duration time) throws IOException, SQLException {
+        String label = ServiceReport.label(warm.part());
+        List<ProcessHandle> jvms = warm.servers().handles();
+        Optional<ProcessHandle> postgres = postgres();
+        long rows = warm.schema().donations();
+        ProcessorTime before = ProcessorTime.of(jvms, postgres);
+        Wrk.Answers answers = warm.servers().client().run(settings.load().connections(), time);
+        ProcessorTime each = ProcessorTime.of(jvms, postgres).since(before, Math.max(1, answers.accepted()));
+        check(label, answers, warm.schema().donations() - rows);
+        var throughput = new Throughput(answers.perSecond(), warm.firstMinute(), each);
+        log.accept(label + ": " + throughput.text());
+        return new Rate(warm.part(), throughput, answers.medianMillis(), answers.p99Millis());
     }
 
     private Optional<ProcessHandle> postgres() throws SQLException {

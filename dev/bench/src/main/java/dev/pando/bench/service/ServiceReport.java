@@ -5,18 +5,19 @@ import dev.pando.bench.measure.Statistics;
 import dev.pando.bench.measure.Throughput;
 import dev.pando.bench.service.ServiceBench.Build;
 import dev.pando.bench.service.ServiceBench.Part;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
 /// The result of a run.
 ///
 /// @param database the kind of the ledger's database
-/// @param rates one for each server and round
+/// @param rates one for each server and turn
 /// @param starts one for each timed start
 /// @param faults empty if each confirmed donation is in the ledger, and none was refused
 public record ServiceReport(String database, List<Rate> rates, List<Start> starts, List<String> faults) {
 
-    /// The throughput of one server in one round.
+    /// The throughput of one server in one turn.
     ///
     /// @param throughput of donations that were recorded and confirmed
     public record Rate(Part server, Throughput throughput, double medianMillis, double p99Millis) {
@@ -49,12 +50,21 @@ public record ServiceReport(String database, List<Rate> rates, List<Start> start
         }
     }
 
-    /// The donations a second of each round; empty if the server was not measured.
+    /// The donations a second of each turn; empty if the server was not measured.
     public List<Double> perSecond(Part server) {
         return rates.stream()
                 .filter(rate -> rate.server() == server)
                 .map(Rate::perSecond)
                 .toList();
+    }
+
+    /// The turn with the median rate of a server that was measured.
+    public Rate medianTurn(Part server) {
+        List<Rate> turns = rates.stream()
+                .filter(rate -> rate.server() == server)
+                .sorted(Comparator.comparingDouble(Rate::perSecond))
+                .toList();
+        return turns.get(turns.size() / 2);
     }
 
     /// The seconds of each start; empty if the build was not measured.
@@ -67,7 +77,11 @@ public record ServiceReport(String database, List<Rate> rates, List<Start> start
 
     public String text() {
         StringBuilder text = new StringBuilder("ledger on " + database + "\n");
-        for (Rate rate : rates) {
+        for (Rate rate : rates.stream()
+                .map(Rate::server)
+                .distinct()
+                .map(this::medianTurn)
+                .toList()) {
             text.append(String.format(
                     Locale.ROOT,
                     "%-21s %s; median %.1f ms, p99 %.1f ms%s\n",

@@ -38,12 +38,16 @@ record Figure(
     }
 
     static Figure of(Product product, Throughput measured) {
+        return new Figure(product, Optional.empty(), rounded(measured.perSecond()), Optional.empty(), 1).with(measured);
+    }
+
+    Figure with(Throughput measured) {
         ProcessorTime each = measured.each();
         var stored = new Throughput(
                 rounded(measured.perSecond()),
                 measured.firstMinute().map(Figure::rounded),
                 new ProcessorTime(rounded(each.jvms()), rounded(each.compilers()), rounded(each.database())));
-        return new Figure(product, Optional.empty(), stored.perSecond(), Optional.empty(), 1, Optional.of(stored));
+        return new Figure(product, version, median, range, samples, Optional.of(stored));
     }
 
     static Figure of(Product product, Optional<String> version, Statistics statistics) {

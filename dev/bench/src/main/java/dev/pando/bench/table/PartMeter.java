@@ -11,6 +11,7 @@ import dev.pando.bench.entities.EntitiesReport;
 import dev.pando.bench.entities.ScaleOut;
 import dev.pando.bench.measure.Statistics;
 import dev.pando.bench.measure.Throughput;
+import dev.pando.bench.measure.Unit;
 import dev.pando.bench.service.ServiceBench;
 import dev.pando.bench.service.ServiceReport;
 import dev.pando.bench.topics.TopicsBench;
@@ -41,10 +42,12 @@ record PartMeter(int rounds, Consumer<String> progress) implements Table.Meter {
     private static final Duration ENTITIES_TURN = Duration.ofSeconds(3);
 
     /// Servers under full load have one round, because of this warm-up.
-    private static final Duration SERVER_WARM_UP = Duration.ofSeconds(150);
+    private static final Duration SERVER_WARM_UP = Duration.ofSeconds(75);
 
-    private static final Duration SERVER_TIME = Duration.ofSeconds(15);
-    private static final ServiceBench.Load SERVICE_LOAD = new ServiceBench.Load(96, SERVER_WARM_UP, SERVER_TIME);
+    private static final Duration SCALING_WARM_UP = Duration.ofSeconds(100);
+    private static final Duration SCALING_TIME = Duration.ofSeconds(15);
+    private static final ServiceBench.Load SERVICE_LOAD =
+            new ServiceBench.Load(96, SERVER_WARM_UP, Duration.ofSeconds(28));
 
     /// Without this check, a run would fail late, or publish a table without Erlang.
     ///
@@ -169,17 +172,14 @@ record PartMeter(int rounds, Consumer<String> progress) implements Table.Meter {
     }
 
     private static Figure served(Product product, ServiceReport report, ServiceBench.Part server) {
-        return report.rates().stream()
-                .filter(rate -> rate.server() == server)
-                .map(rate -> Figure.of(product, rate.throughput()))
-                .findFirst()
-                .orElseThrow();
+        return Figure.of(product, Optional.empty(), Statistics.of(Unit.PER_SECOND, report.perSecond(server)))
+                .with(report.medianTurn(server).throughput());
     }
 
     private List<Result> scaling(Run run) throws Exception {
         return TemporaryPostgres.use(EntitiesBench.CONNECTIONS_PER_NODE, url -> {
-            ScaleOut one = ScaleOut.measure(url, 1, SERVER_WARM_UP, SERVER_TIME, progress);
-            ScaleOut two = ScaleOut.measure(url, 2, SERVER_WARM_UP, SERVER_TIME, progress);
+            ScaleOut one = ScaleOut.measure(url, 1, SCALING_WARM_UP, SCALING_TIME, progress);
+            ScaleOut two = ScaleOut.measure(url, 2, SCALING_WARM_UP, SCALING_TIME, progress);
             return List.of(
                     scaling(PublishedRow.SCALING_QUICK, run, two.quick(), one.quick()),
                     scaling(PublishedRow.SCALING_BUSY, run, two.busy(), one.busy()));
@@ -211,7 +211,7 @@ record PartMeter(int rounds, Consumer<String> progress) implements Table.Meter {
     private Result entities(String url, EntitiesBench.Part part, PublishedRow row, Run run) throws Exception {
         int turns = part == EntitiesBench.Part.FAILOVER ? rounds : ENTITIES_TURNS;
         EntitiesBench.Settings settings =
-                new EntitiesBench.Settings(List.of(part), 1, turns, ENTITIES_TURN, STORED_ENTITIES, 1, SERVER_WARM_UP);
+                new EntitiesBench.Settings(List.of(part), 1, turns, ENTITIES_TURN, STORED_ENTITIES, 1, SCALING_WARM_UP);
         EntitiesReport.Figure measured =
                 EntitiesBench.run(url, settings, progress).figures().getFirst();
         List<Figure> peers =
