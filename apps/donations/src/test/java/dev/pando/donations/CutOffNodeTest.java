@@ -22,8 +22,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 
 /// Two nodes, of which one loses its connection to the ledger, but not to the other node.
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("slow")
 class CutOffNodeTest {
 
+    private static final String POOLED = "pooled";
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Duration DATABASE = Duration.ofMillis(500);
 
@@ -43,7 +46,9 @@ class CutOffNodeTest {
     private Node alpha;
     private Node beta;
 
-    private void start(boolean isPooled) throws IOException, InterruptedException {
+    @BeforeEach
+    void start(TestInfo test) throws IOException, InterruptedException {
+        boolean isPooled = test.getTags().contains(POOLED);
         String port = server.config().url().replaceFirst(".*:(\\d+)/.*", "$1");
         wire = new Wire(Integer.parseInt(port));
         LedgerConfig direct = server.config().timeout(DATABASE);
@@ -94,9 +99,7 @@ class CutOffNodeTest {
     }
 
     @Test
-    void theOthersRunTheWorkersOfANodeThatIsCutOffFromTheLedgerUntilItIsBack()
-            throws IOException, InterruptedException {
-        start(false);
+    void theOthersRunTheWorkersOfANodeThatIsCutOffFromTheLedgerUntilItIsBack() throws InterruptedException {
         List<Donation> donations = donationsOf(beta).limit(9).toList();
         donations
                 .subList(0, 3)
@@ -122,9 +125,8 @@ class CutOffNodeTest {
     }
 
     @Test
-    void aPooledWorkerGetsTheDonationsOfItsRegionOnlyWhileItReachesTheLedger()
-            throws IOException, InterruptedException {
-        start(true);
+    @Tag(POOLED)
+    void aPooledWorkerGetsTheDonationsOfItsRegionOnlyWhileItReachesTheLedger() throws InterruptedException {
         assertThat(processorOf("before")).isEqualTo(beta.name().toString());
 
         wire.cut();

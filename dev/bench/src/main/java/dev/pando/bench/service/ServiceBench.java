@@ -170,7 +170,7 @@ public final class ServiceBench {
         long rows = warm.schema().donations();
         ProcessorTime before = ProcessorTime.of(jvms, postgres);
         Wrk.Answers answers = warm.servers().client().run(settings.load().connections(), time);
-        ProcessorTime each = ProcessorTime.of(jvms, postgres).since(before, Math.max(1, answers.accepted()));
+        ProcessorTime each = ProcessorTime.of(jvms, postgres).since(before, (double) Math.max(1, answers.accepted()));
         check(label, answers, warm.schema().donations() - rows);
         var throughput = new Throughput(answers.perSecond(), warm.firstMinute(), each);
         log.accept(label + ": " + throughput.text());
