@@ -27,7 +27,8 @@ import java.util.stream.IntStream;
 final class Herd implements AutoCloseable {
 
     private static final Duration JOIN = Duration.ofSeconds(10);
-    private static final List<Name> SERVERS = List.of(Supervisors.SERVER, Names.SERVER);
+    private static final Name CLUSTER = new Name("pando.cluster");
+    private static final List<Name> SERVERS = List.of(Supervisors.SERVER, Names.SERVER, CLUSTER);
 
     final Net net = new Net();
     final Census census = new Census();
@@ -65,7 +66,7 @@ final class Herd implements AutoCloseable {
             Cluster cluster = Cluster.of(node, () -> herd.net.engine(node.name()), Collections.emptySortedMap(), of);
             herd.nodes.add(node);
             herd.clusters.add(cluster);
-            node.start(cluster.childSpec().behaviour());
+            node.start(cluster.childSpec().behaviour(), CLUSTER);
         }
         herd.awaitAll();
         return herd;
@@ -83,7 +84,7 @@ final class Herd implements AutoCloseable {
         NodeName name = NodeName.of("n" + nodes.size());
         SortedMap<String, String> labels = new TreeMap<>(Map.of("region", region));
         Cluster cluster = add(name, resources(), Host.jvm(), labels, protocols);
-        cluster.node().start(cluster.childSpec().behaviour());
+        cluster.node().start(cluster.childSpec().behaviour(), CLUSTER);
         return nodes.size() - 1;
     }
 
@@ -129,14 +130,14 @@ final class Herd implements AutoCloseable {
 
     private int join(Resources resources, Host host, Class<?>... protocols) {
         Cluster cluster = add(resources, host, protocols);
-        cluster.node().start(cluster.childSpec().behaviour());
+        cluster.node().start(cluster.childSpec().behaviour(), CLUSTER);
         return nodes.size() - 1;
     }
 
     /// A node of the name of one that has crashed.
     int rejoin(int former, Class<?>... protocols) {
         Cluster cluster = add(name(former), resources(), Host.jvm(), protocols);
-        cluster.node().start(cluster.childSpec().behaviour());
+        cluster.node().start(cluster.childSpec().behaviour(), CLUSTER);
         return nodes.size() - 1;
     }
 

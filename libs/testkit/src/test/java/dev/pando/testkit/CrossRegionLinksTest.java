@@ -23,6 +23,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Round trips and failure detection between regions.
 class CrossRegionLinksTest {
@@ -69,8 +71,10 @@ class CrossRegionLinksTest {
         }
     }
 
-    @Test
-    void aGracefulShutdownLosesNoMessageThatIsOnASlowLink() {
+    /// A congested link or a busy peer delays the last messages beyond any round trip that the node has measured.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1_000})
+    void aGracefulShutdownLosesNoMessageThatIsOnASlowLink(int delayMillis) {
         try (SimulatedNodes<Cluster> nodes = start(3, Regions.threeContinents())) {
             Node sender = nodes.member("n1").node();
             AtomicInteger received = new AtomicInteger();
@@ -84,6 +88,7 @@ class CrossRegionLinksTest {
                             }));
             nodes.runFor(ofSeconds(1));
 
+            nodes.simulation().slow("n1", "n3", ofMillis(delayMillis));
             nodes.simulation().run(sender, () -> IntStream.range(0, 20).forEach(_ -> Self.send(receiver, 1)));
             nodes.shutDown("n1");
             nodes.runFor(ofSeconds(1));
@@ -91,6 +96,23 @@ class CrossRegionLinksTest {
             assertThat(received).hasValue(20);
             assertThat(downs).extracting(NodeDown::reason).containsOnly(NodeDown.Reason.LEFT);
         }
+    }
+
+    @Test
+    void aGracefulShutdownWaitsOneRoundTripOrTwoSecondsForAHungPeer() {
+        try (SimulatedNodes<Cluster> nodes = start(3, Regions.threeContinents())) {
+            assertThat(timeToShutDown(nodes, "n1")).isLessThan(ofMillis(400));
+
+            nodes.pause("n3", ofMinutes(1));
+
+            assertThat(timeToShutDown(nodes, "n2")).isBetween(ofSeconds(2), ofMillis(2_100));
+        }
+    }
+
+    private static Duration timeToShutDown(SimulatedNodes<Cluster> nodes, String name) {
+        long start = nodes.simulation().nanos();
+        nodes.shutDown(name);
+        return Duration.ofNanos(nodes.simulation().nanos() - start);
     }
 
     @Test

@@ -68,6 +68,13 @@ class MixedReleasesIT {
         }
     }
 
+    /// Releases 0.1 and 0.2 neither confirm a graceful shutdown nor wait for that, so a busy peer may log a crash.
+    private record Departure(String node, LoggedProgram peer) {
+        boolean explains(String complaint) {
+            return complaint.lines().findFirst().orElseThrow().contains(" has lost " + node + ":");
+        }
+    }
+
     /// The members, and this node, which has a process with a name and sends requests.
     private static final class Cluster implements AutoCloseable {
 
@@ -83,6 +90,7 @@ class MixedReleasesIT {
         private final Load load;
         private final Pid book;
         private final List<Token> tokens = new ArrayList<>();
+        private final List<Departure> unconfirmed = new ArrayList<>();
 
         Cluster(Path folder) throws IOException {
             this.folder = folder;
@@ -122,6 +130,11 @@ class MixedReleasesIT {
 
         void replace(String name, Build build) throws Exception {
             LoggedProgram former = Objects.requireNonNull(members.get(name));
+            builds.forEach((peer, its) -> {
+                if (its != Build.TODAY || builds.get(name) != Build.TODAY) {
+                    unconfirmed.add(new Departure(name, Objects.requireNonNull(members.get(peer))));
+                }
+            });
             former.stop();
             requireNoComplaints(former);
             start(name, build);
@@ -190,8 +203,14 @@ class MixedReleasesIT {
             }
         }
 
-        private static void requireNoComplaints(LoggedProgram member) throws IOException {
-            assertThat(member.complaints()).as(member.log().toString()).isEmpty();
+        private void requireNoComplaints(LoggedProgram member) throws IOException {
+            List<String> complaints = new ArrayList<>(member.complaints());
+            for (Departure departure : unconfirmed) {
+                if (departure.peer().equals(member)) {
+                    complaints.stream().filter(departure::explains).findFirst().ifPresent(complaints::remove);
+                }
+            }
+            assertThat(complaints).as(member.log().toString()).isEmpty();
         }
 
         @Override

@@ -1,7 +1,6 @@
 package dev.pando.cluster.internal.sessions;
 
 import dev.pando.cluster.Cluster;
-import dev.pando.cluster.NodeDown.Reason;
 import dev.pando.cluster.spi.Engine;
 import dev.pando.core.Node;
 import dev.pando.core.Self;
@@ -28,6 +27,7 @@ final class CurrentEngine {
     private final Clock clock;
     private final LinkTable links;
     private final Object turn;
+    private final Waiters waiters;
     private final Function<Engine, Engine.Listener> listeners;
     private final AtomicReference<@Nullable Engine> engine = new AtomicReference<>();
     private final AtomicReference<Attachment> attachment = new AtomicReference<>(Attachment.ATTACHED);
@@ -43,11 +43,13 @@ final class CurrentEngine {
 
     /// @param turn the lock under which sessions begin and end
     /// @param listeners makes the listener of an engine
-    CurrentEngine(Node node, LinkTable links, Object turn, Function<Engine, Engine.Listener> listeners) {
+    CurrentEngine(
+            Node node, LinkTable links, Object turn, Waiters waiters, Function<Engine, Engine.Listener> listeners) {
         this.node = node;
         this.clock = node.host().clock();
         this.links = links;
         this.turn = turn;
+        this.waiters = waiters;
         this.listeners = listeners;
     }
 
@@ -135,31 +137,38 @@ final class CurrentEngine {
         }
     }
 
-    /// Notifies the peers, ends all sessions and leaves the group. Queued signals get up to two seconds to be
-    /// sent.
+    /// Notifies the peers, ends all sessions and leaves the group. Queued signals get up to two seconds to arrive.
     void leave(Engine mine) {
+        leave(mine, LEAVE_TIMEOUT);
+    }
+
+    private void leave(Engine mine, Duration confirmationTimeout) {
         if (is(mine)) {
             leaving = true;
             if (links.oldest().isPresent()) {
                 log.info("{} leaves its cluster", node.name());
             }
             long deadline = clock.nanos() + LEAVE_TIMEOUT.toNanos();
-            Duration inTransit = longestRoundTrip();
             awaitSent(deadline);
             synchronized (turn) {
                 if (is(mine)) {
-                    links.all().forEach(link -> link.part(Reason.LEFT));
+                    links.all().forEach(PeerLink::leave);
                 }
             }
             awaitSent(deadline);
-            // A peer that learns of the departure from a nearer node would drop what is still on a slow link.
-            pauseUntil(Math.min(deadline, clock.nanos() + inTransit.toNanos()));
+            awaitRead(Math.min(deadline, clock.nanos() + confirmationTimeout.toNanos()));
             synchronized (turn) {
                 listeners.apply(mine).view(new Engine.View(List.of()));
                 engine.compareAndSet(mine, null);
             }
         }
         mine.close();
+    }
+
+    /// Leaves the group if the cluster's process was killed and could not. That is no graceful shutdown, so it waits
+    /// for no slow peer.
+    void close() {
+        get().ifPresent(mine -> leave(mine, longestRoundTrip()));
     }
 
     private void awaitSent(long deadlineNanos) {
@@ -175,10 +184,11 @@ final class CurrentEngine {
                 .orElse(Duration.ZERO);
     }
 
-    private void pauseUntil(long deadlineNanos) {
-        while (deadlineNanos - clock.nanos() > 0 && !Thread.currentThread().isInterrupted()) {
-            node.host().scheduler().parkUntil(deadlineNanos);
-        }
+    /// A peer that learns of the departure from a third node drops the frames that it has not read, and reports a
+    /// crash.
+    private void awaitRead(long deadlineNanos) {
+        Duration left = Duration.ofNanos(deadlineNanos - clock.nanos());
+        waiters.await(() -> links.all().stream().noneMatch(PeerLink::isByeInTransit), left, left);
     }
 
     /// Closes the node because a later incarnation is in the cluster, and would run the same processes.

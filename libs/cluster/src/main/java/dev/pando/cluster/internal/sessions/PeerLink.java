@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 final class PeerLink {
 
     private static final byte[] NONE = {};
+    /// Takes the place of the time in the probe that follows a bye.
+    private static final long AFTER_BYE = Long.MIN_VALUE;
 
     private final Engine.Member member;
     private final Sessions sessions;
@@ -43,6 +45,7 @@ final class PeerLink {
     private volatile @Nullable RoundTrips roundTrips;
     private @Nullable Receiver receiver;
     private boolean broken;
+    private volatile boolean byeInTransit;
     private long signalsReceived;
     private long bytesReceived;
     private boolean ticking;
@@ -98,11 +101,35 @@ final class PeerLink {
     void vanished(Reason why) {
         event(new Handshake.Event.Vanished(why), NONE);
         outbox.close();
+        settleBye();
     }
 
     /// Ends the session, if there is one, and begins no other until one side connects.
     void part(Reason why) {
         event(new Handshake.Event.Part(why), NONE);
+    }
+
+    /// Ends the session because this node leaves. Frames arrive in order, so the echo of a probe that follows the
+    /// bye confirms that the member has read everything. Releases 0.1 and 0.2 answer no probes.
+    synchronized void leave() {
+        boolean confirms = isUp() && features.contains(Feature.LINK_TIMING);
+        part(Reason.LEFT);
+        if (confirms) {
+            byeInTransit = true;
+            outbox.replace(new SessionFrame.Probe(AFTER_BYE));
+        }
+    }
+
+    /// Whether the member has yet to confirm [#leave]. One that has left too, or is lost, need not.
+    boolean isByeInTransit() {
+        return byeInTransit;
+    }
+
+    private void settleBye() {
+        if (byeInTransit) {
+            byeInTransit = false;
+            sessions.byeSettled();
+        }
     }
 
     void want() {
@@ -217,12 +244,16 @@ final class PeerLink {
                 identity.ifPresent(peer -> event(
                         new Handshake.Event.Data(data.mine(), data.yours(), data.sequence(), peer), data.signals()));
             case SessionFrame.Reset reset -> event(new Handshake.Event.Reset(reset.yours(), reset.mine()), NONE);
-            case SessionFrame.Bye bye -> event(new Handshake.Event.Bye(bye.yours(), bye.mine(), bye.why()), NONE);
+            case SessionFrame.Bye bye -> {
+                event(new Handshake.Event.Bye(bye.yours(), bye.mine(), bye.why()), NONE);
+                settleBye();
+            }
             case SessionFrame.Probe(long sentNanos) -> {
                 if (features.contains(Feature.LINK_TIMING)) {
                     outbox.replace(new SessionFrame.Echo(sentNanos));
                 }
             }
+            case SessionFrame.Echo(long sentNanos) when sentNanos == AFTER_BYE -> settleBye();
             case SessionFrame.Echo(long sentNanos) ->
                 Optional.ofNullable(roundTrips).ifPresent(measured -> measured.echoed(sentNanos));
             case SessionFrame.Superseded _ -> throw new IllegalArgumentException("it is no part of a session");

@@ -117,8 +117,8 @@ public final class Sessions implements Transport {
         this.timeouts = timeouts;
         this.hellos = new HelloSchedule(timeouts.regional().dividedBy(HELLOS));
         this.links = new LinkTable(node);
-        this.engine = new CurrentEngine(node, links, turn, joining -> new EngineListener(this, joining));
         this.waiters = new Waiters(host);
+        this.engine = new CurrentEngine(node, links, turn, waiters, joining -> new EngineListener(this, joining));
         this.connector = new Connector(node.name(), links, engine, turn, waiters);
         this.names = new MemberNames(node.name(), links, engine);
         this.refusals = new Refusals(node.name(), host.clock());
@@ -232,7 +232,7 @@ public final class Sessions implements Transport {
 
     @Override
     public void close() {
-        engine.get().ifPresent(engine::leave);
+        engine.close();
     }
 
     // ---- what the engine tells
@@ -500,6 +500,10 @@ public final class Sessions implements Transport {
                         change.nodes());
         receiver.down();
         tell(change, new NodeDown(NodeName.of(peer.node()), peer.incarnation(), why));
+    }
+
+    void byeSettled() {
+        waiters.wake();
     }
 
     /// Names a peer for the log, with its region if that is another one.
