@@ -109,6 +109,44 @@ class CrossRegionLinksTest {
         }
     }
 
+    @Test
+    void aNodeThatWaitsToLeaveAcceptsNoNewSession() {
+        try (SimulatedNodes<Cluster> nodes = start(3, Regions.threeContinents())) {
+            Cluster healthy = nodes.member("n2").app();
+            List<Boolean> reconnected = new ArrayList<>();
+            healthy.monitorNodes(nodes.member("n2").node().spawn(() -> {
+                Self.receive(NodeDown.class);
+                reconnected.add(healthy.connect(N1, ofSeconds(1)));
+            }));
+            nodes.pause("n3", ofMinutes(1));
+
+            nodes.shutDown("n1");
+            nodes.runFor(ofSeconds(1));
+
+            assertThat(reconnected).containsExactly(false);
+            assertThat(downs).extracting(NodeDown::reason).containsOnly(NodeDown.Reason.LEFT);
+        }
+    }
+
+    @Test
+    void backPressureFromOnePeerDoesNotHideAGracefulShutdownFromTheOthers() {
+        try (SimulatedNodes<Cluster> nodes = start(3, Regions.threeContinents())) {
+            Pid stalled = nodes.member("n3").node().spawn(() -> Self.receive(Integer.class));
+            nodes.simulation().stall("n1", "n3", ofMinutes(1));
+            nodes.simulation().slow("n1", "n2", ofMillis(500));
+            nodes.simulation().run(nodes.member("n1").node(), () -> Self.send(stalled, 1));
+            nodes.pause("n3", ofMinutes(1));
+
+            assertThat(timeToShutDown(nodes, "n1")).isLessThan(ofMillis(3_100));
+            nodes.runFor(ofSeconds(1));
+
+            assertThat(downs)
+                    .filteredOn(down -> down.node().equals(N1))
+                    .extracting(NodeDown::reason)
+                    .containsExactly(NodeDown.Reason.LEFT);
+        }
+    }
+
     private static Duration timeToShutDown(SimulatedNodes<Cluster> nodes, String name) {
         long start = nodes.simulation().nanos();
         nodes.shutDown(name);

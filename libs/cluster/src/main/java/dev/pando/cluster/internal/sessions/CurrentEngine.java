@@ -22,6 +22,8 @@ final class CurrentEngine {
 
     private static final Logger log = LoggerFactory.getLogger(Cluster.class);
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(2);
+    /// The time for the byes, even if the queue of one slow peer has used up [#LEAVE_TIMEOUT].
+    private static final Duration BYE_TIMEOUT_MIN = Duration.ofSeconds(1);
 
     private final Node node;
     private final Clock clock;
@@ -133,13 +135,14 @@ final class CurrentEngine {
                     return;
                 }
             }
-            leave(former);
+            leave(former, longestRoundTrip());
         }
     }
 
     /// Notifies the peers, ends all sessions and leaves the group. Queued signals get up to two seconds to arrive.
     void leave(Engine mine) {
-        leave(mine, LEAVE_TIMEOUT);
+        // The peers of a superseded node have ended its sessions, and may never confirm.
+        leave(mine, superseded.get() ? longestRoundTrip() : LEAVE_TIMEOUT);
     }
 
     private void leave(Engine mine, Duration confirmationTimeout) {
@@ -155,8 +158,9 @@ final class CurrentEngine {
                     links.all().forEach(PeerLink::leave);
                 }
             }
-            awaitSent(deadline);
-            awaitRead(Math.min(deadline, clock.nanos() + confirmationTimeout.toNanos()));
+            long byeDeadline = Math.max(deadline, clock.nanos() + BYE_TIMEOUT_MIN.toNanos());
+            awaitSent(byeDeadline);
+            awaitRead(Math.min(byeDeadline, clock.nanos() + confirmationTimeout.toNanos()));
             synchronized (turn) {
                 listeners.apply(mine).view(new Engine.View(List.of()));
                 engine.compareAndSet(mine, null);

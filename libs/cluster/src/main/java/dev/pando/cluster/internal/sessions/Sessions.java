@@ -324,6 +324,8 @@ public final class Sessions implements Transport {
 
     /// Refuses a member that uses another version, has this node's name, or is an earlier start of a node we are
     /// in session with. Data may begin a session as an ack does.
+    ///
+    /// A node that leaves answers no handshake, because the new session would end without a bye.
     private boolean admits(PeerLink link, SessionFrame frame) {
         return switch (frame) {
             case SessionFrame.Hello hello
@@ -331,8 +333,8 @@ public final class Sessions implements Transport {
                 refuse(link.member(), "it speaks session version " + hello.version() + ", this node " + VERSION);
                 yield false;
             }
-            case SessionFrame.Hello hello -> admits(link, hello.node(), hello.incarnation());
-            case SessionFrame.Ack ack -> admits(link, ack.node(), ack.incarnation());
+            case SessionFrame.Hello hello -> admits(link, hello.node(), hello.incarnation()) && !engine.isLeaving();
+            case SessionFrame.Ack ack -> admits(link, ack.node(), ack.incarnation()) && !engine.isLeaving();
             case SessionFrame.Data _ ->
                 link.identity()
                         .filter(peer -> !admits(link, peer.node(), peer.incarnation()))
