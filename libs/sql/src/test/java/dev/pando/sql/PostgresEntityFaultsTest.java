@@ -204,6 +204,31 @@ final class PostgresEntityFaultsTest {
     }
 
     @Test
+    void theIdleSessionTimeoutOfTheServerFailsNoReadAndNoWrite() throws Exception {
+        open().close();
+        try (Connection observer = source.getConnection()) {
+            source.setOptions("-c idle_session_timeout=1s");
+            EntityStore store = open();
+            long token = acquire(store, ANN);
+
+            awaitEndOfOtherSessions(observer);
+            assertThat(execute(store, write(KEY, token))).isEqualTo(new Result.Done());
+
+            awaitEndOfOtherSessions(observer);
+            assertThat(store.kinds()).containsExactly("Account");
+        }
+    }
+
+    private static void awaitEndOfOtherSessions(Connection observer) throws Exception {
+        String others =
+                "select count(*) from pg_stat_activity where datname = current_database() and pid <> pg_backend_pid()";
+        Poll.until(
+                "the other sessions end",
+                Duration.ofMinutes(1),
+                () -> Sql.text(observer, others).equals("0"));
+    }
+
+    @Test
     void aRefusalDoesNotQuoteTheValue() throws Exception {
         EntityStore store = open();
         long token = acquire(store, ANN);

@@ -9,12 +9,19 @@ import java.time.Duration;
 import java.util.Optional;
 import javax.sql.DataSource;
 
-/// Runs single transactions, each in a [Session], at the isolation level READ COMMITTED. Does not retry. Thread-safe.
+/// Runs single transactions, each in a [Session], at the isolation level READ COMMITTED. Does not retry one that the
+/// database has begun. Thread-safe.
 ///
 /// On PostgreSQL each statement is planned anew, also each row of a JDBC batch, so prefer one statement over arrays.
 public final class Transactions {
 
     private static final Duration ROW_LOCK_TIMEOUT = Duration.ofSeconds(2);
+
+    /// PostgreSQL's `idle_session_timeout`. It ends a session only between transactions, so no statement has run.
+    private static final String SESSION_EXPIRED = "57P05";
+
+    /// A pool lends a connection without a check if the node has just given it back, so the next may have expired too.
+    private static final int EXPIRED_SESSION_ATTEMPTS = 5;
 
     /// The statements of a transaction. They must neither commit nor close the connection.
     @FunctionalInterface
@@ -126,6 +133,18 @@ public final class Transactions {
 
     /// Runs work that ends its own transaction, unless it fails.
     <T> T inSession(Sessions.Use use, SessionWork<T> work) throws Failure {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return inOneSession(use, work);
+            } catch (Failure e) {
+                if (!SESSION_EXPIRED.equals(e.getSQLState()) || attempt == EXPIRED_SESSION_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private <T> T inOneSession(Sessions.Use use, SessionWork<T> work) throws Failure {
         Sessions sessions = source instanceof NodeDatabase node ? node.sessions() : own;
         Session session;
         try {
