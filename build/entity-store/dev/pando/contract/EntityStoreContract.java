@@ -9,6 +9,7 @@ import dev.pando.core.TimerStore.Position;
 import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Checkpoint;
 import dev.pando.sql.internal.entities.ClaimedJob;
+import dev.pando.sql.internal.entities.Deployment;
 import dev.pando.sql.internal.entities.EntitySnapshot;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.EntityStore.DuePage;
@@ -23,6 +24,7 @@ import dev.pando.sql.internal.entities.Packet;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Row;
 import dev.pando.sql.internal.entities.Settlement;
+import dev.pando.sql.internal.entities.StoredItem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -95,13 +97,67 @@ public abstract class EntityStoreContract {
         store.close();
     }
 
+    // ---- builds
+
+    @Test
+    void theLogOfBuildsTakesOnlyItsNextEntry() throws Exception {
+        var first = new Deployment(1, "a", Optional.of("entity Kont\u00f6\n"));
+        var second = new Deployment(2, "b", Optional.empty());
+
+        assertThat(store.append(second)).isFalse();
+        assertThat(store.append(first)).isTrue();
+        assertThat(store.append(new Deployment(1, "rival", Optional.empty()))).isFalse();
+        assertThat(store.append(second)).isTrue();
+
+        assertThat(store.deployments(0)).containsExactly(first, second);
+        assertThat(store.deployments(1)).containsExactly(second);
+        try (EntityStore other = open("two")) {
+            assertThat(other.deployments(0)).isEmpty();
+        }
+    }
+
+    @Test
+    void aRewrittenItemKeepsItsPlace() throws Exception {
+        change(A)
+                .timer("t", NOW.plus(DAY), "timer")
+                .send(B, "first")
+                .send(B, "second")
+                .job("job")
+                .commit();
+        List<Item> before = store.items(0, 10).stream().map(StoredItem::item).toList();
+        List<StoredItem.Rewrite> rewrites = before.stream()
+                .map(item -> new StoredItem.Rewrite(
+                        item,
+                        bytes("new " + text(item.payload())),
+                        Optional.of("Order$Repay").filter(_ -> item.type() == Item.Type.ACTION)))
+                .toList();
+
+        assertThat(store.rewrite(rewrites)).isEqualTo(4);
+        assertThat(store.rewrite(rewrites)).isZero();
+
+        assertThat(store.items(0, 10))
+                .map(StoredItem::item)
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("payload")
+                .isEqualTo(before);
+        assertThat(store.items(before.getFirst().number(), 2))
+                .map(stored -> text(stored.item().payload()))
+                .containsExactly("new first", "new second");
+        assertThat(store.jobs(NOW, 0).queues()).map(queue -> queue.name()).containsExactly("Order$Repay");
+        try (EntityStore other = open("two")) {
+            assertThat(other.items(0, 10)).isEmpty();
+        }
+    }
+
     // ---- members and packets
 
     @Test
     void aProfileLastsAsLongAsItsLease() throws Exception {
         var profile = new Member.Profile(
-                "10.0.0.1:7800", new TreeSet<>(List.of("Account", "Kont\u00f6")), new TreeSet<>(List.of("Order$Pay")));
-        var none = new Member.Profile("", new TreeSet<>(), new TreeSet<>());
+                "10.0.0.1:7800",
+                new TreeSet<>(List.of("Account", "Kont\u00f6")),
+                new TreeSet<>(List.of("Order$Pay")),
+                Optional.of("c0ffee"));
+        var none = new Member.Profile("", new TreeSet<>(), new TreeSet<>(), Optional.empty());
         store.announce(BOB, none);
         var _ = store.renew(BOB, HOUR);
         store.announce(ANN, profile);

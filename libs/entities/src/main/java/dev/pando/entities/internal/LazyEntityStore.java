@@ -2,6 +2,7 @@ package dev.pando.entities.internal;
 
 import dev.pando.core.TimerStore.Position;
 import dev.pando.sql.internal.entities.Checkpoint;
+import dev.pando.sql.internal.entities.Deployment;
 import dev.pando.sql.internal.entities.EntitySnapshot;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.JobSurvey;
@@ -10,6 +11,7 @@ import dev.pando.sql.internal.entities.Member;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Packet;
 import dev.pando.sql.internal.entities.Result;
+import dev.pando.sql.internal.entities.StoredItem;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -131,6 +133,26 @@ record LazyEntityStore(Lazy<EntityStore> store) implements EntityStore {
     @Override
     public List<Member> members() {
         return store.get().members();
+    }
+
+    @Override
+    public List<Deployment> deployments(int after) {
+        return store.get().deployments(after);
+    }
+
+    @Override
+    public boolean append(Deployment next) {
+        return store.get().append(next);
+    }
+
+    @Override
+    public List<StoredItem> items(long after, int max) {
+        return store.get().items(after, max);
+    }
+
+    @Override
+    public int rewrite(List<StoredItem.Rewrite> rewrites) {
+        return store.get().rewrite(rewrites);
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.pando.sql.internal.entities.Peek;
 import dev.pando.sql.internal.entities.Settlement;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -188,8 +189,26 @@ final class Inboxes {
         return new DuePage(due, Optional.empty(), first);
     }
 
+    Stream<Entry> after(long number) {
+        return byNumber.tailMap(number, false).values().stream();
+    }
+
+    boolean replacePayload(Item former, byte[] payload) {
+        Entry entry = byNumber.get(former.number());
+        if (entry == null || !Arrays.equals(entry.item().payload(), former.payload())) {
+            return false;
+        }
+        Item old = entry.item();
+        var item = new Item(old.number(), old.type(), old.name(), old.due(), payload, old.attempts(), old.trace());
+        Dead dead = entry.dead() == null
+                ? null
+                : new Dead(entry.entity(), item, entry.dead().time(), entry.error(), "");
+        put(new Entry(entry.entity(), item, entry.notBefore(), entry.error(), dead));
+        return true;
+    }
+
     Stream<Dead> deadLetters(long after) {
-        return byNumber.tailMap(after, false).values().stream().flatMap(entry -> Stream.ofNullable(entry.dead()));
+        return after(after).flatMap(entry -> Stream.ofNullable(entry.dead()));
     }
 
     boolean retryDeadLetter(long number) {

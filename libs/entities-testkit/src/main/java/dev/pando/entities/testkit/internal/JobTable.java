@@ -61,6 +61,10 @@ final class JobTable {
         byNumber.put(entry.item().number(), new Columns(action.queue(), action.isJob(), "", null));
     }
 
+    void move(long number, String queue) {
+        byNumber.computeIfPresent(number, (_, job) -> new Columns(queue, job.isJob(), job.error(), job.claim()));
+    }
+
     /// By number, and without dead letters.
     private Stream<Row> rows(Predicate<Columns> condition) {
         return byNumber.entrySet().stream()

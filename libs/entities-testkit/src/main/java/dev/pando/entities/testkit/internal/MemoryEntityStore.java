@@ -6,6 +6,7 @@ import static java.util.Comparator.naturalOrder;
 import dev.pando.core.TimerStore.Position;
 import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Checkpoint;
+import dev.pando.sql.internal.entities.Deployment;
 import dev.pando.sql.internal.entities.EntitySnapshot;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Item;
@@ -17,6 +18,7 @@ import dev.pando.sql.internal.entities.Packet;
 import dev.pando.sql.internal.entities.Peek;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Row;
+import dev.pando.sql.internal.entities.StoredItem;
 import dev.pando.sql.internal.entities.Write;
 import java.sql.Connection;
 import java.time.Duration;
@@ -66,6 +68,7 @@ public final class MemoryEntityStore implements EntityStore {
     private final Map<AnswerKey, Answer> answers = new HashMap<>();
     private final Map<Holder, Long> counters = new HashMap<>();
     private final List<Write> writes = new ArrayList<>();
+    private final List<Deployment> deployments = new ArrayList<>();
     private final Map<Connection, List<Inboxes.Entry>> uncommitted = new HashMap<>();
     private Predicate<Write> refused = _ -> false;
     private Instant sweptAt = Instant.EPOCH;
@@ -252,6 +255,36 @@ public final class MemoryEntityStore implements EntityStore {
     @Override
     public synchronized List<Member> members() {
         return shards.members();
+    }
+
+    @Override
+    public synchronized List<Deployment> deployments(int after) {
+        return deployments.stream().skip(after).toList();
+    }
+
+    @Override
+    public synchronized boolean append(Deployment next) {
+        return next.number() == deployments.size() + 1 && deployments.add(next);
+    }
+
+    @Override
+    public synchronized List<StoredItem> items(long after, int max) {
+        return inboxes.after(after)
+                .limit(max)
+                .map(entry -> new StoredItem(entry.entity(), entry.item(), entry.dead() != null))
+                .toList();
+    }
+
+    @Override
+    public synchronized int rewrite(List<StoredItem.Rewrite> rewrites) {
+        int changed = 0;
+        for (StoredItem.Rewrite rewrite : rewrites) {
+            if (inboxes.replacePayload(rewrite.item(), rewrite.payload())) {
+                rewrite.queue().ifPresent(queue -> jobs.move(rewrite.item().number(), queue));
+                changed++;
+            }
+        }
+        return changed;
     }
 
     @Override
@@ -471,6 +504,8 @@ public final class MemoryEntityStore implements EntityStore {
         answers.putAll(backup.answers);
         writes.clear();
         writes.addAll(backup.writes);
+        deployments.clear();
+        deployments.addAll(backup.deployments);
         counters.clear();
         counters.putAll(backup.counters);
         shardCount = backup.shardCount;

@@ -4,6 +4,7 @@ import dev.pando.core.Self;
 import dev.pando.core.StateStoreException;
 import dev.pando.core.TimerStore.Position;
 import dev.pando.sql.internal.entities.Checkpoint;
+import dev.pando.sql.internal.entities.Deployment;
 import dev.pando.sql.internal.entities.EntitySnapshot;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.JobSurvey;
@@ -12,6 +13,7 @@ import dev.pando.sql.internal.entities.Member;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Packet;
 import dev.pando.sql.internal.entities.Result;
+import dev.pando.sql.internal.entities.StoredItem;
 import dev.pando.testkit.SimulatedDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -72,6 +74,26 @@ public record SimulatedEntityStore(
     @Override
     public List<Member> members() {
         return read(tables::members);
+    }
+
+    @Override
+    public List<Deployment> deployments(int after) {
+        return read(() -> tables.deployments(after));
+    }
+
+    @Override
+    public boolean append(Deployment next) {
+        return commit(() -> tables.append(next));
+    }
+
+    @Override
+    public List<StoredItem> items(long after, int max) {
+        return read(() -> tables.items(after, max));
+    }
+
+    @Override
+    public int rewrite(List<StoredItem.Rewrite> rewrites) {
+        return commit(() -> tables.rewrite(rewrites));
     }
 
     @Override

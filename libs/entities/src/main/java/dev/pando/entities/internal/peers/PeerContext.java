@@ -10,6 +10,7 @@ import dev.pando.sql.internal.entities.EntityStore.Holder;
 import dev.pando.sql.internal.entities.Member;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -53,7 +54,8 @@ public record PeerContext(
                 ownKinds(),
                 ownKinds().isEmpty()
                         ? new TreeSet<>()
-                        : environment().kinds().jobs().queues());
+                        : environment().kinds().jobs().queues(),
+                Optional.empty());
     }
 
     boolean isConnected(String node) {

@@ -89,6 +89,20 @@ public interface EntityStore extends AutoCloseable {
     /// The holders that have a current lease.
     List<Member> members();
 
+    /// The log of builds, from the entry after this number on.
+    List<Deployment> deployments(int after);
+
+    /// Appends to the log of builds, and returns `false` if the entry's number is not the next one.
+    boolean append(Deployment next);
+
+    /// Lists the items with numbers above `after`, in ascending order. The page also ends at
+    /// [Operation.Load#BYTES_MAX], so only an empty one is the last.
+    List<StoredItem> items(long after, int max);
+
+    /// Replaces the payloads of those items that are still stored, and returns their number. Each keeps its place,
+    /// its due time and its attempts. This needs no token, because nothing else changes a payload.
+    int rewrite(List<StoredItem.Rewrite> rewrites);
+
     /// Stores packets for other holders, and deletes and returns those for this one that have not expired, within
     /// the limits of [Packet]. On PostgreSQL this takes one round trip.
     ///

@@ -14,5 +14,10 @@ public record Member(Holder holder, Optional<Profile> profile) {
     /// @param address where it listens for other nodes
     /// @param kinds those of its kinds that belong into this store. No name contains a slash
     /// @param queues the classes of jobs and actions that it runs
-    public record Profile(String address, SortedSet<String> kinds, SortedSet<String> queues) {}
+    /// @param build see [Deployment]; empty for a node of release 0.4
+    public record Profile(String address, SortedSet<String> kinds, SortedSet<String> queues, Optional<String> build) {}
+
+    public Optional<String> build() {
+        return profile.flatMap(Profile::build);
+    }
 }

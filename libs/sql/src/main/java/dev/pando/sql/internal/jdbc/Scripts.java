@@ -33,7 +33,8 @@ public record Scripts(String root, String group, String history, List<String> na
                     "V2__epochs_and_leases.sql",
                     "V3__relay.sql",
                     "V4__jobs.sql",
-                    "V5__traces_and_erasure.sql"));
+                    "V5__traces_and_erasure.sql",
+                    "V6__builds.sql"));
 
     public static final Scripts NODES = new Scripts("node", "pando_node_history", List.of("V1__node.sql"));
 
@@ -98,6 +99,11 @@ public record Scripts(String root, String group, String history, List<String> na
                 "select 'yes' from %s where \"version\" = '" + version() + "' and \"success\"");
     }
 
+    /// Whether a table exists.
+    static boolean hasTable(Connection connection, String schema, String name) throws SQLException {
+        return finds(connection, schema, name, "select count(*) from %s where false");
+    }
+
     /// The last version that is applied although the history has no row, as after a test suite has emptied all
     /// tables; otherwise 0. Only for the scripts of entities, each of which creates a table or adds a column.
     int unrecordedVersion(Connection connection, String schema) throws SQLException {
@@ -117,7 +123,7 @@ public record Scripts(String root, String group, String history, List<String> na
     private static boolean isVisible(Connection connection, String schema, String script) throws SQLException {
         Matcher table = CREATED_TABLE.matcher(script);
         if (table.find()) {
-            return finds(connection, schema, table.group(1), "select count(*) from %s where false");
+            return hasTable(connection, schema, table.group(1));
         }
         MatchResult column = ADDED_COLUMN.matcher(script).results().findFirst().orElseThrow();
         if (schema.isEmpty()) {

@@ -3,6 +3,7 @@ package dev.pando.sql.internal.entities.jdbc;
 import dev.pando.core.StateStoreException;
 import dev.pando.core.TimerStore.Position;
 import dev.pando.sql.internal.entities.Checkpoint;
+import dev.pando.sql.internal.entities.Deployment;
 import dev.pando.sql.internal.entities.EntitySnapshot;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Item;
@@ -12,6 +13,7 @@ import dev.pando.sql.internal.entities.Member;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Packet;
 import dev.pando.sql.internal.entities.Result;
+import dev.pando.sql.internal.entities.StoredItem;
 import dev.pando.sql.internal.jdbc.ApplicationSql;
 import dev.pando.sql.internal.jdbc.Database;
 import dev.pando.sql.internal.jdbc.Database.Mode;
@@ -163,6 +165,26 @@ public final class JdbcEntityStore implements EntityStore {
     @Override
     public List<Member> members() {
         return run(Mode.READ, sql -> new MemberTable(sql, cluster).members());
+    }
+
+    @Override
+    public List<Deployment> deployments(int after) {
+        return run(Mode.READ, sql -> new BuildTable(sql, cluster).after(after));
+    }
+
+    @Override
+    public boolean append(Deployment next) {
+        return run(Mode.WRITE, sql -> new BuildTable(sql, cluster).append(next));
+    }
+
+    @Override
+    public List<StoredItem> items(long after, int max) {
+        return runForCaller(Mode.READ, sql -> new ItemPayloads(sql, cluster).page(after, max));
+    }
+
+    @Override
+    public int rewrite(List<StoredItem.Rewrite> rewrites) {
+        return runForCaller(Mode.WRITE, sql -> new ItemPayloads(sql, cluster).rewrite(rewrites));
     }
 
     @Override

@@ -20,10 +20,12 @@ record MemberTable(Statements sql, int cluster) {
 
     void announce(Holder holder, Member.Profile profile) throws SQLException {
         var _ = sql.update(
-                "update pando_entity_lease set address = ?, kinds = ?, queues = ? where cluster = ? and holder = ?",
+                "update pando_entity_lease set address = ?, kinds = ?, queues = ?, build = ?"
+                        + " where cluster = ? and holder = ?",
                 profile.address(),
                 String.join(SEPARATOR, profile.kinds()),
                 String.join(SEPARATOR, profile.queues()),
+                profile.build().orElse(null),
                 cluster,
                 holder.id());
     }
@@ -37,7 +39,8 @@ record MemberTable(Statements sql, int cluster) {
 
     List<Member> members() throws SQLException {
         return sql.list(
-                "select holder, node, address, kinds, coalesce(queues, '') as queues" + CURRENT + " order by holder",
+                "select holder, node, address, kinds, build, coalesce(queues, '') as queues" + CURRENT
+                        + " order by holder",
                 row -> new Member(new Holder(row.getLong("holder"), row.getString("node")), profile(row)),
                 cluster);
     }
@@ -47,7 +50,11 @@ record MemberTable(Statements sql, int cluster) {
         if (kinds == null) {
             return Optional.empty();
         }
-        return Optional.of(new Member.Profile(row.getString("address"), names(kinds), names(row.getString("queues"))));
+        return Optional.of(new Member.Profile(
+                row.getString("address"),
+                names(kinds),
+                names(row.getString("queues")),
+                Optional.ofNullable(row.getString("build"))));
     }
 
     private static SortedSet<String> names(String joined) {
