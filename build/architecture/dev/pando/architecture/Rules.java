@@ -37,7 +37,7 @@ public final class Rules {
     private static final DescribedPredicate<JavaClass> ACCESSORS = DescribedPredicate.describe(
             "an accessor",
             type -> type.getName()
-                    .matches("dev\\.pando\\.(core\\.internal\\.Core|cluster\\.internal\\.Topic)Access(\\$.*)?"));
+                    .matches("dev\\.pando\\.(core\\.internal\\.(Core|Wire)|cluster\\.internal\\.Topic)Access(\\$.*)?"));
 
     public static final ArchRule BARE_CORE = classes()
             .should()
@@ -81,7 +81,7 @@ public final class Rules {
             .and(notWithin("dev\\.pando\\.core\\.internal\\.(Mailbox|ProducerEnd|ReplySlot)"))
             .and(notWithin("dev\\.pando\\.core\\.spi\\.JdkThreads"))
             // Read the ids and the nested types of entities.
-            .and(notWithin("dev\\.pando\\.entities\\.internal\\.base\\.(EntityId|Kind|JobClasses)"))
+            .and(notWithin("dev\\.pando\\.entities\\.internal\\.base\\.(EntityId|Kind|JobClasses|Prototype)"))
             .and(notWithin("dev\\.pando\\.testkit\\.SimulatedClusterExtension"))
             // JDBC's interfaces have up to 200 methods.
             .and(notWithin("dev\\.pando\\.sql\\.internal\\.jdbc\\.Proxies"))
@@ -243,6 +243,11 @@ public final class Rules {
         if (internal.getName().matches("dev\\.pando\\.core\\.internal\\.(LogLimiter|Pause)")) {
             return true;
         }
+        // Entities compare the types of their builds.
+        if (internal.getPackageName().equals("dev.pando.core.internal.schema")
+                && user.startsWith("dev.pando.entities")) {
+            return true;
+        }
         // The suite of entities reads their simulated database, and injects bugs into it.
         if (user.equals("dev.pando.proof.simulate")
                 && internal.getPackageName()
@@ -251,7 +256,9 @@ public final class Rules {
             return true;
         }
         // The entities and the ledger talk to their databases as the module `sql` does.
-        if (internal.getName().matches("dev\\.pando\\.sql\\.internal\\.(jdbc\\..*|entities\\.jdbc\\.StoredKinds)")
+        if (internal.getName()
+                        .matches(
+                                "dev\\.pando\\.sql\\.internal\\.(jdbc\\..*|entities\\.jdbc\\.(StoredKinds|ExistingStore))")
                 && user.matches("dev\\.pando\\.(entities\\.internal|donations)")) {
             return true;
         }

@@ -134,6 +134,7 @@ public abstract class EntityStoreContract {
 
         assertThat(store.rewrite(rewrites)).isEqualTo(4);
         assertThat(store.rewrite(rewrites)).isZero();
+        assertThat(store.lastItem()).isEqualTo(before.getLast().number());
 
         assertThat(store.items(0, 10))
                 .map(StoredItem::item)

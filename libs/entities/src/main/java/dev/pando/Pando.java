@@ -2,6 +2,7 @@ package dev.pando;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.pando.entities.internal.Preflight;
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.Location;
@@ -71,7 +72,8 @@ public final class Pando implements AutoCloseable {
     /// same folder form a cluster.
     ///
     /// @param types the entities. Also list the [Action]s and [Job]s that are not declared inside an entity
-    public static Pando start(Path folder, Class<?>... types) {
+    /// @throws IncompatibleTypesException if a change of these types would lose data
+public static Pando start(Path folder, Class<?>... types) {
         return builder(types).start(folder);
     }
 
@@ -79,7 +81,8 @@ public final class Pando implements AutoCloseable {
     /// database, and use mutual TLS. Close the data source after the node.
     ///
     /// @param types the entities. Also list the [Action]s and [Job]s that are not declared inside an entity
-    public static Pando start(DataSource database, Class<?>... types) {
+    /// @throws IncompatibleTypesException if a change of these types would lose data
+public static Pando start(DataSource database, Class<?>... types) {
         return builder(types).start(database);
     }
 
@@ -238,7 +241,18 @@ public final class Pando implements AutoCloseable {
         return runtime.catalog().states(kind);
     }
 
-    /// The database that this node was started on, for the application's own tables.
+    /// Stores all states, messages, timers and jobs of a kind in this build's form, so that the next build can delete
+/// its migrations and defaults. The entities keep working, and their items keep their order. Earlier builds may be
+/// unable to read the result, so run it only once you will not roll back.
+///
+/// It can be interrupted and repeated. For a [RegionalEntity] it covers this node's region.
+///
+/// @throws IllegalStateException while a node of another build runs the kind
+/// @throws EntityException at the first value that cannot be converted, or if the database is unavailable
+/// @since 0.5
+public MigrationReport migrate(Class<?> kind) { return runtime.migrate(requireNonNull(kind, "kind")); }
+
+/// The database that this node was started on, for the application's own tables.
     ///
     /// On SQLite, a transaction takes the write lock at its first statement, unless its connection is read-only.
     /// Entities wait until it ends, so a call from inside it is rejected: use [#outbox].
@@ -367,7 +381,9 @@ public final class Pando implements AutoCloseable {
         private int attempts = 15;
         private final Map<Class<?>, Function<JobOptions, JobOptions>> jobs = new LinkedHashMap<>();
         private Duration jobShutdownTimeout = Duration.ofSeconds(10);
-        private boolean shutdownHook = true;
+        private final List<String> retired = new ArrayList<>();
+private boolean drainOutdatedNodes = true;
+private boolean shutdownHook = true;
         private Consumer<ExitReason> onFailure = _ -> {};
 
         private Builder(List<Class<?>> types) {
@@ -545,7 +561,33 @@ public final class Pando implements AutoCloseable {
             return this;
         }
 
-        /// Makes a value class that is no record serializable, such as one for money from another library.
+        /// Gives up kinds, types or enum constants that this build no longer has, so that it starts although stored data or
+/// running nodes use them. This deletes nothing. A message or timer of a retired type becomes a [DeadLetter].
+///
+/// ```java
+/// Pando.builder(Order.class).retire("Coupon", "Order.Redeem");
+/// ```
+///
+/// @param names without their packages, as an [IncompatibleTypesException] spells them
+/// @since 0.5
+public Builder retire(String... names) {
+for (String name : names) {
+if (requireNonNull(name, "name").isBlank()) { throw new IllegalArgumentException("a retired name is blank: give a kind such as 'Coupon', or a type such as 'Order.Redeem'"); }
+retired.add(name.strip());
+}
+return this;
+}
+
+/// Whether this node gives its shards to the nodes of another build while they use a request, a field or a
+/// state that it cannot read; `true` by default. A canary can so get all shards, and a move resets in-memory
+/// entities.
+///
+/// With `false`, such requests wait until this node is replaced, and it skips the added fields of calls.
+///
+/// @since 0.5
+public Builder drainOutdatedNodes(boolean enabled) { drainOutdatedNodes = enabled; return this; }
+
+/// Makes a value class that is no record serializable, such as one for money from another library.
         public Builder valueCodec(ValueCodec<?> codec) {
             valueCodecs.add(requireNonNull(codec, "codec"));
             return this;
@@ -618,14 +660,28 @@ public final class Pando implements AutoCloseable {
             return Launcher.start(settings(), requireNonNull(database, "database"), Pando::new);
         }
 
-        /// Starts on a node that is in a cluster already, for the test kit.
+        /// Compares this build's types with the stored data and the running nodes, as `start` does. It only reads, and
+/// joins no cluster, so a pipeline can run it against production before a deploy.
+///
+/// @return warnings, such as for changes that rule out a rollback
+/// @throws IncompatibleTypesException if `start` would
+/// @throws dev.pando.core.StateStoreException if the database is unavailable
+/// @since 0.5
+public List<String> check(DataSource database) { return Preflight.check(settings(), Optional.of(requireNonNull(database, "database"))); }
+
+/// As [#check(DataSource)], for the SQLite database in a folder.
+///
+/// @since 0.5
+public List<String> check(Path folder) { return Preflight.check(settings(), Settings.existingDatabaseIn(requireNonNull(folder, "folder"))); }
+
+/// Starts on a node that is in a cluster already, for the test kit.
         ///
         /// @hidden
         public Pando start(Launcher.Attachment attachment) {
             return Launcher.start(settings(), attachment, Pando::new);
         }
 
-        private Settings settings() {
+        Settings settings() {
             var defaults = new JobOptions(attempts);
             Map<String, JobOptions> byQueue = new TreeMap<>();
             jobs.forEach((type, change) -> byQueue.put(JobClasses.queueOf(type), change.apply(defaults)));
@@ -645,7 +701,7 @@ public final class Pando implements AutoCloseable {
                     cacheBytes,
                     idempotencyRetention,
                     attempts,
-                    new Settings.Jobs(defaults, byQueue, jobShutdownTimeout),
+                    new Settings.Jobs(defaults, byQueue, jobShutdownTimeout), List.copyOf(retired), drainOutdatedNodes,
                     List.copyOf(valueCodecs),
                     List.copyOf(resources),
                     List.copyOf(children),

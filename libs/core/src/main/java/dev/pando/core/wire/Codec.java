@@ -1,6 +1,8 @@
 package dev.pando.core.wire;
 
 import dev.pando.core.internal.CoreAccess;
+import dev.pando.core.internal.WireAccess;
+import dev.pando.core.internal.schema.Naming;
 import java.net.URI;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -16,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /// Serializes records and enums that are on an allow-list, and built-in values. The bytes of one value are a
 /// *frame*. Immutable and thread-safe.
@@ -36,7 +37,7 @@ public final class Codec {
             ValueCodec.of(URI.class, URI::toString, URI::create));
 
     static {
-        CoreAccess.registerMessageReader(StateFormat::readMessage);
+        WireAccess.register(new WireInternals());
         CoreAccess.registerValueDescriber(JsonView.DESCRIBER);
     }
 
@@ -44,7 +45,7 @@ public final class Codec {
     private final Shapes shapes;
     private final Shape any;
     private final Definitions definitions;
-    private volatile @Nullable Codec acrossPackages;
+    private final Naming naming;
 
     private Codec(Builder source) {
         this.source = source;
@@ -54,13 +55,15 @@ public final class Codec {
         shapes = new Shapes(source.roots, source.unions, source.followed, values);
         any = shapes.any();
         definitions = shapes.definitions(source.numbers);
+        naming = Naming.EXACT;
     }
 
     private Codec(Codec exact) {
         source = exact.source;
         shapes = exact.shapes;
         any = exact.any;
-        definitions = exact.definitions.acrossPackages();
+        definitions = exact.definitions;
+        naming = Naming.WITHOUT_PACKAGE;
     }
 
     /// A codec for stored data, which also reads a type that has moved to another package since. It accepts no
@@ -68,12 +71,7 @@ public final class Codec {
     ///
     /// @hidden
     public Codec acrossPackages() {
-        Codec known = acrossPackages;
-        if (known == null) {
-            known = new Codec(this);
-            acrossPackages = known;
-        }
-        return known;
+        return new Codec(this);
     }
 
     public static Builder builder() {
@@ -88,6 +86,10 @@ public final class Codec {
         copy.followed.putAll(source.followed);
         copy.values.addAll(source.values);
         return copy;
+    }
+
+    Naming naming() {
+        return naming;
     }
 
     Shapes shapes() {
@@ -198,6 +200,7 @@ public final class Codec {
     }
 
     private <T> T decode(Class<T> type, WireReader in) {
+        in.naming(naming);
         Object value = any.read(in);
         if (!in.atEnd()) {
             throw new WireException("frame goes on after its value");

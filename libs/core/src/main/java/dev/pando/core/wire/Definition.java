@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -154,6 +155,18 @@ final class Definition {
     @SuppressWarnings("ReferenceEquality") // a codec has one shape for a type
     boolean isOf(NamedShape expected) {
         return shape == expected;
+    }
+
+    /// Whether it names an allow-listed type among these.
+    boolean isAmong(Predicate<Class<?>> types) {
+        return shape != null && types.test(shape.type());
+    }
+
+    /// The same definition with the names of `own`, if it differs from that only by renamed members.
+    Definition byPosition(Definition own) {
+        boolean isRenamed =
+                size() == own.size() && IntStream.range(0, size()).allMatch(i -> indexes[i] < 0 || indexes[i] == i);
+        return isRenamed ? own : this;
     }
 
     /// @throws WireException when the type is not on the allow-list

@@ -6,12 +6,9 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// All definitions that a codec can write, indexed by their bytes. If sender and receiver run the same release, no
@@ -22,14 +19,10 @@ final class Definitions {
 
     private final Map<String, NamedShape> byName;
 
-    /// The types that stand for an unknown one with the same name in another package.
-    private final Map<String, NamedShape> byLocalName;
-
     private final @Nullable Definition[] table;
 
     Definitions(Map<String, NamedShape> byName, DefinitionNumbers numbers) {
         this.byName = byName;
-        this.byLocalName = Map.of();
         List<Definition> own = new ArrayList<>();
         byName.values().forEach(shape -> own.addAll(shape.definitions()));
         table = new @Nullable Definition[Integer.highestOneBit(own.size() + 1) * 4];
@@ -42,36 +35,7 @@ final class Definitions {
     /// Definitions for reading only. They are parsed name by name, and get no numbers in the node's sessions.
     Definitions(Map<String, NamedShape> byName) {
         this.byName = byName;
-        this.byLocalName = Map.of();
         table = new @Nullable Definition[1];
-    }
-
-    private Definitions(Definitions exact, Map<String, NamedShape> byLocalName) {
-        this.byName = exact.byName;
-        this.byLocalName = byLocalName;
-        this.table = exact.table;
-    }
-
-    /// Definitions that also read a type under a former package, unless several types have its name.
-    Definitions acrossPackages() {
-        Map<String, NamedShape> unique = new HashMap<>();
-        Set<String> ambiguous = new HashSet<>();
-        byName.forEach((name, shape) -> {
-            if (unique.put(localName(name), shape) != null) {
-                ambiguous.add(localName(name));
-            }
-        });
-        unique.keySet().removeAll(ambiguous);
-        return new Definitions(this, unique);
-    }
-
-    /// These definitions, as tolerant of former packages as others are.
-    Definitions like(Definitions others) {
-        return others.byLocalName.isEmpty() ? this : acrossPackages();
-    }
-
-    private static String localName(String name) {
-        return name.substring(name.lastIndexOf('.') + 1);
     }
 
     /// All types that the codec can write, by name.
@@ -122,7 +86,7 @@ final class Definitions {
         if (!in.atEnd()) {
             throw new WireException("definition of " + WireException.cut(type) + " goes on after its members");
         }
-        NamedShape shape = byName.getOrDefault(type, byLocalName.get(localName(type)));
+        NamedShape shape = byName.get(type);
         return Definition.foreign(tag, type, members, shape == null || shape.tag() != tag ? null : shape);
     }
 

@@ -1,12 +1,12 @@
 package dev.pando.core.wire;
 
+import dev.pando.core.internal.WireAccess;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -15,45 +15,62 @@ import java.util.stream.Stream;
 final class Differences {
 
     /// A record that was read, and the stored fields that its class does not have.
-    record Extended(Object record, UnknownFields unknown) {}
+    ///
+    /// @param missing the fields of the class that were not stored
+    record Extended(Object record, UnknownFields unknown, List<String> missing) {}
 
     private record Key(int tag, String type, List<String> members) {}
 
+    /// Puts the better fit first. A converted value weighs more than a missing field: each added field would otherwise
+    /// bring a migrated value closer to its former type, until it is migrated twice.
+    static final Comparator<Differences> FIT = Comparator.<Differences>comparingInt(each -> each.surplus)
+            .thenComparingInt(each -> each.converted)
+            .thenComparingInt(each -> each.missing)
+            .thenComparingInt(each -> each.aliased);
+
     private final List<Extended> extended = new ArrayList<>();
     private final Map<Key, Definition> definitions = new LinkedHashMap<>();
-    private final List<String> renamed = new ArrayList<>();
     private int surplus;
-    private int adaptations;
+    private int converted;
+    private int missing;
+    private int aliased;
 
     /// Notes a stored field that the type does not have.
     void surplusField() {
         surplus++;
     }
 
-    /// Notes a value that was converted, or a field that was missing.
-    void adapted() {
-        adaptations++;
+    /// Notes a value of another type than the declared one.
+    void convertedValue() {
+        converted++;
+    }
+
+    void missingField() {
+        missing++;
+    }
+
+    /// Notes a type that was stored under another name, such as that of a former package.
+    void aliasedType() {
+        aliased++;
     }
 
     /// Notes the unknown fields of a record.
     ///
     /// @param own the definition of the record's class
-    void unknown(Object record, Definition own, Map<String, OpaqueValue> fields) {
+    void unknown(Object record, Definition own, Map<String, OpaqueValue> fields, List<String> missingFields) {
         List<String> members =
                 Stream.concat(own.members().stream(), fields.keySet().stream()).toList();
         Definition definition = writable(new Key(Tag.RECORD, own.type(), members));
-        extended.add(new Extended(record, new UnknownFields(definition, List.copyOf(fields.values()))));
+        extended.add(new Extended(record, new UnknownFields(definition, List.copyOf(fields.values())), missingFields));
     }
 
-    /// Notes a record that has unknown fields and lacks known ones, as after a field was renamed.
-    void renamed(String type, Collection<String> unknown, List<String> missing) {
-        renamed.add("the stored " + type + " has the unknown field " + String.join(", ", unknown) + " and lacks "
-                + String.join(", ", missing));
-    }
-
-    /// Describes the first record that [#renamed] has noted.
-    Optional<String> firstRenamed() {
-        return renamed.stream().findFirst();
+    List<WireAccess.UnknownField> unknownFields() {
+        return extended.isEmpty()
+                ? List.of()
+                : extended.stream()
+                        .flatMap(each -> each.unknown().describe(each.missing()))
+                        .distinct()
+                        .toList();
     }
 
     /// Converts a definition that was read into one that can be written. Equal definitions give the same object.
@@ -66,15 +83,12 @@ final class Differences {
     }
 
     boolean isEmpty() {
-        return surplus == 0 && adaptations == 0;
+        return isExact() && aliased == 0;
     }
 
-    int surplus() {
-        return surplus;
-    }
-
-    int adaptations() {
-        return adaptations;
+    /// Whether at most the names of types differ.
+    boolean isExact() {
+        return surplus == 0 && converted == 0 && missing == 0;
     }
 
     List<Extended> extended() {

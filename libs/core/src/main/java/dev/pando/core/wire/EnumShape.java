@@ -4,6 +4,8 @@ import java.lang.reflect.AnnotatedElement;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// An enum on the wire: a [Definition] for each constant, by name.
 final class EnumShape implements NamedShape {
@@ -17,18 +19,30 @@ final class EnumShape implements NamedShape {
         this.type = type;
         constants = type.getEnumConstants();
         for (Object constant : constants) {
-            String name = ((Enum<?>) constant).name();
+            AnnotatedElement field = field(((Enum<?>) constant).name());
+            WireName given = field.getAnnotation(WireName.class);
+            String name = given == null ? ((Enum<?>) constant).name() : given.value();
             int index = indexes.size();
-            indexes.put(name, index);
-            definitions.put(constant, Definition.own(this, index, List.of(name), marked(name)));
+            if (indexes.put(name, index) != null) {
+                throw new WireException(Remedies.ofDuplicate(type, "constants", name));
+            }
+            AnnotatedElement marked = field.isAnnotationPresent(Requires.class) ? field : type;
+            definitions.put(constant, Definition.own(this, index, List.of(name), marked));
         }
     }
 
-    /// The element that may be annotated with [Requires]: the constant's field, or the enum.
-    private AnnotatedElement marked(String constant) {
+    /// The constant with this name in Java, or else on the wire.
+    Object parse(String name) {
+        return Stream.of(constants)
+                .filter(constant -> ((Enum<?>) constant).name().equals(name))
+                .findFirst()
+                .or(() -> Optional.ofNullable(indexes.get(name)).map(index -> constants[index]))
+                .orElseThrow(() -> new IllegalArgumentException("write one of " + indexes.keySet()));
+    }
+
+    private AnnotatedElement field(String constant) {
         try {
-            AnnotatedElement field = type.getField(constant);
-            return field.isAnnotationPresent(Requires.class) ? field : type;
+            return type.getField(constant);
         } catch (NoSuchFieldException e) {
             throw new WireException(type.getName() + " has no field for its constant " + constant, e);
         }

@@ -97,7 +97,10 @@ public enum Feature {
     ENTITY_SUPPORT,
 
     /// The node knows the long-lived workers that record any donation.
-    POOLED_WORKERS;
+    POOLED_WORKERS,
+
+    /// The node stores the state of an entity in today's form on request, and says whether it is drained for its types.
+    ENTITY_MIGRATION;
 
     private static final Set<Feature> ALL = Collections.unmodifiableSet(EnumSet.allOf(Feature.class));
 

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// **Approach.** Each new record inherits from its *origin* in the former state. That is the identical object,
 /// wherever it was. If there is none, it is the record of the same class in the same place: the same field,
 /// optional or map key, an equal element of a set, or the same index of a list if the element is equal or has the
-/// same, unique first field.
+/// same, unique first field. A list that drops records at one end, and gains records with other first fields at the
+/// other, is a sliding window, and has deleted them.
 ///
 /// **Invariant.** Unknown fields are dropped only when the handler deletes their record. If a record is gone and a
 /// new one may be its changed copy, the two cases look the same, and the change is refused.
@@ -29,6 +31,11 @@ final class Lineage {
 
     private final Map<Part.Identity, List<Part>> before;
     private final Map<Part.Identity, List<Part>> after;
+    /// The former records that have left a sliding window.
+    private final Set<Part> slidOut = new LinkedHashSet<>();
+    /// The classes and first fields of the new records that replace none.
+    private final Set<List<Object>> addedKeys = new HashSet<>();
+
     private final Set<Part> continued = new LinkedHashSet<>();
 
     /// The classes of the new records that replace no record of the former state.
@@ -49,6 +56,11 @@ final class Lineage {
     static void inherit(Part former, Part next) {
         Lineage lineage = new Lineage(former, next);
         lineage.match(next, former);
+        // One that reappears elsewhere with its first field may have moved and changed.
+        lineage.slidOut.stream()
+                .filter(gone -> !lineage.addedKeys.contains(classAndFirstField(gone))
+                        && !lineage.replacing.containsKey(classAndFirstField(gone)))
+                .forEach(gone -> lineage.continued.addAll(gone.records()));
         for (Part record : former.records()) {
             if (!lineage.continued.contains(record)) {
                 lineage.requireDeleted(record);
@@ -96,6 +108,7 @@ final class Lineage {
         Part origin = origin(next, place);
         if (origin == null) {
             added.put(shape.type(), shape);
+            addedKeys.add(classAndFirstField(next));
         } else {
             continued.add(origin);
             next.unknown = origin.unknown;
@@ -109,7 +122,7 @@ final class Lineage {
         // Another case of a sealed type may have fields of the same names.
         Part source = origin == null ? place : origin;
         for (int i = 0; i < next.children.size(); i++) {
-            String name = shape.components().get(i).name();
+            String name = shape.components().get(i).wireName();
             int index = source == null || source.shape == null ? -1 : source.shape.index(name);
             match(next.children.get(i), source == null || index < 0 ? null : source.children.get(index));
         }
@@ -171,6 +184,22 @@ final class Lineage {
             }
             match(element, places[i]);
         }
+        List<@Nullable Part> origins = Arrays.<@Nullable Part>asList(places);
+        noteSlidOut(origins, former, nextKeys.keySet());
+        noteSlidOut(origins.reversed(), former.reversed(), nextKeys.keySet());
+    }
+
+    /// Takes the head of a list for deleted if the next list begins with the rest.
+    private void noteSlidOut(List<@Nullable Part> origins, List<Part> former, Set<Optional<Object>> nextKeys) {
+        int dropped = origins.isEmpty() ? -1 : former.indexOf(origins.getFirst());
+        int kept = former.size() - dropped;
+        if (dropped > 0
+                && kept < origins.size()
+                && origins.subList(0, kept).equals(former.subList(dropped, former.size()))) {
+            former.subList(0, dropped).stream()
+                    .filter(gone -> !nextKeys.contains(gone.firstField()))
+                    .forEach(slidOut::add);
+        }
     }
 
     private boolean resemblesAdded(Part gone) {
@@ -181,7 +210,7 @@ final class Lineage {
     /// Whether both are cases of one sealed type, and have a field in common.
     private static boolean isNextCase(RecordShape gone, RecordShape other) {
         return sharesSealedType(gone.type(), other.type())
-                && gone.components().stream().anyMatch(component -> other.index(component.name()) >= 0);
+                && gone.components().stream().anyMatch(component -> other.index(component.wireName()) >= 0);
     }
 
     private static boolean sharesSealedType(Class<?> one, Class<?> other) {

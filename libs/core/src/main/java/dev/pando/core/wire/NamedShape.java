@@ -1,6 +1,7 @@
 package dev.pando.core.wire;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// A serializer whose values carry the name of their type: a record, an enum, or a value with its own text form.
 interface NamedShape extends Shape {
@@ -21,6 +22,9 @@ interface NamedShape extends Shape {
     @Override
     default Object read(WireReader in) {
         Definition definition = in.definition(tag());
+        if (!definition.isOf(this)) {
+            definition = in.resolve(definition, Stream.of(this));
+        }
         if (!definition.isOf(this)) {
             throw new WireException("expected " + type().getName() + ", got " + WireException.cut(definition.type()));
         }

@@ -4,12 +4,14 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.ref.SoftReference;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The components of a record class, with their accessors and the constructor.
 ///
@@ -30,7 +32,8 @@ record RecordParts(List<Component> components, RecordCode code, MethodHandle con
     };
 
     /// @param accessor reads the component from the record; both are typed as `Object`
-    record Component(String name, Type type, MethodHandle accessor) {}
+    /// @param literal its [WireDefault]
+    record Component(String name, String wireName, Type type, MethodHandle accessor, Optional<String> literal) {}
 
     /// The parts of a class.
     ///
@@ -54,10 +57,17 @@ record RecordParts(List<Component> components, RecordCode code, MethodHandle con
                 Method accessor = component.getAccessor();
                 accessor.setAccessible(true);
                 accessors.add(lookup.unreflect(accessor));
+                // Java copies the annotations of a component to its field, and Kotlin puts them only there.
+                AnnotatedElement field = type.getDeclaredField(component.getName());
                 components.add(new Component(
                         component.getName(),
+                        Optional.ofNullable(field.getAnnotation(WireName.class))
+                                .map(WireName::value)
+                                .orElse(component.getName()),
                         component.getGenericType(),
-                        accessors.getLast().asType(MethodType.genericMethodType(1))));
+                        accessors.getLast().asType(MethodType.genericMethodType(1)),
+                        Optional.ofNullable(field.getAnnotation(WireDefault.class))
+                                .map(WireDefault::value)));
                 parameters.add(component.getType());
             }
             Constructor<?> canonical = type.getDeclaredConstructor(parameters.toArray(Class<?>[]::new));

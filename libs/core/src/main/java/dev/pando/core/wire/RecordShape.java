@@ -2,7 +2,6 @@ package dev.pando.core.wire;
 
 import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// A record on the wire: a [Definition] of its type with the names of the fields, then the value of each.
 ///
 /// Names make rolling upgrades possible. A field that the receiver does not know is skipped; a field that the
-/// sender did not have gets the default of its type (empty, zero, false). If the type has no default, the frame is
+/// sender did not have gets its [WireDefault], or that of its type (empty, zero, false). Without either, the frame is
 /// refused. The unknown fields of a stored state go to the reader's [Differences], unless they are
 /// [RemovedFields].
 final class RecordShape implements NamedShape {
@@ -27,6 +26,7 @@ final class RecordShape implements NamedShape {
     private final Map<String, Integer> indexes = new HashMap<>();
     private final Optional<RecordInterner> lastRead;
     private final List<String> removed;
+    private final Map<String, Object> defaults = new HashMap<>();
     private Shape[] fields = {};
 
     RecordShape(Class<?> type) {
@@ -37,7 +37,10 @@ final class RecordShape implements NamedShape {
         code = parts.code();
         lastRead = RecordInterner.of(components);
         for (int i = 0; i < components.size(); i++) {
-            indexes.put(components.get(i).name(), i);
+            String name = components.get(i).wireName();
+            if (indexes.put(name, i) != null) {
+                throw new WireException(Remedies.ofDuplicate(type, "fields", name));
+            }
         }
         RemovedFields annotation = type.getAnnotation(RemovedFields.class);
         removed = annotation == null ? List.of() : List.of(annotation.value());
@@ -48,12 +51,39 @@ final class RecordShape implements NamedShape {
             }
         }
         definition = Definition.own(
-                this, 0, components.stream().map(RecordParts.Component::name).toList(), type);
+                this,
+                0,
+                components.stream().map(RecordParts.Component::wireName).toList(),
+                type);
     }
 
     /// Sets the serializers of the fields. This is separate from the constructor because types may be recursive.
     void fields(List<Shape> shapes) {
         fields = shapes.toArray(Shape[]::new);
+        components.forEach(component -> component.literal().ifPresent(literal -> addDefault(component, literal)));
+    }
+
+    private void addDefault(RecordParts.Component component, String literal) {
+        try {
+            defaults.put(component.wireName(), Literals.parse(fields[index(component.wireName())], literal));
+        } catch (RuntimeException e) {
+            throw new WireException(
+                    type.getName() + "." + component.name() + ": @WireDefault(\"" + literal + "\") is no "
+                            + component.type().getTypeName() + ": " + e.getMessage(),
+                    e);
+        }
+    }
+
+    Shape field(int index) {
+        return fields[index];
+    }
+
+    Optional<Object> declaredDefault(String field) {
+        return Optional.ofNullable(defaults.get(field));
+    }
+
+    List<String> removed() {
+        return removed;
     }
 
     @Override
@@ -137,7 +167,8 @@ final class RecordShape implements NamedShape {
         return lastRead.isPresent() && in.differences() == null ? lastRead.get().equalTo(record) : record;
     }
 
-    private Object readOther(WireReader in, Definition read) throws Throwable {
+    private Object readOther(WireReader in, Definition stored) throws Throwable {
+        Definition read = in.naming().isId(type) ? stored.byPosition(definition) : stored;
         @Nullable Object[] values = new @Nullable Object[fields.length];
         Differences differences = in.differences();
         Map<String, OpaqueValue> unknown = differences == null ? Map.of() : new LinkedHashMap<>();
@@ -158,26 +189,21 @@ final class RecordShape implements NamedShape {
                 values[index] = fields[index].read(in);
             }
         }
-        if (differences != null && !unknown.isEmpty()) {
-            noteRenamed(differences, unknown.keySet(), values);
-        }
+        List<String> missing = unknown.isEmpty() ? List.of() : missing(values);
         complete(in, values);
         in.at(RecordCode.BUILDING);
         Object record = (Object) constructor.invokeExact(values);
         if (differences != null && !unknown.isEmpty()) {
-            differences.unknown(record, definition, unknown);
+            differences.unknown(record, definition, unknown, missing);
         }
         return record;
     }
 
-    private void noteRenamed(Differences differences, Collection<String> unknown, @Nullable Object[] values) {
-        List<String> missing = IntStream.range(0, values.length)
+    private List<String> missing(@Nullable Object[] values) {
+        return IntStream.range(0, values.length)
                 .filter(i -> values[i] == null)
-                .mapToObj(i -> components.get(i).name())
+                .mapToObj(definition::member)
                 .toList();
-        if (!missing.isEmpty()) {
-            differences.renamed(definition.type(), unknown, missing);
-        }
     }
 
     private WireException unread(int at, @Nullable String why, Throwable cause) {
@@ -187,16 +213,16 @@ final class RecordShape implements NamedShape {
                 : new WireException(path(at) + ": " + why, cause);
     }
 
-    /// Gives each field that the sender did not write the default of its type: empty, zero or false.
+    /// Gives each field that the sender did not write its default.
     private void complete(WireReader in, @Nullable Object[] values) {
         for (int i = 0; i < values.length; i++) {
             if (values[i] == null) {
                 in.at(i);
-                in.converted();
-                values[i] = fields[i]
-                        .absent()
+                Optional.ofNullable(in.differences()).ifPresent(Differences::missingField);
+                values[i] = declaredDefault(definition.member(i))
+                        .or(fields[i]::absent)
                         .orElseThrow(() -> new WireException("missing, and has no default; make a field that was added"
-                                + " later Optional or a collection"));
+                                + " later Optional or a collection, or give it a @WireDefault"));
             }
         }
     }

@@ -32,6 +32,11 @@ final class Remedies {
     private static final List<String> SERVICE_SUFFIXES =
             List.of("Service", "Repository", "Client", "Template", "DataSource", "Logger");
 
+    static String ofDuplicate(Class<?> type, String members, String name) {
+        return type.getName() + " has two " + members + " with the name '" + name
+                + "' on the wire; give one of them another @WireName";
+    }
+
     private Remedies() {}
 
     /// For the declared type of a field, a reply or a listed type.

@@ -1,5 +1,6 @@
 package dev.pando.core.wire;
 
+import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -17,7 +18,7 @@ final class Scalars {
     private static final int SCALE_MAX = 1_000_000;
     private static final long NANOS_MAX = 999_999_999;
 
-    private record Scalar<T>(
+    record Scalar<T>(
             Class<T> type, Optional<Object> absent, BiConsumer<WireWriter, T> writer, Function<WireReader, T> reader)
             implements Shape {
         @Override
@@ -74,6 +75,13 @@ final class Scalars {
         shapes.put(Duration.class, DURATION);
         shapes.put(UUID.class, ID);
         return shapes;
+    }
+
+    /// The name in a manifest, which a box shares with its primitive.
+    static String nameOf(Class<?> type) {
+        return type == byte[].class
+                ? "bytes"
+                : MethodType.methodType(type).unwrap().returnType().getSimpleName();
     }
 
     static void expect(WireReader in, int tag) {

@@ -1,5 +1,7 @@
 package dev.pando.core.wire;
 
+import dev.pando.core.internal.WireAccess;
+import dev.pando.core.internal.schema.Naming;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
@@ -13,20 +15,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Derives a serializer ([Shape]) for each allow-listed type and all types that those contain. Refuses types that
 /// cannot be decoded safely.
 final class Shapes {
 
+    /// Reads any value that has no named type in it.
+    static final Shape JDK_VALUE = new AnyShape(Map.of(), Map.of(), _ -> true);
+
     private final Map<Class<?>, Shape> byClass = Scalars.byClass();
     private final Map<String, NamedShape> byName = new LinkedHashMap<>();
-    private final Shape any = new AnyShape(byClass);
+    private final Shape any = anyOf(_ -> true);
     private final Set<Class<?>> unions;
     private final Set<Class<?>> roots;
     private final Map<Class<?>, Integer> followed;
     private final Deque<RecordShape> unfinished = new ArrayDeque<>();
+    private final Map<Type, Shapes> withFormer = new ConcurrentHashMap<>();
+    private final Map<WireAccess.Argument, Readings.Target> arguments = new ConcurrentHashMap<>();
 
     Shapes(Set<Class<?>> roots, Set<Class<?>> unions, Map<Class<?>, Integer> followed, Set<ValueCodec<?>> values) {
         this.roots = roots;
@@ -55,7 +64,7 @@ final class Shapes {
     /// These serializers, plus those for the former type of a migrated state. If both have a type of the same
     /// name, the former type's serializer wins.
     Shapes withFormer(Type former) {
-        return new Shapes(this, former);
+        return withFormer.computeIfAbsent(former, _ -> new Shapes(this, former));
     }
 
     private void finishAll() {
@@ -81,11 +90,32 @@ final class Shapes {
         };
     }
 
+    Readings.Target target(Type type) {
+        Class<?> raw = TypeArguments.raw(type).orElse(Object.class);
+        return new Readings.Target(declared(type), actual -> raw.isPrimitive() || raw.isAssignableFrom(actual));
+    }
+
+    Readings.Target target(WireAccess.Argument argument) {
+        return arguments.computeIfAbsent(argument, _ -> target(typeOf(argument)));
+    }
+
+    static Type typeOf(WireAccess.Argument argument) {
+        return TypeArguments.typeOf(argument.owner(), argument.ancestor(), argument.index())
+                .orElse(Object.class);
+    }
+
+    /// As [#any], but a stored name stands for one of these types if it can.
+    Shape anyOf(Predicate<Class<?>> expected) {
+        return new AnyShape(byClass, byName, expected);
+    }
+
     /// Whether a record has the field, which is given as `type.field`.
-    boolean hasField(String name) {
+    boolean hasField(String name, Naming naming) {
         int dot = name.lastIndexOf('.');
-        return byName.get(name.substring(0, dot)) instanceof RecordShape record
-                && record.index(name.substring(dot + 1)) >= 0;
+        String type = naming.canonical(name.substring(0, dot));
+        return byName.entrySet().stream()
+                .anyMatch(named -> named.getValue().index(name.substring(dot + 1)) >= 0
+                        && naming.canonical(named.getKey()).equals(type));
     }
 
     Definitions readOnly() {
@@ -219,7 +249,8 @@ final class Shapes {
     }
 
     /// The serializer for a value of any allow-listed or built-in type. The tag on the wire identifies the type.
-    private record AnyShape(Map<Class<?>, Shape> byClass) implements Shape {
+    private record AnyShape(Map<Class<?>, Shape> byClass, Map<String, NamedShape> byName, Predicate<Class<?>> expected)
+            implements Shape {
         @Override
         public void write(WireWriter out, Object value) {
             shapeOf(value).write(out, value);
@@ -276,10 +307,19 @@ final class Shapes {
                 default -> readNamed(in);
             };
         }
+
+        private Object readNamed(WireReader in) {
+            Definition definition = in.definition();
+            if (!definition.isAmong(expected)) {
+                definition =
+                        in.resolve(definition, byName.values().stream().filter(shape -> expected.test(shape.type())));
+            }
+            return definition.listed().readBody(in, definition);
+        }
     }
 
     /// The serializer for a value whose type is one of a fixed set, such as the cases of a sealed interface.
-    private record OneOf(Class<?> type, Set<Class<?>> members, Map<Class<?>, Shape> byClass) implements Shape {
+    record OneOf(Class<?> type, Set<Class<?>> members, Map<Class<?>, Shape> byClass) implements Shape {
         @Override
         public void write(WireWriter out, Object value) {
             Class<?> actual = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
@@ -292,17 +332,17 @@ final class Shapes {
 
         @Override
         public Object read(WireReader in) {
-            Object value = readNamed(in);
+            Definition definition = in.definition();
+            if (!definition.isAmong(type::isAssignableFrom)) {
+                definition = in.resolve(
+                        definition, members.stream().map(byClass::get).map(NamedShape.class::cast));
+            }
+            Object value = definition.listed().readBody(in, definition);
             if (!type.isInstance(value)) {
                 throw new WireException("expected " + type.getName() + ", got "
                         + value.getClass().getName());
             }
             return value;
         }
-    }
-
-    private static Object readNamed(WireReader in) {
-        Definition definition = in.definition();
-        return definition.listed().readBody(in, definition);
     }
 }

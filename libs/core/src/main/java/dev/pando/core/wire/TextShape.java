@@ -42,7 +42,11 @@ final class TextShape implements NamedShape {
 
     @Override
     public Object readBody(WireReader in, Definition read) {
-        return attempt(codec.read(), in.text());
+        return parse(in.text());
+    }
+
+    Object parse(String text) {
+        return attempt(codec.read(), text);
     }
 
     private <A, B> B attempt(Function<A, ? extends B> conversion, A from) {

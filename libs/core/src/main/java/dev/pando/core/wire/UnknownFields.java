@@ -1,7 +1,9 @@
 package dev.pando.core.wire;
 
+import dev.pando.core.internal.WireAccess;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The stored fields of one record that its class does not have.
 ///
@@ -16,5 +18,19 @@ record UnknownFields(Definition definition, List<OpaqueValue> values) {
                 .filter(i -> !values.get(i).isDefault())
                 .mapToObj(i -> definition.type() + "." + definition.member(known + i))
                 .toList();
+    }
+
+    Stream<WireAccess.UnknownField> describe(List<String> missing) {
+        int known = definition.size() - values.size();
+        return IntStream.range(0, values.size()).mapToObj(i -> {
+            var out = new WireWriter();
+            values.get(i).write(out);
+            return new WireAccess.UnknownField(
+                    definition.type(),
+                    definition.member(known + i),
+                    values.get(i).isDefault(),
+                    Literals.spell(out),
+                    missing);
+        });
     }
 }

@@ -1,9 +1,11 @@
 package dev.pando.core.wire;
 
+import dev.pando.core.internal.schema.Naming;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Parses one frame. Every length is checked against what is left of the frame before anything is allocated, and
@@ -24,6 +26,7 @@ final class WireReader {
     private Definition[] defined = NONE;
     private int definedCount;
     private @Nullable Differences differences;
+    private Naming naming = Naming.EXACT;
 
     /// A definition, or a reference to one, from its tag up to `end`, exclusive.
     private record Mention(int start, int end, Definition definition) {}
@@ -86,8 +89,32 @@ final class WireReader {
     /// Notes that a value was converted, because its type in the frame differs from the declared type.
     void converted() {
         if (differences != null) {
-            differences.adapted();
+            differences.convertedValue();
         }
+    }
+
+    Naming naming() {
+        return naming;
+    }
+
+    void naming(Naming other) {
+        naming = other;
+    }
+
+    /// Binds a definition to the one expected type whose name it stands for. Returns it unchanged if there is none.
+    Definition resolve(Definition read, Stream<NamedShape> expected) {
+        String name = naming.canonical(read.type());
+        List<NamedShape> found = expected.filter(
+                        shape -> shape.tag() == read.tag() && name.equals(naming.canonical(WireNames.of(shape.type()))))
+                .toList();
+        if (found.size() != 1) {
+            return read;
+        }
+        if (differences != null
+                && !read.type().equals(WireNames.of(found.getFirst().type()))) {
+            differences.aliasedType();
+        }
+        return read.as(found.getFirst());
     }
 
     /// The index of the field that is being read, of the innermost record.

@@ -9,13 +9,15 @@
 ///
 /// For your own types
 /// - `ValueCodec` carries a value class that is not a record.
-/// - `WireName` keeps the released name of a type that you rename or move.
+/// - `WireName` keeps the released name of a type, field or constant that you rename or move.
+/// - `WireDefault` gives an added field its value in former data.
 /// - `WireException` names the type that is not serializable, and the remedy.
 ///
 /// Stored states
 /// - `StateMigration` converts a state of a former type, and `RemovedFields` drops fields permanently.
 /// - `StateFormat` reads and writes a state. `KeptFields` writes back the fields that this build does not know, and
-///   `Lineage` finds the record that each belongs to after a change.
+///   `Lineage` finds the record that each belongs to after a change. `Readings` chooses among the migrations.
+/// - `ShapeDescriber` and `FormReader` describe types and stored bytes, so that entities can compare their builds.
 ///
 /// Nodes of several releases
 /// - `Feature` is what a release has added, `Requires` marks the types that need one, and `NotUnderstoodException`

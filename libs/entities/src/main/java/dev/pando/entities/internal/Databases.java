@@ -100,7 +100,7 @@ final class Databases {
         if (regionChecked || !sharedAnswers) {
             return;
         }
-        String cluster = regionalCluster(region);
+        String cluster = regionalCluster(settings, region);
         Optional<String> own = regionalId.map(Supplier::get);
         Optional<LeaseStore> ownRegisters = regional.map(SqlLeaseStore::of);
         if (ownRegisters
@@ -131,7 +131,7 @@ final class Databases {
 
     /// A region without a database of its own registers no id, so only its entities show where it has been.
     private void requireNoneInShared(String region) {
-        String cluster = regionalCluster(region);
+        String cluster = regionalCluster(settings, region);
         SortedSet<String> kinds = StoredKinds.of(shared, cluster::equals).getOrDefault(cluster, new TreeSet<>());
         if (!kinds.isEmpty()) {
             throw new IllegalStateException(
@@ -149,7 +149,7 @@ final class Databases {
         if (!sharedAnswers) {
             return;
         }
-        String prefix = regionalCluster(Address.GLOBAL);
+        String prefix = regionalCluster(settings, Address.GLOBAL);
         var inShared = StoredKinds.of(shared, name -> name.equals(settings.name()) || name.startsWith(prefix));
         Set<String> global = Objects.requireNonNullElse(inShared.remove(settings.name()), new TreeSet<>());
         Set<String> inRegions = new TreeSet<>();
@@ -173,7 +173,7 @@ final class Databases {
 
     /// Two regions can use one database, but usually a name or a URL is wrong, and data would leave its region.
     private void warnOfOtherRegion(LeaseStore registers, String region) {
-        String cluster = regionalCluster(Address.GLOBAL);
+        String cluster = regionalCluster(settings, Address.GLOBAL);
         String own = StoredText.escape(region);
         writeOnce(registers, cluster, REGION_REGISTER, Optional.of(own))
                 .filter(first -> !first.equals(own))
@@ -194,7 +194,7 @@ final class Databases {
     }
 
     /// A region has the tables of a cluster of its own, also in the shared database. That name is a stored format.
-    private String regionalCluster(String region) {
+    static String regionalCluster(Settings settings, String region) {
         return settings.name() + "/" + StoredText.escape(region);
     }
 
@@ -202,7 +202,7 @@ final class Databases {
         Supplier<EntityStore> global = () -> open(shared, settings.name());
         return new Stores(
                 () -> track(sharedAnswers ? global.get() : new LazyEntityStore(new Lazy<>(global))),
-                region -> track(open(regional.orElse(shared), regionalCluster(region))),
+                region -> track(open(regional.orElse(shared), regionalCluster(settings, region))),
                 regionalId,
                 this::checkRegion);
     }

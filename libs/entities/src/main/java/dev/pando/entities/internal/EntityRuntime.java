@@ -1,6 +1,8 @@
 package dev.pando.entities.internal;
 
 import dev.pando.Entity;
+import dev.pando.IncompatibleTypesException;
+import dev.pando.MigrationReport;
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.discovery.Topologies;
 import dev.pando.cluster.topics.Topics;
@@ -11,6 +13,7 @@ import dev.pando.core.Resources;
 import dev.pando.core.Supervisable;
 import dev.pando.entities.internal.admin.Catalog;
 import dev.pando.entities.internal.admin.Inspector;
+import dev.pando.entities.internal.admin.Migrator;
 import dev.pando.entities.internal.admin.NodeStatistics;
 import dev.pando.entities.internal.admin.Support;
 import dev.pando.entities.internal.base.Address;
@@ -71,7 +74,6 @@ public final class EntityRuntime {
         this.client = new Client(router);
         this.inspector = new Inspector(
                 router, cluster, topologies(), stores.regionalDatabaseId().isPresent());
-        addGroups();
         cluster.node()
                 .addProtocols(Protocols.of(
                         NodeStatistics.Question.class,
@@ -79,6 +81,7 @@ public final class EntityRuntime {
                         ShardProtocol.ErasureStep.class,
                         ShardProtocol.RunningHandler.class));
         cluster.node().addProtocols(kinds.protocols());
+        addGroups();
         cluster.node().addResources(Resources.of(groups));
         kinds.unhandledAsks().forEach(problem -> log.warn("{}, or each call with it is rejected", problem));
     }
@@ -88,7 +91,7 @@ public final class EntityRuntime {
                 environment,
                 cluster,
                 topics,
-                nodes -> List.copyOf(NodeStatistics.ask(cluster.node(), nodes).values()),
+                new NodeStatistics.Census(cluster.node()),
                 new Quarantine(environment::nanos),
                 router);
         Optional<String> region = cluster.location()
@@ -106,6 +109,7 @@ public final class EntityRuntime {
     /// The processes of the runtime. Each needs those before it.
     List<Supervisable> children() {
         List<Supervisable> children = new ArrayList<>();
+        children.add(ChildSpec.of("types", new StartGate(this::checkTypes)));
         for (ShardGroup group : groups.all()) {
             if (group.isRegional()) {
                 var gateway = new Gateway(group, router, stores.regionalDatabaseId());
@@ -119,6 +123,27 @@ public final class EntityRuntime {
         var statistics = new NodeStatistics(environment, cluster, router.gateways());
         children.add(ChildSpec.of("statistics", statistics).name(NodeStatistics.NAME));
         return children;
+    }
+
+    /// The start of a node does not wait again for a database that it can do without.
+    private boolean checkTypes() {
+        boolean sharedAnswers =
+                discovery.map(DatabaseCluster::reachedSharedDatabase).orElse(true);
+        groups.all().stream()
+                .filter(group -> group.isEssential() || sharedAnswers)
+                .forEach(ShardGroup::checkTypes);
+        return true;
+    }
+
+    /// Why this build must not run, if a check has found a reason.
+    Optional<IncompatibleTypesException> refusal() {
+        return groups.all().stream()
+                .flatMap(group -> group.builds().refusal().stream())
+                .findFirst();
+    }
+
+    public MigrationReport migrate(Class<?> kind) {
+        return new Migrator(groups, client, environment.kinds().of(kind)).run();
     }
 
     /// The running nodes come first, so that a node which they contradict registers nothing.

@@ -151,6 +151,11 @@ record LazyEntityStore(Lazy<EntityStore> store) implements EntityStore {
     }
 
     @Override
+    public long lastItem() {
+        return store.get().lastItem();
+    }
+
+    @Override
     public int rewrite(List<StoredItem.Rewrite> rewrites) {
         return store.get().rewrite(rewrites);
     }

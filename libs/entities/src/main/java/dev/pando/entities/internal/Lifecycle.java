@@ -2,6 +2,7 @@ package dev.pando.entities.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.pando.IncompatibleTypesException;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Down;
 import dev.pando.core.ExitReason;
@@ -97,6 +98,9 @@ public final class Lifecycle {
             ChildSpec spec = child.childSpec();
             var start = node.call(requireNonNull(root), new Supervisor.StartChild(spec), Node.FOREVER);
             if (start instanceof Supervisor.ChildStart.Failed(ExitReason reason)) {
+                runtime.refusal().ifPresent(refusal -> {
+                    throw new IncompatibleTypesException(String.valueOf(refusal.getMessage()));
+                });
                 throw new IllegalStateException(
                         "the child '" + spec.id() + "' has failed to start: " + reason.describe());
             }

@@ -10,12 +10,14 @@
 /// | `job` | claims and runs jobs and actions |
 /// | `turn` | loads one entity, supervises its handlers, and commits |
 /// | `commit` | shares transactions among turns, and keeps the node's lease |
+/// | `upgrade` | checks a build at its start, and reads what other builds have written |
+/// | `manifest` | describes and compares the types of builds, as pure functions |
 /// | `transition` | gives steps and effects their meaning, as a pure function |
 /// | `base` | kinds, addresses, settings and messages |
 ///
 /// This package starts a node. `Launcher` makes it from its settings and its `Stores` from the `Databases`,
 /// `EntityRuntime` connects the parts, and `Lifecycle` ends them. `Lazy` opens the shared database of a node that has
-/// started without it.
+/// started without it. `Preflight` runs only the checks of a start.
 ///
 /// A type that is sent between nodes keeps the name of release 0.3 by its `@WireName`.
 @NullMarked

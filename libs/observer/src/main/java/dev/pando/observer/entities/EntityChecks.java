@@ -48,6 +48,13 @@ final class EntityChecks {
                                         .map(type -> "jobs of the class " + type + " wait, and no node knows it")
                                         .toList(),
                                 "Deploy the class again, or give a renamed class its former name with @WireName"))
+                .check(
+                        "entities.types",
+                        Severity.WARNING,
+                        () -> inspector
+                                .typeProblem()
+                                .or(() -> describe(
+                                        inspector.problems(Problems.Type.UNREADABLE), "The data stays unchanged")))
                 .check("entities.commits", Severity.WARNING, inspector::commitProblem)
                 .check("entities.network", Severity.WARNING, inspector::networkProblem)
                 .check("entities.dead-letters", Severity.WARNING, surveyed(inspector, EntityChecks::deadLetters))
@@ -104,7 +111,8 @@ final class EntityChecks {
             return Optional.empty();
         }
         return Optional.of("the database has entities that no node knows: " + String.join(", ", survey.unknownKinds())
-                + ". Add the class to Pando.start, or give a renamed class its former name with @WireName");
+                + ". Add the class to Pando.start, or give a renamed class its former name with @WireName."
+                + " To give the kind up, retire it");
     }
 
     private static Optional<String> deadLetters(Survey survey) {

@@ -276,6 +276,14 @@ public final class MemoryEntityStore implements EntityStore {
     }
 
     @Override
+    public synchronized long lastItem() {
+        return inboxes.all().stream()
+                .mapToLong(entry -> entry.item().number())
+                .max()
+                .orElse(0);
+    }
+
+    @Override
     public synchronized int rewrite(List<StoredItem.Rewrite> rewrites) {
         int changed = 0;
         for (StoredItem.Rewrite rewrite : rewrites) {

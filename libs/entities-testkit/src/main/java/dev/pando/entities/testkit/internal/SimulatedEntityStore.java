@@ -92,6 +92,11 @@ public record SimulatedEntityStore(
     }
 
     @Override
+    public long lastItem() {
+        return read(tables::lastItem);
+    }
+
+    @Override
     public int rewrite(List<StoredItem.Rewrite> rewrites) {
         return commit(() -> tables.rewrite(rewrites));
     }

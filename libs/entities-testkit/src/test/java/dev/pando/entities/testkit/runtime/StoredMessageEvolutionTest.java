@@ -84,6 +84,7 @@ final class StoredMessageEvolutionTest extends RuntimeFixture {
             return migrates
                     ? List.of(
                             StateMigration.from(Renamed.class, former -> new Due(former.cents(), Optional.empty())),
+                            StateMigration.from(Renamed.class, Renamed::cents),
                             StateMigration.from(FormerNotify.class, former -> new Notify(former.message())))
                     : List.of();
         }
@@ -227,7 +228,7 @@ final class StoredMessageEvolutionTest extends RuntimeFixture {
     }
 
     @Test
-    void aStoredAnswerWithARenamedFieldIsMigratedOrRefused() {
+    void aStoredAnswerOfAnotherTypeIsMigratedToTheTypeOfItsAskOrRefused() {
         var request = new Payout.Due(1, Optional.empty());
         storeAnswer(PAYOUT, request, new Renamed(500));
         storeAnswer(MIGRATING, request, new Renamed(500));
@@ -235,9 +236,9 @@ final class StoredMessageEvolutionTest extends RuntimeFixture {
         Object migrated = cluster.<Object>callOn("n1", pando -> pando.callOnce("key", MIGRATING, request));
         EntityException refused = failure(() -> cluster.callOn("n1", pando -> pando.callOnce("key", PAYOUT, request)));
 
-        assertThat(migrated).isEqualTo(new Payout.Due(500, Optional.empty()));
+        assertThat(migrated).isEqualTo(500L);
         assertThat(refused.reason()).isEqualTo(EntityException.Reason.UNKNOWN_OUTCOME);
-        assertThat(refused).hasMessageContainingAll("has handled the request", "cents");
+        assertThat(refused).hasMessageContainingAll("has handled the request", "expected long");
     }
 
     @Test

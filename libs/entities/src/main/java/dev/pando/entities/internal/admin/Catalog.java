@@ -172,11 +172,9 @@ public final class Catalog {
     @SuppressWarnings("unchecked") // the format checks the state's class
     private <S> S read(Kind kind, Entity<?, S> entity, byte[] state) {
         try {
-            return (S) kind.newFormat()
-                    .read(
-                            environment.node().codec().acrossPackages(),
-                            state,
-                            ((Entity<?, Object>) entity).migrations());
+            return (S) router.groups()
+                    .readerFor(environment.kinds().addressOf(entity).region())
+                    .state(kind, entity, kind.newFormat(), state);
         } catch (RuntimeException e) {
             throw new EntityException(
                     EntityException.Reason.FAILED, "the state of " + entity + " cannot be read: " + e.getMessage(), e);

@@ -26,6 +26,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -191,6 +192,46 @@ public final class Inspector {
                 .findFirst();
     }
 
+    /// Why this build takes no shards in a database that it has started without.
+    public Optional<String> typeProblem() {
+        return router.groups().all().stream()
+                .flatMap(group -> group
+                        .builds()
+                        .refusal()
+                        .map(refusal -> "this node takes no shards in "
+                                + group.database().description() + ": " + refusal.getMessage())
+                        .stream())
+                .findFirst();
+    }
+
+    /// The build of each node that shares a database with this one. A node of a region has one for each database.
+    public SortedMap<String, String> buildsByNode() {
+        SortedMap<String, String> byNode = new TreeMap<>();
+        for (ShardGroup group : router.groups().all()) {
+            BiConsumer<String, Optional<String>> add = (node, build) -> build.ifPresent(hash -> byNode.merge(
+                    node,
+                    (group.isRegional() ? group.region() + " " : "")
+                            + group.builds().describe(hash),
+                    (one, other) -> one + ", " + other));
+            add.accept(environment.node().name().toString(), group.builds().ownHash());
+            group.leaseholders()
+                    .leased()
+                    .forEach(member -> add.accept(member.holder().node(), member.build()));
+        }
+        return byNode;
+    }
+
+    /// See [ShardGroup#hasStandbyBesides].
+    public boolean hasStandbyBesides(String supervisor, NodeName node) {
+        return router.groups().all().stream()
+                .anyMatch(group ->
+                        group.shards().supervisor().name().equals(supervisor) && group.hasStandbyBesides(node));
+    }
+
+    public void setDrainedByOperator(boolean drained) {
+        router.groups().all().forEach(group -> group.setDrainedByOperator(drained));
+    }
+
     /// The classes of jobs and actions that this node knows.
     public SortedSet<String> jobClasses() {
         return environment.kinds().jobs().queues();
@@ -323,6 +364,7 @@ public final class Inspector {
                 .all()
                 .forEach(group ->
                         unknown.removeAll(group.leaseholders().coverage().all()));
+        unknown.removeAll(environment.kinds().retired());
         long deadLetters = groups.stream().mapToLong(Figures::deadLetters).sum();
         return new Survey(
                 groups.stream().mapToInt(Figures::shards).sum(),

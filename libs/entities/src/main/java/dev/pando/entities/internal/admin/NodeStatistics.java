@@ -16,6 +16,7 @@ import dev.pando.core.wire.Requires;
 import dev.pando.core.wire.WireName;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.RecentRequests;
+import dev.pando.entities.internal.peers.PeerContext;
 import dev.pando.entities.internal.region.Gateways;
 import java.time.Duration;
 import java.util.Collection;
@@ -43,6 +44,19 @@ public record NodeStatistics(Environment environment, Cluster cluster, Gateways 
 
     @WireName("dev.pando.entities.internal.Census$Counted")
     public record Counted(Map<String, Long> activeByKind) {}
+
+    /// Asks the other nodes for a shard group.
+    public record Census(Node asking) implements PeerContext.Census {
+        @Override
+        public List<Map<String, Long>> activeByKind(List<NodeName> nodes) {
+            return List.copyOf(ask(asking, nodes).values());
+        }
+
+        @Override
+        public List<RecentRequests.Figures> requests(List<NodeName> nodes) {
+            return askForRequests(asking, nodes).stream().flatMap(List::stream).toList();
+        }
+    }
 
     /// The entities in memory by kind, for each of these nodes that answers in time.
     public static SortedMap<NodeName, Map<String, Long>> ask(Node asking, List<NodeName> nodes) {

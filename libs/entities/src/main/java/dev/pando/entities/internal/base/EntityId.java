@@ -1,5 +1,8 @@
 package dev.pando.entities.internal.base;
 
+import dev.pando.core.wire.WireName;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -21,9 +24,18 @@ import org.jspecify.annotations.Nullable;
 /// and `long`, or be wrapped in a record.
 public final class EntityId {
 
+    /// A value in an id, as a manifest describes it.
+    ///
+    /// @param name with those of the enclosing components
+    /// @param constants sorted; empty unless the type is `enum`
+    public record Component(String name, String type, List<String> constants) {}
+
     /// A component that is either a value with a parser, or a record.
+    ///
+    /// @param constants the stored names of an enum's constants, by ordinal
     private record Part(
             Method accessor,
+            List<String> constants,
             @Nullable Function<String, Object> parser,
             @Nullable EntityId nested) {}
 
@@ -42,7 +54,8 @@ public final class EntityId {
         for (RecordComponent component : components) {
             Class<?> type = component.getType();
             boolean isNested = type.isRecord() && !path.contains(type);
-            Function<String, Object> parser = parser(type);
+            List<String> constants = type.isEnum() ? storedNames(type) : List.of();
+            Function<String, Object> parser = parser(type, constants);
             if (parser == null && !isNested) {
                 throw new IllegalArgumentException(path.getFirst().getName() + ": the component '" + component.getName()
                         + "' of type " + type.getName() + " cannot be part of an id. Use String, int, long, boolean,"
@@ -51,7 +64,7 @@ public final class EntityId {
             }
             Method accessor = component.getAccessor();
             accessor.setAccessible(true);
-            parts.add(new Part(accessor, parser, isNested ? new EntityId(type, path) : null));
+            parts.add(new Part(accessor, constants, parser, isNested ? new EntityId(type, path) : null));
         }
         try {
             constructor = record.getDeclaredConstructor(
@@ -62,12 +75,62 @@ public final class EntityId {
         constructor.setAccessible(true);
     }
 
-    private static @Nullable Function<String, Object> parser(Class<?> type) {
+    private static List<String> storedNames(Class<?> type) {
+        List<String> names = new ArrayList<>();
+        for (Object constant : type.getEnumConstants()) {
+            String name = ((Enum<?>) constant).name();
+            WireName given = ((AnnotatedElement) reflect(() -> type.getField(name))).getAnnotation(WireName.class);
+            names.add(given == null ? name : given.value());
+        }
+        if (names.stream().distinct().count() < names.size()) {
+            throw new IllegalArgumentException(type.getName() + " would store two constants under one name: " + names
+                    + ". Give one of them another @WireName");
+        }
+        return names;
+    }
+
+    /// The values of the id, in their order.
+    public List<Component> components() {
+        List<Component> components = new ArrayList<>();
+        for (Part part : parts) {
+            String name = part.accessor().getName();
+            Class<?> type = MethodType.methodType(part.accessor().getReturnType())
+                    .unwrap()
+                    .returnType();
+            if (part.nested() == null) {
+                components.add(new Component(
+                        name,
+                        type.isEnum() ? "enum" : type.getSimpleName(),
+                        part.constants().stream().sorted().toList()));
+            } else {
+                part.nested()
+                        .components()
+                        .forEach(inner -> components.add(
+                                new Component(name + "." + inner.name(), inner.type(), inner.constants())));
+            }
+        }
+        return components;
+    }
+
+    /// The record of the id, and those within it.
+    public List<Class<?>> records() {
+        List<Class<?>> records = new ArrayList<>(List.of(constructor.getDeclaringClass()));
+        for (Part part : parts) {
+            if (part.nested() != null) {
+                records.addAll(part.nested().records());
+            }
+        }
+        return records;
+    }
+
+    private static @Nullable Function<String, Object> parser(Class<?> type, List<String> constants) {
         if (type.isEnum()) {
-            return name -> Arrays.stream(type.getEnumConstants())
-                    .filter(constant -> ((Enum<?>) constant).name().equals(name))
-                    .findFirst()
-                    .orElseThrow(() -> new IllegalArgumentException(type.getName() + " has no constant " + name));
+            return name -> {
+                if (!constants.contains(name)) {
+                    throw new IllegalArgumentException(type.getName() + " has no constant " + name);
+                }
+                return type.getEnumConstants()[constants.indexOf(name)];
+            };
         }
         return switch (type.getName()) {
             case "java.lang.String" -> text -> text;
@@ -99,7 +162,10 @@ public final class EntityId {
             } else if (part.nested() != null) {
                 part.nested().write(value, texts);
             } else {
-                texts.add(StoredText.escape(value instanceof Enum<?> constant ? constant.name() : value.toString()));
+                @SuppressWarnings("EnumOrdinal") // only the name is stored
+                String text =
+                        value instanceof Enum<?> constant ? part.constants().get(constant.ordinal()) : value.toString();
+                texts.add(StoredText.escape(text));
             }
         }
     }

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /// One class of entity on one node.
 public final class Kind {
@@ -30,6 +31,7 @@ public final class Kind {
 
     private final Class<?> requests;
     private final StateFormat<Object> format;
+    private volatile @Nullable Prototype prototype;
 
     private record NoId() {}
 
@@ -70,7 +72,7 @@ public final class Kind {
     }
 
     /// The types that must be serializable: the requests, the state, and the jobs and actions declared in the entity.
-    List<Class<?>> protocols() {
+    public List<Class<?>> protocols() {
         List<Class<?>> types = new ArrayList<>();
         if (requests.isRecord() || requests.isEnum() || requests.isSealed()) {
             types.add(requests);
@@ -95,13 +97,26 @@ public final class Kind {
         }
     }
 
+    public Prototype prototype() {
+        Prototype known = prototype;
+        if (known == null) {
+            known = Prototype.of(type);
+            prototype = known;
+        }
+        return known;
+    }
+
+    public boolean handlesClass(Class<?> request) {
+        return requests.isAssignableFrom(request);
+    }
+
     public boolean handles(Object request) {
         return requests.isInstance(request);
     }
 
     /// Why the handler does not take an [Ask] that names this entity; empty if it does.
     Optional<String> whyNotHandled(Class<?> request) {
-        return requests.isAssignableFrom(request)
+        return handlesClass(request)
                 ? Optional.empty()
                 : Optional.of(request.getName() + " is not a request of " + type.getName() + ". Let it implement "
                         + requests.getName());

@@ -36,6 +36,8 @@ public final class Kinds {
     private final Map<String, Kind> byName = new LinkedHashMap<>();
     private final Map<Class<?>, Kind> byType = new LinkedHashMap<>();
     private final List<Class<?>> protocols = new ArrayList<>();
+    private final List<Class<?>> listed = new ArrayList<>();
+    private final SortedSet<String> retired = new TreeSet<>();
     private final List<ValueCodec<?>> valueCodecs;
     private final Map<String, Kind> internal = new LinkedHashMap<>();
     private final JobClasses jobs = new JobClasses();
@@ -48,6 +50,14 @@ public final class Kinds {
     /// @throws IllegalArgumentException if an entity is invalid, or two have the same name
     public Kinds(Settings settings, boolean ignoresRegions) {
         this(settings.types(), settings.valueCodecs(), settings.shards(), ignoresRegions);
+        for (String name : settings.retired()) {
+            if (byName.containsKey(name)) {
+                throw new IllegalArgumentException("the kind '" + name
+                        + "' is retired, but this node runs it. Remove its class from the node's entities, or"
+                        + " do not retire it");
+            }
+            retired.add(name.replace('$', '.'));
+        }
     }
 
     /// One kind, without a node.
@@ -64,6 +74,7 @@ public final class Kinds {
                 add(new Kind(type, RegionalEntity.class.isAssignableFrom(type) && !ignoresRegions));
             } else {
                 protocols.add(type);
+                listed.add(type);
             }
         }
         protocols.forEach(jobs::add);
@@ -95,6 +106,16 @@ public final class Kinds {
 
     public Protocols protocols() {
         return new Protocols(protocols, valueCodecs);
+    }
+
+    /// The types that the node was started with, other than entities.
+    public List<Class<?>> listed() {
+        return listed;
+    }
+
+    /// The kinds, types and constants that the application has given up, spelled with dots.
+    public SortedSet<String> retired() {
+        return retired;
     }
 
     public JobClasses jobs() {

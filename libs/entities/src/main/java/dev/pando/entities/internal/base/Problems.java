@@ -17,7 +17,8 @@ public final class Problems {
     public enum Type {
         HUNG,
         OVERLOADED,
-        FAILING
+        FAILING,
+        UNREADABLE
     }
 
     private record Problem(String detail, long endNanos) {}

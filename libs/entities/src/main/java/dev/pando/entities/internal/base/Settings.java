@@ -12,6 +12,7 @@ import dev.pando.core.Resources;
 import dev.pando.core.Supervisable;
 import dev.pando.core.wire.ValueCodec;
 import dev.pando.sql.SqliteDatabase;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +44,8 @@ public record Settings(
         Duration idempotencyRetention,
         int attempts,
         Jobs jobs,
+        List<String> retired,
+        boolean drainOutdatedNodes,
         List<ValueCodec<?>> valueCodecs,
         List<Resources> resources,
         List<Function<Pando, Supervisable>> children,
@@ -63,6 +66,10 @@ public record Settings(
 
     public static DataSource databaseIn(Path folder) {
         return SqliteDatabase.at(folder.resolve(DATABASE_FILE));
+    }
+
+    public static Optional<DataSource> existingDatabaseIn(Path folder) {
+        return Files.exists(folder.resolve(DATABASE_FILE)) ? Optional.of(databaseIn(folder)) : Optional.empty();
     }
 
     /// Returns the name of a region after checking it.

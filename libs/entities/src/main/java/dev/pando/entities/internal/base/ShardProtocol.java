@@ -20,7 +20,8 @@ public sealed interface ShardProtocol {
 
     /// One attempt to have an entity handle requests.
     ///
-    /// @param requests one for a call, any number if they are one-way, and an empty one for a deletion
+    /// @param requests one for a call, any number if they are one-way, and an empty one for a deletion or a
+    ///     migration
     /// @param callers the entities whose handlers wait for this call, as [Key#toString]
     /// @param timeoutNanos after which the caller has gone
     /// @param holdNanos above 0 for the read of an `await`, which release 0.3 takes for a plain call. The
@@ -86,7 +87,10 @@ public sealed interface ShardProtocol {
         INSPECT,
         /// As [#INSPECT], and ends the handler if it hangs.
         @Requires(Feature.ENTITY_SUPPORT)
-        END_IF_HUNG;
+        END_IF_HUNG,
+        /// Stores the state in the form of the holder's build, and answers whether it had another one.
+        @Requires(Feature.ENTITY_MIGRATION)
+        MIGRATE;
 
         public boolean deletes() {
             return this == DELETE || this == DELETE_IF_HUNG || this == ERASE;

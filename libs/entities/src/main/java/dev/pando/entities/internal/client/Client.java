@@ -11,7 +11,6 @@ import dev.pando.Erasure;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
-import dev.pando.core.internal.CoreAccess;
 import dev.pando.core.spi.TraceContext;
 import dev.pando.core.spi.Tracing;
 import dev.pando.core.wire.WireException;
@@ -125,7 +124,11 @@ public final class Client {
                 : context.call(ask.getClass(), span -> call.apply(request.in(span)));
         return environment
                 .counters()
-                .call(request.subject().getClass(), request.key().kind(), ask, () -> answer(request, traced.get()));
+                .call(
+                        request.subject().getClass(),
+                        request.key().kind(),
+                        ask,
+                        () -> answer(request, ask, traced.get()));
     }
 
     /// Repeats the request until the entity has no items left.
@@ -136,7 +139,7 @@ public final class Client {
         for (Optional<String> next = Optional.of(""); next.isPresent(); ) {
             List<byte[]> firstKey = List.of(next.get().getBytes(UTF_8));
             var request = new Request(entity, address, Mode.ERASE, firstKey, Optional.empty(), List.of());
-            ErasureStep step = answer(request, invoke(request, timeout));
+            ErasureStep step = (ErasureStep) command(request, timeout);
             hadState |= step.erased().hadState();
             dropped.addAll(step.erased().dropped());
             next = step.next();
@@ -146,7 +149,17 @@ public final class Client {
 
     public boolean delete(Entity<?, ?> entity, Duration timeout) {
         Request request = prepare(entity, Mode.DELETE, null, Optional.empty());
-        return this.<Boolean>answer(request, invoke(request, timeout));
+        return (Boolean) command(request, timeout);
+    }
+
+    /// See [Mode#MIGRATE].
+    public boolean migrate(Entity<?, ?> entity, Duration timeout) {
+        return (Boolean) command(prepare(entity, Mode.MIGRATE, null, Optional.empty()), timeout);
+    }
+
+    /// Makes a request that the runtime answers itself.
+    private Object command(Request request, Duration timeout) {
+        return node.decode(requireKept(request, invoke(request, timeout)));
     }
 
     public <R> CompletableFuture<R> callAsync(Entity<?, ?> entity, Ask<?, R> ask, Duration timeout) {
@@ -215,7 +228,7 @@ public final class Client {
                 routeOf(request),
                 request,
                 callers,
-                value -> answer(request, value),
+                value -> answer(request, read, value),
                 requireNonNull(condition, "condition"));
     }
 
@@ -365,32 +378,37 @@ public final class Client {
         }
     }
 
-    @SuppressWarnings({"unchecked", "NullAway", "TypeParameterUnusedInFormals"
-    }) // null is the answer of an Ask<E, Void>
-    private <R> R answer(Request request, byte[] value) {
+    private static byte[] requireKept(Request request, byte[] value) {
         if (new Value(value).isOmitted()) {
             throw new EntityException(
                     Reason.UNKNOWN_OUTCOME,
                     request.subject() + " has handled the request, but no longer has its answer",
                     null);
         }
+        return value;
+    }
+
+    /// The answer may come from another build: over the network, or from under an idempotency key.
+    @SuppressWarnings({"unchecked", "NullAway"}) // null is the answer of an Ask<E, Void>
+    private <R> R answer(Request request, Ask<?, R> ask, byte[] value) {
+        var entity = (Entity<?, ?>) request.subject();
+        byte[] answer = requireKept(request, value);
+        if (!Payloads.hasAnswer(ask)) {
+            return null;
+        }
         try {
-            return value.length == 0 ? null : (R) read(request, value);
-        } catch (WireException e) {
+            if (answer.length == 0) {
+                throw new WireException("the request had none in the build that has handled it");
+            }
+            return (R) groups.readerFor(request.address().region())
+                    .answer(environment.kinds().of(entity.getClass()), entity, ask.getClass(), answer);
+        } catch (RuntimeException e) {
             throw new EntityException(
                     Reason.UNKNOWN_OUTCOME,
                     request.subject() + " has handled the request, but this node cannot read the answer: "
                             + e.getMessage(),
                     e);
         }
-    }
-
-    /// The answer under an idempotency key may come from a former build.
-    private Object read(Request request, byte[] answer) {
-        return request.idempotencyKey().isPresent() && request.subject() instanceof Entity<?, ?> entity
-                ? CoreAccess.readStoredMessage(node.codec().acrossPackages(), answer, entity.messageMigrations())
-                        .value()
-                : Payloads.read(node, answer);
     }
 
     /// Refuses further outside calls, and waits for those that run and for the one-way requests.

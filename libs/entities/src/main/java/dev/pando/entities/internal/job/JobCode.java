@@ -1,17 +1,13 @@
 package dev.pando.entities.internal.job;
 
 import dev.pando.Action;
-import dev.pando.Entity;
 import dev.pando.Job;
-import dev.pando.core.wire.StateMigration;
 import dev.pando.entities.internal.base.JobClasses;
-import dev.pando.entities.internal.base.Kind;
 import dev.pando.entities.internal.base.LogContext;
 import dev.pando.entities.internal.base.Origin;
 import dev.pando.entities.internal.base.Payloads;
 import dev.pando.entities.internal.turn.TurnContext;
 import dev.pando.sql.internal.entities.ClaimedJob;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -21,16 +17,13 @@ final class JobCode {
     private final TurnContext context;
     private final ClaimedJob job;
 
-    /// Null if only other nodes know the entity.
-    private final @Nullable Kind kind;
-
-    /// Release 0.3 stores no queue, so the class of its action is known only once that is read.
+    /// Today's class is known only once the job is read: release 0.3 stores no queue, and a migration may change it.
     private volatile String queue;
 
     JobCode(TurnContext context, ClaimedJob job) {
         this.context = context;
         this.job = job;
-        this.kind = context.environment().kinds().named(job.entity().kind());
+
         this.queue = job.queue();
     }
 
@@ -56,13 +49,12 @@ final class JobCode {
         }
     }
 
-    /// It also runs if this build cannot read the id of its entity.
-    private Object read() {
-        List<StateMigration<?>> migrations = Optional.ofNullable(kind)
-                .flatMap(known -> known.id.tryRead(job.entity().id()))
-                .map(entity -> ((Entity<?, ?>) entity).messageMigrations())
-                .orElse(List.of());
-        Object work = context.storedMessages().read(job.item().payload(), migrations);
+    String queue() {
+        return queue;
+    }
+
+    Object read() {
+        Object work = context.reader().job(job.entity(), job.item().payload());
         queue = JobClasses.queueOf(JobClasses.classOf(work));
         return work;
     }

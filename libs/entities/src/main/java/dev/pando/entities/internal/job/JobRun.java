@@ -22,6 +22,8 @@ import dev.pando.entities.internal.turn.UserProcess;
 import dev.pando.entities.internal.turn.UserProcess.Ending;
 import dev.pando.entities.internal.turn.UserProcess.Returned;
 import dev.pando.entities.internal.turn.UserProcess.Threw;
+import dev.pando.entities.internal.upgrade.Handover;
+import dev.pando.entities.internal.upgrade.UnreadableException;
 import dev.pando.sql.internal.entities.ClaimedJob;
 import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Operation;
@@ -66,11 +68,13 @@ final class JobRun implements ProcessBody {
     private final Places places;
     private final ClaimedJob job;
     private final JobCode code;
-    private final JobOptions options;
+
     private final Counters.Jobs counters;
 
     /// With the one that has begun here.
     private int attempts;
+
+    private JobOptions options;
 
     JobRun(TurnContext context, Places places, ClaimedJob job) {
         this.context = context;
@@ -87,12 +91,26 @@ final class JobRun implements ProcessBody {
     public void run() {
         counters.running().increment();
         try (var _ = LogContext.of(job.entity(), job.item().trace())) {
+            if (!environment.kinds().jobs().knows(job.queue())) {
+                // The attempt reports a failure to read it.
+                var _ = supervise(code::read);
+                options = environment.settings().jobs().of(code.queue());
+            }
             if (job.error().equals(Orphans.UNFINISHED)) {
                 runSuspect();
             } else {
                 // An action runs at least once to its end, however often it is interrupted.
                 attemptUpTo(code.isJob() ? options.attempts() : Integer.MAX_VALUE);
             }
+        } catch (UnreadableException e) {
+            attempts = job.item().attempts();
+            Instant now = environment.now();
+            fail(
+                    Optional.of(
+                            e.outlook() == Handover.Outlook.MOVES
+                                    ? now.plus(JobRunner.SURVEY_INTERVAL)
+                                    : e.retryAt(now)),
+                    attempts > 0 ? job.error() : e.getMessage());
         } catch (Interrupted e) {
             log.warn("{} of {} is interrupted: {}", code, job.entity(), e.getMessage());
             fail(
@@ -205,9 +223,14 @@ final class JobRun implements ProcessBody {
     }
 
     /// Runs the user's code, and then waits for its one-way requests.
+    ///
+    /// @throws UnreadableException if only another build can run the job
     private <T> Ending<T> supervise(Callable<T> userCode) throws Interrupted {
         var sends = new SendTracker();
         Ending<T> ending = awaitEnd(new UserProcess<>(() -> sends.track(userCode)));
+        if (ending instanceof Threw<T>(Fault fault) && fault.unreadable().isPresent()) {
+            throw fault.unreadable().get();
+        }
         for (int polls = 0; ending instanceof Returned && !sends.areAllHandled(); polls++) {
             checkpoint();
             Self.sleep(SENDS_POLL.delay(polls));

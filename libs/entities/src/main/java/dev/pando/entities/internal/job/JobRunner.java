@@ -55,7 +55,9 @@ record JobRunner(Jobs jobs) implements GenServer<JobsAvailable, JobRunner.State>
     public State init() {
         Self.trapExits(true);
         var places = new Places(
-                environment().settings().jobs(), environment().random().nextLong(Long.MAX_VALUE / 2));
+                jobs.classes::optionsOf,
+                environment().settings().jobs().shutdownTimeout(),
+                environment().random().nextLong(Long.MAX_VALUE / 2));
         jobs.started(Self.pid(), places);
         checkLease(places);
         startSurvey();
@@ -129,13 +131,11 @@ record JobRunner(Jobs jobs) implements GenServer<JobsAvailable, JobRunner.State>
             orphans.forEach(database()::submitAndForget);
         }
         for (JobSurvey.Queue queue : survey.queues()) {
-            int limit = environment()
-                    .settings()
-                    .jobs()
-                    .of(queue.name())
-                    .concurrency()
-                    .orElse(Integer.MAX_VALUE);
-            if (queue.availableSince().isPresent() && jobs.runs(queue) && survey.running(queue.name()) < limit) {
+            int limit = jobs.classes.optionsOf(queue.name()).concurrency().orElse(Integer.MAX_VALUE);
+            if (queue.availableSince().isPresent()
+                    && jobs.runs(queue)
+                    && !jobs.classes.isLeftToPeers(queue.name())
+                    && survey.running(queue.name()) < limit) {
                 state.places().available(queue.name());
             }
         }

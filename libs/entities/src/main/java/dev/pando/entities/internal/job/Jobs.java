@@ -32,6 +32,7 @@ public final class Jobs implements Committer.Claimant {
     private record Runner(Pid pid, Places places) {}
 
     final TurnContext context;
+    final Queues classes;
     private final Environment environment;
     private final Predicate<String> knownToPeer;
     private volatile Optional<Runner> runner = Optional.empty();
@@ -40,6 +41,7 @@ public final class Jobs implements Committer.Claimant {
     /// @param knownToPeer whether another node runs a queue
     public Jobs(TurnContext context, Predicate<String> knownToPeer) {
         this.context = context;
+        this.classes = new Queues(context.environment(), context.reader().builds());
         this.environment = context.environment();
         this.knownToPeer = knownToPeer;
     }
@@ -80,7 +82,8 @@ public final class Jobs implements Committer.Claimant {
     /// Whether this node should claim from a queue. An action whose class no node knows may have a migration, and
     /// otherwise becomes a dead letter.
     boolean runs(JobSurvey.Queue queue) {
-        return environment.kinds().jobs().knows(queue.name())
+        return classes.current(queue.name()).isPresent()
+                || classes.isMigrated(queue.name())
                 || (!queue.isJob()
                         && !knownToPeer.test(queue.name())
                         && environment.kinds().named(queue.kind()) != null);
@@ -106,6 +109,7 @@ public final class Jobs implements Committer.Claimant {
         return queues.stream()
                 .filter(queue -> queue.isJob() && !runs(queue) && !knownToPeer.test(queue.name()))
                 .map(JobSurvey.Queue::name)
+                .filter(queue -> !classes.isRetired(queue))
                 .filter(queue -> lateness(queue).compareTo(UNKNOWN_CLASS_TOLERANCE) > 0)
                 .toList();
     }

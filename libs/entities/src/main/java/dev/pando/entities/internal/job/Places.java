@@ -1,11 +1,11 @@
 package dev.pando.entities.internal.job;
 
 import dev.pando.JobOptions;
-import dev.pando.entities.internal.base.Settings;
 import dev.pando.sql.internal.entities.ClaimedJob;
 import dev.pando.sql.internal.entities.JobSurvey;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Operation.Claim.Demand;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /// Counts the jobs that one runner has, and decides what it claims next. One claim is open at a time. It does no I/O.
 /// Thread-safe.
@@ -34,7 +35,8 @@ final class Places {
 
     private record Attempt(long number, long claim) {}
 
-    private final Settings.Jobs settings;
+    private final Function<String, JobOptions> optionsOf;
+    private final Duration shutdownTimeout;
     private final SortedMap<String, Queue> queues = new TreeMap<>();
     private final Set<Attempt> running = new HashSet<>();
     private final long firstToken;
@@ -44,8 +46,9 @@ final class Places {
     private OptionalLong closedNanos = OptionalLong.empty();
 
     /// @param firstToken random, so that the claims of two runners differ
-    Places(Settings.Jobs settings, long firstToken) {
-        this.settings = settings;
+    Places(Function<String, JobOptions> optionsOf, Duration shutdownTimeout, long firstToken) {
+        this.optionsOf = optionsOf;
+        this.shutdownTimeout = shutdownTimeout;
         this.firstToken = firstToken;
         this.nextToken = firstToken;
     }
@@ -61,7 +64,7 @@ final class Places {
         }
         List<Demand> demands = new ArrayList<>();
         queues.forEach((name, queue) -> {
-            JobOptions options = settings.of(name);
+            JobOptions options = optionsOf.apply(name);
             int free = options.concurrency().orElse(DEFAULT_PLACES) - queue.running;
             if (queue.mayHaveJobs && free > 0 && queue.bytes < QUEUE_BYTES_MAX) {
                 queue.mayHaveJobs = false;
@@ -101,7 +104,7 @@ final class Places {
         queue.running--;
         queue.bytes -= job.item().payload().length;
         // The last claim may have met the limit.
-        queue.mayHaveJobs |= settings.of(job.queue()).concurrency().isPresent();
+        queue.mayHaveJobs |= optionsOf.apply(job.queue()).concurrency().isPresent();
     }
 
     /// Whether the job runs under this claim, or may be about to.
@@ -136,7 +139,7 @@ final class Places {
     synchronized long nanosLeft(long nowNanos) {
         return closedNanos.isEmpty()
                 ? Long.MAX_VALUE
-                : settings.shutdownTimeout().toNanos() - (nowNanos - closedNanos.getAsLong());
+                : shutdownTimeout.toNanos() - (nowNanos - closedNanos.getAsLong());
     }
 
     private Queue queue(String name) {

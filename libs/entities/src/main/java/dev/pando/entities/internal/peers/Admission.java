@@ -1,5 +1,6 @@
 package dev.pando.entities.internal.peers;
 
+import dev.pando.IncompatibleTypesException;
 import dev.pando.core.StateStoreException;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Member;
@@ -13,6 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /// Refuses a node that shares no kind with the running ones. It belongs to another application, and each of the two
 /// would get shards whose entities it cannot run.
+///
+/// It also refuses a build whose types would lose data, and adds any other to the log of builds.
 ///
 /// A node that was admitted stays so when its processes restart.
 public final class Admission {
@@ -29,10 +32,22 @@ public final class Admission {
         this.context = context;
     }
 
+    /// Compares the types, and writes nothing. A node does this for all its databases before it joins any.
+    ///
+    /// @throws IncompatibleTypesException if the node is refused
+    public void checkTypes() {
+        try {
+            var _ = context.builds().check();
+        } catch (StateStoreException e) {
+            log.debug("the node compares its types later: {}", e.getMessage());
+        }
+    }
+
     /// Returns whether the database has answered.
     ///
+    /// @param needsSharedKind `false` if the node has another group, which shows that it belongs to the application
     /// @throws IllegalStateException if the node is refused
-    public boolean admit() {
+    public boolean admit(boolean needsSharedKind) {
         EntityStore store = context.database().store();
         try {
             // Of two nodes that start together, at least one then sees the other.
@@ -40,12 +55,16 @@ public final class Admission {
             store.announce(context.holder(), context.ownProfile());
             List<Member> members = context.readMembers();
             KindSurvey survey = new KindSurvey(context);
-            if (!admitted) {
+            if (!admitted && needsSharedKind) {
                 requireSharedKind(survey.kindsOf(members));
                 admitted = true;
             }
+            context.builds().register();
             context.peers().update(survey.survey(members));
             return true;
+        } catch (IncompatibleTypesException e) {
+            store.leave(context.holder());
+            throw e;
         } catch (StateStoreException e) {
             log.debug("the node starts without comparing its kinds: {}", e.getMessage());
             admitted = true;

@@ -73,6 +73,7 @@ final class KindSurvey {
             addActive(kinds.activeByKind());
         }
         disputed.retainAll(used);
+        disputed.removeAll(kinds.retired());
         return new KindCoverage(known, disputed);
     }
 

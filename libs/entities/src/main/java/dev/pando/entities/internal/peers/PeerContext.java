@@ -5,12 +5,13 @@ import dev.pando.cluster.discovery.Endpoint;
 import dev.pando.cluster.topics.Topics;
 import dev.pando.core.NodeName;
 import dev.pando.entities.internal.base.Environment;
+import dev.pando.entities.internal.base.RecentRequests;
 import dev.pando.entities.internal.commit.GroupDatabase;
+import dev.pando.entities.internal.upgrade.Builds;
 import dev.pando.sql.internal.entities.EntityStore.Holder;
 import dev.pando.sql.internal.entities.Member;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -18,14 +19,22 @@ import java.util.TreeSet;
 ///
 /// @param regional whether the group has the regional kinds, or the others
 public record PeerContext(
-        Cluster cluster, Topics topics, Census census, GroupDatabase database, boolean regional, Peers peers) {
+        Cluster cluster,
+        Topics topics,
+        Census census,
+        GroupDatabase database,
+        boolean regional,
+        Peers peers,
+        Builds builds) {
 
-    /// Asks connected nodes for their kinds.
-    @FunctionalInterface
+    /// Asks connected nodes what they run.
     public interface Census {
 
         /// For each node that answers in time, all its kinds with their numbers of entities in memory.
         List<Map<String, Long>> activeByKind(List<NodeName> nodes);
+
+        /// The recent requests of the nodes that answer in time.
+        List<RecentRequests.Figures> requests(List<NodeName> nodes);
     }
 
     Environment environment() {
@@ -55,7 +64,7 @@ public record PeerContext(
                 ownKinds().isEmpty()
                         ? new TreeSet<>()
                         : environment().kinds().jobs().queues(),
-                Optional.empty());
+                builds.ownHash());
     }
 
     boolean isConnected(String node) {

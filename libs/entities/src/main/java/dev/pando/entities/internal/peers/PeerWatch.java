@@ -57,6 +57,7 @@ public record PeerWatch(PeerContext context) implements GenServer<PeerWatch.Rene
 
         private final PeerContext context;
         private final KindSurvey kinds;
+        private final BuildSurvey builds;
 
         /// For each holder that is not connected, the end of its lease when this node first saw that.
         private final Map<Long, Instant> endsWhenLost = new HashMap<>();
@@ -72,6 +73,7 @@ public record PeerWatch(PeerContext context) implements GenServer<PeerWatch.Rene
         private State(PeerContext context) {
             this.context = context;
             this.kinds = new KindSurvey(context);
+            this.builds = new BuildSurvey(context);
             this.nextSurveyNanos = context.environment().nanos();
         }
 
@@ -81,6 +83,9 @@ public record PeerWatch(PeerContext context) implements GenServer<PeerWatch.Rene
                 TopicAccess.reportGap(context.topics());
             }
             epoch = storedEpoch;
+            if (epoch != Checkpoint.NO_EPOCH) {
+                builds.noteEpoch(epoch);
+            }
         }
 
         private void renewed(List<Leased> leases) {
@@ -97,6 +102,7 @@ public record PeerWatch(PeerContext context) implements GenServer<PeerWatch.Rene
                     .filter(member -> isUnreachable(member, ends))
                     .toList();
             report(leased, unreachable);
+            builds.survey(leased, unreachable);
             if (!leased.equals(surveyed) || context.environment().nanos() - nextSurveyNanos >= 0) {
                 try {
                     context.peers().update(kinds.survey(leased));

@@ -39,6 +39,11 @@ public final class Peers {
                 .anyMatch(profile -> profile.queues().contains(queue));
     }
 
+    /// The other nodes that have had a lease at the last renewal of this one.
+    public List<Member> leased() {
+        return leased;
+    }
+
     public KindCoverage coverage() {
         return coverage;
     }

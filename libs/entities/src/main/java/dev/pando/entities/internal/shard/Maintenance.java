@@ -5,14 +5,19 @@ import dev.pando.core.Call;
 import dev.pando.core.ExitException;
 import dev.pando.core.GenServer;
 import dev.pando.core.Node;
+import dev.pando.core.NodeName;
 import dev.pando.core.Notice;
 import dev.pando.core.RemoteName;
 import dev.pando.core.Self;
 import dev.pando.core.Signal;
 import dev.pando.core.Step;
+import dev.pando.core.wire.Feature;
+import dev.pando.core.wire.Requires;
 import dev.pando.core.wire.WireName;
 import dev.pando.entities.internal.commit.Committer;
 import dev.pando.entities.internal.peers.KindCoverage;
+import dev.pando.entities.internal.upgrade.Handover;
+import dev.pando.horde.SupervisorMembers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,19 +25,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Makes the shards passivate their idle entities, and drains this node while it has no database, or lacks a
-/// kind that is in use.
+/// kind or a type that is in use.
 ///
-/// For a kind it drains only while a connected node that takes shards knows all kinds in use. For the database it
+/// For those it drains only while a connected node that takes shards knows all of them. For the database it
 /// drains only if another node does reach it. In an outage of all nodes a move would gain nothing, and would reset the
 /// in-memory entities. It takes shards again once its renewals have been fast for a while, which doubles with each
 /// drain, so that a slow or flapping link moves them only once.
-record Maintenance(ShardGroup group) implements GenServer<Maintenance.HasDatabase, Maintenance.State> {
+record Maintenance(ShardGroup group) implements GenServer<Maintenance.Question, Maintenance.State> {
 
     private static final Logger log = LoggerFactory.getLogger(Maintenance.class);
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(5);
-    private static final Duration PEER_TIMEOUT = Duration.ofMillis(500);
+    static final Duration PEER_TIMEOUT = Duration.ofMillis(500);
 
     /// Checks in a row in which only other nodes reach the database. One such check also follows a pause of the JVM,
     /// or the end of an outage of all nodes.
@@ -43,8 +48,14 @@ record Maintenance(ShardGroup group) implements GenServer<Maintenance.HasDatabas
     /// After renewals have been fast for this long, earlier drains no longer count.
     private static final Duration DRAIN_MEMORY = Duration.ofMinutes(10);
 
+    sealed interface Question extends Call<Boolean> {}
+
     @WireName("dev.pando.entities.internal.Maintenance$HasDatabase")
-    record HasDatabase() implements Call<Boolean> {}
+    record HasDatabase() implements Question {}
+
+    /// See [ShardGroup#hasStandbyBesides].
+    @Requires(Feature.ENTITY_MIGRATION)
+    record IsStandby() implements Question {}
 
     private record Check() implements Notice {}
 
@@ -53,6 +64,7 @@ record Maintenance(ShardGroup group) implements GenServer<Maintenance.HasDatabas
     /// @param lost whether the node should be drained for it
     record Link(int missedChecks, boolean lost, int recentDrains) {}
 
+    /// @param drained whether this process has drained the node, and so may undo that
     record State(Link link, boolean drained) {}
 
     @Override
@@ -66,9 +78,15 @@ record Maintenance(ShardGroup group) implements GenServer<Maintenance.HasDatabas
     }
 
     @Override
-    public Step<State> handle(HasDatabase question, State state) {
-        return Step.reply(
-                question, group.database().hasCurrentLease() && !state.link().lost(), state);
+    public Step<State> handle(Question question, State state) {
+        boolean hasDatabase =
+                group.database().hasCurrentLease() && !state.link().lost();
+        boolean answer = switch (question) {
+            case HasDatabase _ -> hasDatabase;
+            case IsStandby _ ->
+                hasDatabase && state.drained() && group.builds().isRegistered() && !group.isDrainedByOperator();
+        };
+        return Step.reply(question, answer, state);
     }
 
     @Override
@@ -103,11 +121,45 @@ record Maintenance(ShardGroup group) implements GenServer<Maintenance.HasDatabas
     private State apply(Link link, boolean drained) {
         Optional<String> reason = link.lost()
                 ? Optional.of("other nodes reach " + group.database().description() + " and this one does not")
-                : missingKinds();
-        if (reason.isPresent() && !drained) {
+                : unchecked().or(this::missingKinds).or(this::missingTypes);
+        if (reason.isEmpty()) {
+            return new State(link, drained && !group.isDrainedByOperator() && !undrain());
+        }
+        boolean isActive =
+                !members().drained().contains(group.environment().node().name());
+        if (isActive) {
             drain(reason.get());
         }
-        return new State(link, reason.isPresent() || (drained && !undrain()));
+        return new State(link, drained || isActive);
+    }
+
+    private Optional<String> unchecked() {
+        return group.builds().isRegistered()
+                ? Optional.empty()
+                : Optional.of("this node has not passed the check of its types in "
+                        + group.database().description());
+    }
+
+    private Optional<String> missingTypes() {
+        Handover handover = group.builds().handover();
+        if (handover.needs().isEmpty()) {
+            handover.updateDrained(List.of());
+            return Optional.empty();
+        }
+        SupervisorMembers members = members();
+        handover.updateDrained(
+                members.drained().stream().map(NodeName::toString).toList());
+        List<String> successors = handover.successors();
+        return members.active().stream()
+                .map(NodeName::toString)
+                .filter(node -> successors.contains(node)
+                        && group.leaseholders().coverage().preferredTo(node).isEmpty())
+                .findFirst()
+                .map(node -> node + " can read " + handover.needs() + " and this node cannot");
+    }
+
+    private SupervisorMembers members() {
+        return group.shards().supervisor().members(Node.FOREVER);
     }
 
     private Optional<String> missingKinds() {
@@ -117,7 +169,7 @@ record Maintenance(ShardGroup group) implements GenServer<Maintenance.HasDatabas
         if (preferred.isEmpty()) {
             return Optional.empty();
         }
-        return group.shards().supervisor().members(Node.FOREVER).active().stream()
+        return members().active().stream()
                 .filter(node -> preferred.contains(node.toString()))
                 .findFirst()
                 .map(node -> node + " knows all of the kinds " + coverage.inUse() + " and this node does not");

@@ -5,7 +5,9 @@ import dev.pando.cluster.Location;
 import dev.pando.cluster.topics.Topics;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Name;
+import dev.pando.core.Node;
 import dev.pando.core.NodeName;
+import dev.pando.core.RemoteName;
 import dev.pando.core.Self;
 import dev.pando.core.Supervisable;
 import dev.pando.entities.internal.base.Address;
@@ -29,9 +31,10 @@ import dev.pando.entities.internal.turn.Attempts;
 import dev.pando.entities.internal.turn.FencedTurn;
 import dev.pando.entities.internal.turn.Hold;
 import dev.pando.entities.internal.turn.Quarantine;
-import dev.pando.entities.internal.turn.StoredMessages;
 import dev.pando.entities.internal.turn.Turn;
 import dev.pando.entities.internal.turn.TurnContext;
+import dev.pando.entities.internal.upgrade.Builds;
+import dev.pando.entities.internal.upgrade.StoredReader;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Item;
 import java.time.Duration;
@@ -75,6 +78,7 @@ public final class ShardGroup {
     private final Admission admission;
     private final Relay relay;
     private final Jobs jobs;
+    private volatile boolean drainedByOperator;
 
     /// @param essential whether the node is of no use without this group. A region with a database of its own
     ///     needs no other
@@ -98,6 +102,7 @@ public final class ShardGroup {
                 name("committer"),
                 name("writer"),
                 essential ? "the database of " + Address.describe(region) : "the shared database");
+        var builds = new Builds(environment, store, isRegional());
         this.context = new TurnContext(
                 environment,
                 region,
@@ -106,10 +111,10 @@ public final class ShardGroup {
                 shards,
                 name("jobs"),
                 new Attempts(environment, region, shared.quarantine()),
-                new StoredMessages(environment.node()),
+                new StoredReader(environment, builds),
                 new AtomicInteger());
         this.peerContext =
-                new PeerContext(cluster, shared.topics(), shared.census(), database, isRegional(), new Peers());
+                new PeerContext(cluster, shared.topics(), shared.census(), database, isRegional(), new Peers(), builds);
         this.admission = new Admission(peerContext);
         this.relay = new Relay(peerContext, name("relay"), shards::findHere);
         this.jobs = new Jobs(context, peerContext.peers()::knowsQueue);
@@ -120,7 +125,9 @@ public final class ShardGroup {
         String id = isRegional() ? "regional-" : "";
         List<Supervisable> children = new ArrayList<>(List.of(
                 // The start of a node does not wait for a database that it can do without.
-                ChildSpec.of(id + "admission", new StartGate(() -> essential && admission.admit())),
+                ChildSpec.of(
+                        id + "admission",
+                        new StartGate(() -> (essential || builds().isChecked()) && admission.admit(essential))),
                 ChildSpec.of(id + "committer", new Committer(database(), jobs))
                         .name(database().committer())
                         .shutdown(POLLER_SHUTDOWN),
@@ -159,6 +166,41 @@ public final class ShardGroup {
     /// The other nodes as the database knows them, connected or not.
     public Peers leaseholders() {
         return peerContext.peers();
+    }
+
+    /// See [Admission#checkTypes].
+    public void checkTypes() {
+        admission.checkTypes();
+    }
+
+    public Builds builds() {
+        return peerContext.builds();
+    }
+
+    public StoredReader reader() {
+        return context.reader();
+    }
+
+    /// Notes that an operator drains or undrains this node, so that [Maintenance] does not undo a drain.
+    public void setDrainedByOperator(boolean drained) {
+        drainedByOperator = drained;
+    }
+
+    boolean isDrainedByOperator() {
+        return drainedByOperator;
+    }
+
+    /// Whether any node but the given one is drained only for its types. It takes shards again when no other does.
+    public boolean hasStandbyBesides(NodeName node) {
+        List<RemoteName> drained = shards.supervisor().members(Node.CALL).drained().stream()
+                .filter(other -> !other.equals(node))
+                .map(maintenance()::on)
+                .toList();
+        return environment()
+                .node()
+                .multiCall(drained, new Maintenance.IsStandby(), Maintenance.PEER_TIMEOUT.multipliedBy(2))
+                .replies()
+                .containsValue(true);
     }
 
     public Jobs jobs() {

@@ -1,5 +1,6 @@
 package dev.pando.entities.internal.shard;
 
+import dev.pando.entities.internal.upgrade.StoredReader;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -28,5 +29,10 @@ public final class ShardGroups {
             }
         }
         return Optional.empty();
+    }
+
+    /// The reader of a region's group, or else of this node's first one, which has the same kinds if it is regional.
+    public StoredReader readerFor(String region) {
+        return of(region).orElseGet(() -> all().iterator().next()).reader();
     }
 }

@@ -45,7 +45,7 @@ public final class Shards implements TurnContext.Waker {
 
     Shards(Cluster cluster, String name, String region, int count) {
         this.node = cluster.node();
-        node.addProtocols(Protocols.of(Shard.class, Maintenance.HasDatabase.class));
+        node.addProtocols(Protocols.of(Shard.class, Maintenance.Question.class));
         SupervisorOptions options =
                 SupervisorOptions.of(Placement.consistentHash()).redistribution(REBALANCING);
         this.supervisor = DistributedSupervisor.of(

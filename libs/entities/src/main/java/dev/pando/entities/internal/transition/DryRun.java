@@ -14,7 +14,6 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the [Transition]s of one entity for a unit test. It keeps the state, and applies no other change.
-
 public final class DryRun implements Transition.Destinations {
 
     /// Closed, and used only as a codec.
@@ -23,6 +22,7 @@ public final class DryRun implements Transition.Destinations {
     private final Entity<Object, Object> entity;
     private final List<ValueCodec<?>> codecs;
     private final Kind kind;
+    private final StateReader reader;
     private @Nullable Object stored;
 
     @SuppressWarnings("unchecked") // requests are checked against the kind
@@ -30,6 +30,7 @@ public final class DryRun implements Transition.Destinations {
         this.codecs = codecs;
         this.node = Node.start("test");
         node.close();
+        this.reader = (_, _, format, bytes) -> format.read(node.codec(), bytes, List.of());
         this.entity = (Entity<Object, Object>) entity;
         Kinds kinds = register(entity);
         var _ = kinds.addressOf(entity);
@@ -43,7 +44,7 @@ public final class DryRun implements Transition.Destinations {
     }
 
     public Object state() {
-        return unchecked(() -> new StoredState(node, kind, entity, stored).value());
+        return unchecked(() -> new StoredState(node, reader, kind, entity, stored).value());
     }
 
     public boolean exists() {
@@ -51,7 +52,7 @@ public final class DryRun implements Transition.Destinations {
     }
 
     public void store(Object next) {
-        stored = unchecked(() -> new StoredState(node, kind, entity, stored).write(next));
+        stored = unchecked(() -> new StoredState(node, reader, kind, entity, stored).write(next));
     }
 
     /// Handles a request, and keeps the new state for the next one.
@@ -60,7 +61,7 @@ public final class DryRun implements Transition.Destinations {
     public Changeset handle(Object request, boolean isCall, Instant now) {
         kind.requireHandles(request);
         var received = new Transition.Request(node.decode(Payloads.write(node, request)), isCall, now);
-        Changeset changes = unchecked(() -> new Transition(node, this).apply(kind, entity, stored, received));
+        Changeset changes = unchecked(() -> new Transition(node, reader, this).apply(kind, entity, stored, received));
         stored = changes.state();
         return changes;
     }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.pando.Entity;
 import dev.pando.core.Node;
 import dev.pando.core.wire.StateFormat;
+import dev.pando.core.wire.WireException;
 import dev.pando.entities.internal.base.Kind;
 import dev.pando.entities.internal.base.Payloads;
 import java.util.Arrays;
@@ -20,6 +21,8 @@ final class StoredState {
     private static final int STATE_BYTES_MAX = 16 << 20;
 
     private final Node node;
+    private final StateReader reader;
+    private final Kind kind;
     private final Entity<Object, Object> entity;
 
     /// Null for an in-memory entity.
@@ -29,8 +32,11 @@ final class StoredState {
     private final Object value;
     private byte[] bytes = {};
 
-    StoredState(Node node, Kind kind, Entity<Object, Object> entity, @Nullable Object stored) throws Exception {
+    StoredState(Node node, StateReader reader, Kind kind, Entity<Object, Object> entity, @Nullable Object stored)
+            throws Exception {
         this.node = node;
+        this.reader = reader;
+        this.kind = kind;
         this.entity = entity;
         this.format = kind.inMemory ? null : kind.newFormat();
         this.stored = stored;
@@ -52,7 +58,25 @@ final class StoredState {
     }
 
     private Object read(StateFormat<Object> format) {
-        return format.read(node.codec().acrossPackages(), bytes, entity.migrations());
+        return reader.state(kind, entity, format, bytes);
+    }
+
+    /// The stored form as this build writes it. It is the same object as before if that is no other.
+    @Nullable
+    Object rewrite() {
+        byte[] written = format == null || stored == null ? bytes : serialize(format, value);
+        return Arrays.equals(written, bytes) ? stored : written;
+    }
+
+    private byte[] serialize(StateFormat<Object> format, Object next) {
+        try {
+            return Payloads.bounded(next, format.write(node.codec(), next), STATE_BYTES_MAX);
+        } catch (WireException e) {
+            // This throws if the state itself is at fault, and not the fields that it has to keep.
+            var _ = node.encode(next);
+            reader.requireKnownFields(kind, entity, bytes);
+            throw e;
+        }
     }
 
     /// The stored form of the next state. It is the same object as before if the state has not changed.
@@ -63,7 +87,7 @@ final class StoredState {
             // The handler may have changed the initial state in place, so compare with a new one.
             return stored == null && equalsByContent(next) && next.equals(init()) ? null : next;
         }
-        byte[] written = Payloads.bounded(next, format.write(node.codec(), next), STATE_BYTES_MAX);
+        byte[] written = serialize(format, next);
         if (Arrays.equals(written, bytes)) {
             return stored;
         }

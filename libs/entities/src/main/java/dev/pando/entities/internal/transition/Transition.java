@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// Runs an entity's handler, and interprets its step and its effects.
 ///
 /// @param node only serializes
-public record Transition(Node node, Destinations destinations) {
+public record Transition(Node node, StateReader reader, Destinations destinations) {
 
     /// The driver needs a multiple of this to send them, and PostgreSQL refuses a larger statement.
     private static final long EFFECT_BYTES_MAX = Math.min(Runtime.getRuntime().maxMemory() / 4, 1L << 30);
@@ -61,7 +61,7 @@ public record Transition(Node node, Destinations destinations) {
     public Changeset apply(Kind kind, Entity<Object, Object> entity, @Nullable Object stored, Request request)
             throws Exception {
         kind.requireHandles(request.message());
-        var before = new StoredState(node, kind, entity, stored);
+        var before = new StoredState(node, reader, kind, entity, stored);
         var scope = new HandlerScope(entity, request.now());
         Step<?> step = scope.handle(request.message(), before.value());
 
@@ -86,6 +86,13 @@ public record Transition(Node node, Destinations destinations) {
             effects.setTimer(Changeset.STATE_TIMEOUT, Optional.empty());
         }
         return effects.toChangeset(losesState ? null : before.write(next), answer, stopped);
+    }
+
+    /// Stores the state in this build's form, without the handler. The answer says whether that has changed it.
+    @SuppressWarnings("ReferenceEquality") // an unchanged state is the same object
+    public Changeset migrate(Kind kind, Entity<Object, Object> entity, @Nullable Object stored) throws Exception {
+        Object next = new StoredState(node, reader, kind, entity, stored).rewrite();
+        return new Serialized().toChangeset(next, new Value(node.encode(next != stored)), false);
     }
 
     private Value answer(Object request, @Nullable Step<?> step) {

@@ -2,8 +2,10 @@ package dev.pando.entities.internal.turn;
 
 import dev.pando.core.ExitReason;
 import dev.pando.entities.internal.base.StoredText;
+import dev.pando.entities.internal.upgrade.UnreadableException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.Optional;
 
 /// How the user's code has failed. Reading it runs none of that code.
 ///
@@ -17,6 +19,11 @@ public record Fault(String text, String stack, Throwable cause, boolean wasEnded
 
     private Fault(String text, String stack, Throwable cause) {
         this(text, stack.substring(0, Math.min(stack.length(), STACK_CHARS_MAX)), cause, false);
+    }
+
+    /// Present if no code has failed, but this build must leave the work to another.
+    public Optional<UnreadableException> unreadable() {
+        return cause instanceof UnreadableException unreadable ? Optional.of(unreadable) : Optional.empty();
     }
 
     Fault asEnded() {

@@ -12,7 +12,6 @@ import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.JobClasses;
 import dev.pando.entities.internal.base.Kind;
 import dev.pando.entities.internal.base.Origin;
-import dev.pando.entities.internal.base.Payloads;
 import dev.pando.entities.internal.base.Settings;
 import dev.pando.entities.internal.base.StoredTrace;
 import dev.pando.entities.internal.transition.Changeset;
@@ -42,6 +41,7 @@ final class Handler implements Callable<Handler.Handled>, Transition.Destination
     private volatile String requestName = "a request";
     private volatile @Nullable String entityName;
 
+    /// @param payload empty for [dev.pando.entities.internal.base.ShardProtocol.Mode#MIGRATE]
     Handler(TurnContext context, Activation activation, @Nullable Object state, byte[] payload, Origin origin) {
         this.context = context;
         this.environment = context.environment();
@@ -68,7 +68,7 @@ final class Handler implements Callable<Handler.Handled>, Transition.Destination
     @Override
     @SuppressWarnings("unchecked") // requests and states are checked against the kind
     public Handled call() throws Exception {
-        var entity = (Entity<Object, Object>) kind.id.read(key.id());
+        var entity = (Entity<Object, Object>) context.reader().entity(kind, key);
         try {
             return handle(entity);
         } catch (Throwable thrown) {
@@ -78,22 +78,28 @@ final class Handler implements Callable<Handler.Handled>, Transition.Destination
     }
 
     private Handled handle(Entity<Object, Object> entity) throws Exception {
-        Object message = origin.isStored()
-                ? context.storedMessages().read(payload, entity.messageMigrations())
-                : Payloads.read(environment.node(), payload);
+        if (payload.length == 0 && !origin.isStored()) {
+            requestName = "its migration";
+            return new Handled(transition().migrate(kind, entity, state), false, 0, "");
+        }
+        Object message = context.reader().request(kind, entity, payload, origin.isStored());
         requestName = message.getClass().getSimpleName();
         return origin.run(key, kind.type, message.getClass(), () -> handle(entity, message));
     }
 
     private Handled handle(Entity<Object, Object> entity, Object message) throws Exception {
         var request = new Transition.Request(message, origin.way() == Origin.Way.CALL, environment.now());
-        Changeset changes = new Transition(environment.node(), this).apply(kind, entity, state, request);
+        Changeset changes = transition().apply(kind, entity, state, request);
         requireNothingUnreceived();
         return new Handled(
                 changes,
                 message instanceof Ask<?, ?> ask && ask.allowsStaleAnswer(),
                 idleNanos(entity),
                 StoredTrace.here());
+    }
+
+    private Transition transition() {
+        return new Transition(environment.node(), context.reader(), this);
     }
 
     /// The process ends with the handler, so these messages would be lost.

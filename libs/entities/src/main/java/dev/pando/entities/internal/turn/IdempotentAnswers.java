@@ -1,15 +1,13 @@
 package dev.pando.entities.internal.turn;
 
-import dev.pando.core.Node;
-import dev.pando.core.internal.CoreAccess;
 import dev.pando.entities.internal.base.Environment;
-import dev.pando.entities.internal.base.Payloads;
 import dev.pando.entities.internal.base.ShardProtocol.Failure;
 import dev.pando.entities.internal.base.ShardProtocol.Invoke;
 import dev.pando.entities.internal.base.ShardProtocol.Outcome;
 import dev.pando.entities.internal.base.ShardProtocol.Value;
 import dev.pando.entities.internal.base.StoredText;
 import dev.pando.entities.internal.commit.GroupDatabase;
+import dev.pando.entities.internal.upgrade.StoredReader;
 import dev.pando.sql.internal.entities.Changes;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -36,12 +34,14 @@ final class IdempotentAnswers {
 
     private final Environment environment;
     private final GroupDatabase database;
+    private final StoredReader reader;
     private final Activation activation;
     private final Map<String, byte[]> known = new HashMap<>();
 
-    IdempotentAnswers(GroupDatabase database, Activation activation) {
-        this.environment = database.environment();
-        this.database = database;
+    IdempotentAnswers(TurnContext context, Activation activation) {
+        this.environment = context.environment();
+        this.database = context.database();
+        this.reader = context.reader();
         this.activation = activation;
     }
 
@@ -86,23 +86,11 @@ final class IdempotentAnswers {
     /// Another build or another order of a set gives other bytes for the same request. Requests that cannot be
     /// compared count as equal, because a rejection would make the caller repeat the request under a new key.
     private boolean differ(byte[] stored, byte[] request, Watchdog watchdog) {
-        Node node = environment.node();
-        Callable<Boolean> differ = () -> {
-            Object first = Payloads.read(node, stored);
-            Object second = Payloads.read(node, request);
-            return first.getClass() != second.getClass() || (!first.equals(second) && hasFieldsOfThisBuild(stored));
-        };
+        Callable<Boolean> differ = () -> reader.differ(activation.kind, activation.key, stored, request);
         return !Arrays.equals(stored, request)
                 && watchdog.run(differ, "a repeated request", List.of())
                         instanceof UserProcess.Returned<Boolean>(Boolean result)
                 && result;
-    }
-
-    /// Throws if a field seems to have been renamed.
-    private boolean hasFieldsOfThisBuild(byte[] request) {
-        Node node = environment.node();
-        var read = CoreAccess.readStoredMessage(node.codec().acrossPackages(), request, List.of());
-        return node.encode(read.value()).length == request.length;
     }
 
     void add(Invoke invoke, Value answer, PendingChanges pending) {

@@ -3,6 +3,8 @@ package dev.pando.entities.internal.turn;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.Origin;
 import dev.pando.entities.internal.transition.Changeset;
+import dev.pando.entities.internal.upgrade.Handover;
+import dev.pando.entities.internal.upgrade.UnreadableException;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Settlement;
@@ -21,6 +23,9 @@ final class InboxDelivery {
 
     /// An older message may be a retried dead letter. The poller would be slow to find those that it has held back.
     private static final Duration OLD_MESSAGE_AGE = Duration.ofSeconds(5);
+
+    /// A node notices a new peer within this time, and until then cannot know that an item has a reader.
+    private static final Duration PEER_DELAY = Duration.ofSeconds(2);
 
     private enum Next {
         CONTINUE,
@@ -89,7 +94,7 @@ final class InboxDelivery {
             return Next.WAIT;
         }
         boolean isSuspect = failures.isIsolated() || (turn.hold.mayHaveCrashedOn(item) && failures.suspect(item));
-        return isSuspect ? attemptSuspect(item) : attempt(item);
+        return isSuspect ? attemptSuspect(item) : attempt(item, false);
     }
 
     private Next attemptSuspect(Item stored) {
@@ -106,7 +111,7 @@ final class InboxDelivery {
         try (var _ = permit.get()) {
             entity.pending().settled.add(attempts.inAdvance(item));
             attempts.commitInAdvance(item, entity::commit);
-            Next next = attempt(item);
+            Next next = attempt(item, true);
             if (attempts.isLast(item)) {
                 entity.commit();
             }
@@ -115,7 +120,7 @@ final class InboxDelivery {
         }
     }
 
-    private Next attempt(Item item) {
+    private Next attempt(Item item, boolean isCounted) {
         Optional<Fault> fault = entity.run(entity.handler(item.payload(), Origin.of(item)), List.of(), (handled, _) -> {
             noteNewTimers(item, handled.changes());
             entity.pending().settled.add(attempts.succeeded(activation.key, item));
@@ -131,6 +136,9 @@ final class InboxDelivery {
             // The store withholds the messages behind one that has failed before.
             return item.type() == Item.Type.MESSAGE && item.attempts() > 0 ? Next.RELOAD : Next.CONTINUE;
         }
+        if (fault.get().unreadable().isPresent()) {
+            return postpone(item, fault.get().unreadable().get(), isCounted);
+        }
         Settlement.Failed failed = attempts.failed(activation.key, item, fault.get());
         entity.pending().settled.add(failed);
         if (item.type() == Item.Type.MESSAGE) {
@@ -140,6 +148,29 @@ final class InboxDelivery {
                     .ifPresent(at -> awaitRetry(item, at));
         }
         return Next.CONTINUE;
+    }
+
+    /// Leaves an item to another build, without spending an attempt. If that build is about to get the shard, the
+    /// whole inbox waits, so that nothing overtakes the item.
+    ///
+    /// @param isCounted whether the attempt was stored in advance
+    private Next postpone(Item item, UnreadableException cause, boolean isCounted) {
+        Instant now = environment.now();
+        boolean isBrief = cause.outlook() == Handover.Outlook.MOVES
+                || Duration.between(item.due(), now).abs().compareTo(PEER_DELAY) < 0;
+        if (isCounted || !isBrief) {
+            entity.pending()
+                    .settled
+                    .add(new Settlement.Failed(
+                            item.number(),
+                            item.attempts(),
+                            Optional.of(isBrief ? now : cause.retryAt(now)),
+                            cause.getMessage()));
+        }
+        if (item.type() == Item.Type.MESSAGE) {
+            blockedSenders.add(item.name());
+        }
+        return isBrief ? Next.WAIT : Next.CONTINUE;
     }
 
     private void noteNewTimers(Item handled, Changeset changes) {

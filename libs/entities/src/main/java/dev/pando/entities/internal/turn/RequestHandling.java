@@ -12,10 +12,12 @@ import dev.pando.entities.internal.base.ShardProtocol.Invoke;
 import dev.pando.entities.internal.base.ShardProtocol.Mode;
 import dev.pando.entities.internal.base.ShardProtocol.Outcome;
 import dev.pando.entities.internal.base.ShardProtocol.RequestId;
+import dev.pando.entities.internal.base.ShardProtocol.Unavailable;
 import dev.pando.entities.internal.base.ShardProtocol.Value;
 import dev.pando.entities.internal.base.ShardProtocol.Versioned;
 import dev.pando.entities.internal.transition.Changeset;
 import dev.pando.entities.internal.turn.RequestQueue.Request;
+import dev.pando.entities.internal.upgrade.UnreadableException;
 import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
@@ -97,8 +99,9 @@ record RequestHandling(FencedTurn turn, WorkingCopy entity, IdempotentAnswers id
                 erase(part);
             } else if (request.invoke().mode().deletes()) {
                 finish(part, new Value(turn.environment.node().encode(entity.delete())), true);
-            } else {
-                handleOnce(part);
+            } else if (!handleOnce(part)) {
+                // The rest of a batch must not overtake it.
+                return;
             }
             handleUrgent();
         }
@@ -126,7 +129,10 @@ record RequestHandling(FencedTurn turn, WorkingCopy entity, IdempotentAnswers id
         entity.pending().needsCurrentState |=
                 !activation.descendsFrom(part.invoke().seenVersion());
         return switch (ending) {
-            case UserProcess.Threw<Handler.Handled>(Fault fault) -> failure(part, handler, fault);
+            case UserProcess.Threw<Handler.Handled>(Fault fault) ->
+                fault.unreadable()
+                        .<Answer>map(cause -> refusal(part, cause))
+                        .orElseGet(() -> failure(part, handler, fault));
             case UserProcess.Returned<Handler.Handled>(Handler.Handled handled) ->
                 onlyReads(handled.changes())
                         ? new Versioned(handled.changes().answer(), activation.version())
@@ -147,12 +153,13 @@ record RequestHandling(FencedTurn turn, WorkingCopy entity, IdempotentAnswers id
         return !changed && changes.afterCommit().isEmpty();
     }
 
-    private void handleOnce(Part part) {
+    /// Returns `false` if it has given the request back, because only another build can handle this part.
+    private boolean handleOnce(Part part) {
         Optional<Outcome> repeated = idempotent.find(part.invoke(), entity.watchdog());
         if (repeated.isPresent()) {
             entity.pending().needsCurrentState = true;
             finish(part, repeated.get(), false);
-            return;
+            return true;
         }
         Handler handler = entity.handler(part.payload(), part.origin());
         Optional<Fault> fault = entity.run(handler, part.invoke().callers(), (handled, changed) -> {
@@ -162,8 +169,18 @@ record RequestHandling(FencedTurn turn, WorkingCopy entity, IdempotentAnswers id
         });
         if (fault.isPresent()) {
             entity.pending().needsCurrentState = true;
+            Optional<UnreadableException> unreadable = fault.get().unreadable();
+            if (unreadable.isPresent()) {
+                entity.pending().afterCommit.add(() -> turn.reply(part.request(), refusal(part, unreadable.get())));
+                return false;
+            }
             finish(part, failure(part, handler, fault.get()), false);
         }
+        return true;
+    }
+
+    private static Unavailable refusal(Part part, UnreadableException cause) {
+        return new Unavailable(cause.getMessage(), part.index() > 0, cause.needsDeploy() && !part.isOneWay());
     }
 
     private Outcome failure(Part part, Handler handler, Fault fault) {

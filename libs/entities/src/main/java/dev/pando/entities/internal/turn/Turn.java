@@ -37,7 +37,7 @@ public final class Turn extends FencedTurn {
 
     @Override
     protected void work() {
-        var idempotent = new IdempotentAnswers(context.database(), activation);
+        var idempotent = new IdempotentAnswers(context, activation);
         Optional<Result.Loaded> loaded = load();
         loaded.ifPresent(found -> idempotent.loaded(found.answers()));
         Optional<Result.Loaded> inbox = readsInbox

@@ -5,6 +5,7 @@ import dev.pando.core.Cast;
 import dev.pando.core.Name;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.commit.GroupDatabase;
+import dev.pando.entities.internal.upgrade.StoredReader;
 import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Result;
 import java.time.Duration;
@@ -21,7 +22,7 @@ public record TurnContext(
         Waker waker,
         Name jobRunner,
         Attempts attempts,
-        StoredMessages storedMessages,
+        StoredReader reader,
         AtomicInteger runningTurns) {
 
     /// Makes the runner of jobs claim from a queue, without waiting for its next survey.

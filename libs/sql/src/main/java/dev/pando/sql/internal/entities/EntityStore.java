@@ -99,6 +99,9 @@ public interface EntityStore extends AutoCloseable {
     /// [Operation.Load#BYTES_MAX], so only an empty one is the last.
     List<StoredItem> items(long after, int max);
 
+    /// No stored item has a higher number.
+    long lastItem();
+
     /// Replaces the payloads of those items that are still stored, and returns their number. Each keeps its place,
     /// its due time and its attempts. This needs no token, because nothing else changes a payload.
     int rewrite(List<StoredItem.Rewrite> rewrites);

@@ -1,8 +1,8 @@
 package dev.pando.sql.internal.entities;
 
 import java.util.Optional;
-/// An [Item] of any status, with the entity that it belongs to.
 
+/// An [Item] of any status, with the entity that it belongs to.
 public record StoredItem(Key entity, Item item, boolean dead) {
 
     /// Another form of an item's content.

@@ -1,10 +1,10 @@
 package dev.pando.sql.internal.jdbc;
 
 import dev.pando.core.StateStoreException;
-/// Finds a node's tables without a [Migration], for a caller that must not write.
 import java.sql.Connection;
 import java.sql.SQLException;
 
+/// Finds a node's tables without a [Migration], for a caller that must not write.
 public final class ExistingTables {
 
     private ExistingTables() {}

@@ -3,12 +3,12 @@ package dev.pando.sql.internal.entities.jdbc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pando.sql.internal.entities.Deployment;
-/// A cluster's log of [Deployment]s.
 import dev.pando.sql.internal.jdbc.Product;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
+/// A cluster's log of [Deployment]s.
 record BuildTable(Statements sql, int cluster) {
 
     static final String NAME = "pando_entity_build";

@@ -4,9 +4,9 @@ import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.StoredItem;
 import java.sql.SQLException;
-/// Reads and replaces the payloads of all items of a cluster, for a change of the application's types.
 import java.util.List;
 
+/// Reads and replaces the payloads of all items of a cluster, for a change of the application's types.
 record ItemPayloads(Statements sql, int cluster) {
 
     private static final String PAGE =
@@ -31,6 +31,11 @@ record ItemPayloads(Statements sql, int cluster) {
                 after,
                 cluster,
                 Math.max(sizes.size(), 1));
+    }
+
+    long last() throws SQLException {
+        return sql.first("select max(nr) from pando_entity_item", row -> row.getLong(1))
+                .orElseThrow();
     }
 
     /// The former payload is part of the condition, because a restored database issues numbers again.

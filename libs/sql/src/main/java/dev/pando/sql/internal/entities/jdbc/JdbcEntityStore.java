@@ -183,6 +183,11 @@ public final class JdbcEntityStore implements EntityStore {
     }
 
     @Override
+    public long lastItem() {
+        return run(Mode.READ, sql -> new ItemPayloads(sql, cluster).last());
+    }
+
+    @Override
     public int rewrite(List<StoredItem.Rewrite> rewrites) {
         return runForCaller(Mode.WRITE, sql -> new ItemPayloads(sql, cluster).rewrite(rewrites));
     }

@@ -1,0 +1,86 @@
+package dev.pando.core.internal;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.pando.core.internal.schema.Schema;
+import org.jspecify.annotations.Nullable;
+import dev.pando.core.internal.schema.Form;
+import dev.pando.core.internal.schema.Declaration;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Supplier;
+import dev.pando.core.internal.schema.TypeRef;
+import java.util.List;
+import dev.pando.core.internal.schema.Naming;
+import dev.pando.core.wire.StateFormat;
+import dev.pando.core.wire.Codec;
+import java.util.function.Predicate;
+import dev.pando.core.wire.StateMigration;
+
+/// Gives the module of entities what `core.wire` keeps out of its public API. [Codec] registers it when it is
+/// initialized, which is before a caller can have a codec.
+public abstract class WireAccess {
+
+    /// The types that a message may have.
+    public sealed interface Expected {}
+
+    public record AnyOf(Predicate<Class<?>> classes) implements Expected {}
+
+    /// The type that `owner` passes to a generic supertype, such as the answer of a call.
+    public record Argument(Class<?> owner, Class<?> ancestor, int index) implements Expected {}
+
+    /// A value as this build reads it.
+    ///
+    /// @param exact whether the bytes have just the fields and types of today's type, or of a migration's former one
+    /// @param unknown the stored fields that the type does not have, without its `@RemovedFields`
+    public record Decoded(Object value, boolean exact, boolean migrated, List<UnknownField> unknown) {}
+
+    /// A stored field that its record does not have.
+    ///
+    /// @param isZero whether it is zero, false or empty
+    /// @param literal its value as a `@WireDefault` would spell it, if one could
+    /// @param missing the fields that the same stored record lacks
+    public record UnknownField(String type, String name, boolean isZero, Optional<String> literal, List<String> missing) {}
+
+    /// Describes types of one codec, and collects their declarations.
+    public interface Describer {
+        TypeRef describe(Class<?> type);
+
+        TypeRef describe(Argument argument);
+
+        /// The former type, which has declarations of its own.
+        Schema describe(StateMigration<?> migration);
+
+        /// The class of a declaration.
+        Class<?> classOf(String key);
+
+        SortedMap<String, Declaration> declarations();
+    }
+
+    private static volatile @Nullable WireAccess instance;
+
+    protected WireAccess() {}
+
+    public static void register(WireAccess access) {
+        instance = access;
+    }
+
+    public static WireAccess get() {
+        return requireNonNull(instance);
+    }
+
+    /// Reads a message as an expected type, or through a migration that fits better and gives such a type.
+    ///
+    /// @throws dev.pando.core.wire.WireException if nothing fits
+    public abstract Decoded readMessage(Codec codec, Naming naming, byte[] stored, Expected expected, Supplier<List<StateMigration<?>>> migrations);
+
+    /// As [StateFormat#read].
+    public abstract Decoded readState(Codec codec, Naming naming, byte[] stored, StateFormat<Object> format, List<StateMigration<Object>> migrations);
+
+    /// The distinct forms in a value. The first is that of [Form#ROOT].
+    ///
+    /// @throws dev.pando.core.wire.WireException if the bytes are damaged
+    public abstract List<Form> forms(Codec codec, Naming naming, byte[] stored);
+
+    public abstract Describer describer(Codec codec, Naming naming);
+}

@@ -1,0 +1,50 @@
+package dev.pando.core.internal.schema;
+
+import java.util.List;
+import java.util.Optional;
+
+/// The type of a field or of a whole value, as far as it decides about the bytes.
+public sealed interface TypeRef {
+
+    /// Follows the name of a type, with a number, if another type of its [Schema] has the same name.
+    char DUPLICATE_MARK = '#';
+
+    TypeRef VOID = new Scalar("void");
+
+    /// A type that is not declared, such as a type variable.
+    TypeRef ANY = new Scalar("Object");
+
+    /// A primitive or a JDK value with a tag of its own. A box has the name of its primitive.
+    record Scalar(String name) implements TypeRef {}
+
+    /// An `Optional`, a `List`, a `Set` or a `Map`.
+    record Container(String name, List<TypeRef> arguments) implements TypeRef {}
+
+    /// One declared type, or the cases of a sealed one, whose own name is never stored.
+    ///
+    /// @param cases sorted keys of [Schema#declarations]
+    record Named(List<String> cases) implements TypeRef {}
+
+    /// The name under which the values of a declaration are stored.
+    static String nameOf(String key) {
+        int mark = key.indexOf(DUPLICATE_MARK);
+        return mark < 0 ? key : key.substring(0, mark);
+    }
+
+    /// The content of an `Optional`; empty for any other type.
+    default Optional<TypeRef> optional() {
+        return this instanceof Container(String name, List<TypeRef> arguments) && name.equals("Optional")
+                ? Optional.of(arguments.getFirst())
+                : Optional.empty();
+    }
+
+    /// The labels that a [Form] can have for a value of this type.
+    default List<String> labels() {
+        return switch (this) {
+            case Scalar(String name) -> List.of(name);
+            case Container container -> container.arguments().getLast().labels();
+            case Named(List<String> cases) ->
+                cases.stream().map(TypeRef::nameOf).toList();
+        };
+    }
+}

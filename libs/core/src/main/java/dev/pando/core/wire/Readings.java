@@ -1,0 +1,131 @@
+package dev.pando.core.wire;
+
+import dev.pando.core.internal.WireAccess;
+import dev.pando.core.internal.schema.Naming;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Reads a stored value as today's type and as the former type of each migration, and chooses the best fit.
+final class Readings {
+
+    /// The type to read.
+    ///
+    /// @param accepts the classes that its values may have
+    record Target(Shape shape, Predicate<Class<?>> accepts) {}
+
+    /// The result of reading the bytes as one type.
+    ///
+    /// @param migration null for today's type
+    record Reading(@Nullable StateMigration<?> migration, Shapes shapes, Object value, Differences differences) {
+
+        WireAccess.Decoded decoded() {
+            return new WireAccess.Decoded(value, differences.isExact(), migration != null, differences.unknownFields());
+        }
+    }
+
+    private final Naming naming;
+    private final byte[] stored;
+    private final Target target;
+    private final List<Reading> readings = new ArrayList<>(1);
+    private final List<String> failures = new ArrayList<>();
+
+    /// @param migrations is asked only if today's type does not fit exactly
+    Readings(
+            Codec codec,
+            Naming naming,
+            byte[] stored,
+            Target target,
+            Supplier<? extends List<? extends StateMigration<?>>> migrations) {
+        this.naming = naming;
+        this.stored = stored;
+        this.target = target;
+        read(null, codec.shapes(), codec.definitions(), target);
+        if (readings.isEmpty() || !readings.getFirst().differences().isEmpty()) {
+            for (StateMigration<?> migration : migrations.get()) {
+                Shapes former = codec.shapes().withFormer(migration.former());
+                read(migration, former, former.readOnly(), former.target(migration.former()));
+            }
+            // The sort is stable, so today's type wins a tie.
+            readings.sort(Comparator.comparing(Reading::differences, Differences.FIT));
+        }
+    }
+
+    private void read(@Nullable StateMigration<?> migration, Shapes shapes, Definitions definitions, Target type) {
+        var differences = new Differences();
+        var in = new WireReader(stored, definitions);
+        in.collect(differences);
+        in.naming(naming);
+        try {
+            Object value = type.shape().read(in);
+            if (!in.atEnd()) {
+                throw new WireException("frame goes on after its value");
+            }
+            if (!type.accepts().test(value.getClass())) {
+                throw new WireException(
+                        "expected another type than " + value.getClass().getName());
+            }
+            readings.add(new Reading(migration, shapes, value, differences));
+        } catch (WireException e) {
+            failures.add((migration == null ? "" : "the " + migration + " does not fit: ") + e.getMessage());
+        }
+    }
+
+    /// The best reading, after its migration has run.
+    ///
+    /// @throws WireException if nothing fits, or if the migration that fits best would lose a field
+    Reading best() {
+        for (Reading each : readings) {
+            StateMigration<?> migration = each.migration();
+            if (migration == null) {
+                return each;
+            }
+            requireLossless(each);
+            Object converted = migration.apply(each.value());
+            if (target.accepts().test(converted.getClass())) {
+                return new Reading(migration, each.shapes(), converted, each.differences());
+            }
+            failures.add("the " + migration + " gives a " + converted.getClass().getName());
+        }
+        throw new WireException(String.join("; ", failures)
+                + ". Run the build that stored it or a newer one, or add a StateMigration from the stored form");
+    }
+
+    private void requireLossless(Reading former) {
+        Set<String> lost = former.differences().significant();
+        if (!lost.isEmpty()) {
+            readings.stream()
+                    .filter(today -> today.migration() == null
+                            && lost.stream().anyMatch(field -> today.shapes().hasField(field, naming)))
+                    .forEach(this::requireNothingToMigrate);
+            String first = lost.iterator().next();
+            throw new WireException(
+                    "the " + former.migration() + " would lose the stored field " + String.join(", ", lost)
+                            + ". Add the field to the former record, or write `@RemovedFields(\""
+                            + first.substring(first.lastIndexOf('.') + 1)
+                            + "\")` on that");
+        }
+    }
+
+    /// Today's type must not skip a value that a migration is meant to convert. That happens when an older build
+    /// changes a migrated state: it writes its own fields beside the new ones.
+    void requireNothingToMigrate(Reading today) {
+        for (Reading former : readings) {
+            List<String> fields = today.differences().significant().stream()
+                    .filter(field -> former.shapes().hasField(field, naming))
+                    .toList();
+            if (former.migration() != null && !fields.isEmpty()) {
+                throw new WireException(
+                        "the stored field " + String.join(", ", fields) + " needs the " + former.migration()
+                                + ", which would lose "
+                                + String.join(", ", former.differences().significant())
+                                + ". Add a StateMigration from a record that has all of these fields, or name the"
+                                + " obsolete ones in @RemovedFields");
+            }
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package dev.pando.core.wire;
+
+import dev.pando.core.internal.WireAccess;
+import dev.pando.core.internal.schema.Declaration;
+import dev.pando.core.internal.schema.Naming;
+import dev.pando.core.internal.schema.Schema;
+import dev.pando.core.internal.schema.TypeRef;
+import java.lang.reflect.Type;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Turns serializers into [TypeRef]s and [Declaration]s. The order of the source code has no effect on them.
+final class ShapeDescriber implements WireAccess.Describer {
+
+    /// The types of these packages change with Pando's releases, which keep them compatible.
+    private static final Pattern LIBRARY = Pattern.compile("dev\\.pando\\.(core|cluster|horde|global)(\\..*)?");
+
+    private final Shapes shapes;
+    private final Naming naming;
+    private final Map<Class<?>, String> keys = new HashMap<>();
+    private final Map<String, Class<?>> classes = new HashMap<>();
+    private final SortedMap<String, Declaration> declarations = new TreeMap<>();
+
+    ShapeDescriber(Shapes shapes, Naming naming) {
+        this.shapes = shapes;
+        this.naming = naming;
+    }
+
+    @Override
+    public TypeRef describe(Class<?> type) {
+        return describe(shapes.declared(type));
+    }
+
+    @Override
+    public TypeRef describe(WireAccess.Argument argument) {
+        Type type = Shapes.typeOf(argument);
+        return type == Void.class ? TypeRef.VOID : describe(shapes.declared(type));
+    }
+
+    @Override
+    public Schema describe(StateMigration<?> migration) {
+        var former = new ShapeDescriber(shapes.withFormer(migration.former()), naming);
+        return new Schema(former.describe(former.shapes.declared(migration.former())), former.declarations);
+    }
+
+    @Override
+    public Class<?> classOf(String key) {
+        return Objects.requireNonNull(classes.get(key), key);
+    }
+
+    @Override
+    public SortedMap<String, Declaration> declarations() {
+        return declarations;
+    }
+
+    private TypeRef describe(Shape shape) {
+        return switch (shape) {
+            case Scalars.Scalar<?> scalar -> new TypeRef.Scalar(Scalars.nameOf(scalar.type()));
+            case Containers.Maybe(Shape element) -> container("Optional", element);
+            case Containers.ListOf(Shape element) -> container("List", element);
+            case Containers.SetOf(Shape element) -> container("Set", element);
+            case Containers.MapOf(Shape key, Shape value) -> container("Map", key, value);
+            case NamedShape named -> cases(List.of(named.type()));
+            case Shapes.OneOf sealed -> cases(isOfLibrary(sealed.type()) ? List.of(sealed.type()) : sealed.members());
+            default -> TypeRef.ANY;
+        };
+    }
+
+    private TypeRef container(String name, Shape... arguments) {
+        return new TypeRef.Container(
+                name, Stream.of(arguments).map(this::describe).toList());
+    }
+
+    private TypeRef cases(Collection<Class<?>> types) {
+        return new TypeRef.Named(types.stream()
+                .sorted(Comparator.comparing(WireNames::of))
+                .map(this::declare)
+                .sorted()
+                .toList());
+    }
+
+    private String declare(Class<?> type) {
+        String known = keys.get(type);
+        if (known != null) {
+            return known;
+        }
+        String name = naming.canonical(WireNames.of(type));
+        String key = name;
+        for (int count = 2; classes.containsKey(key); count++) {
+            key = name + TypeRef.DUPLICATE_MARK + count;
+        }
+        keys.put(type, key);
+        classes.put(key, type);
+        declarations.put(key, isOfLibrary(type) ? new Declaration.Opaque() : members(shapes.declared(type)));
+        return key;
+    }
+
+    private Declaration members(Shape shape) {
+        return switch (shape) {
+            case RecordShape record -> fields(record);
+            case EnumShape constants ->
+                new Declaration.Constants(constants.definitions().stream()
+                        .map(constant -> constant.member(0))
+                        .sorted()
+                        .toList());
+            default -> new Declaration.Opaque();
+        };
+    }
+
+    private Declaration fields(RecordShape record) {
+        boolean isId = naming.isId(record.type());
+        Stream<String> names = record.components().stream().map(RecordParts.Component::wireName);
+        List<Declaration.Field> fields = (isId ? names : names.sorted())
+                .map(name -> {
+                    Shape shape = record.field(record.index(name));
+                    return new Declaration.Field(
+                            name,
+                            describe(shape),
+                            record.declaredDefault(name).flatMap(value -> Literals.spell(shape, value)));
+                })
+                .toList();
+        return new Declaration.Fields(
+                fields, record.removed().stream().distinct().sorted().toList(), isId);
+    }
+
+    private static boolean isOfLibrary(Class<?> type) {
+        return LIBRARY.matcher(type.getPackageName()).matches();
+    }
+}

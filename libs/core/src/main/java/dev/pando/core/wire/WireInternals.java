@@ -1,0 +1,47 @@
+package dev.pando.core.wire;
+
+import dev.pando.core.internal.WireAccess;
+import dev.pando.core.internal.schema.Form;
+import dev.pando.core.internal.schema.Naming;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/// Implements [WireAccess].
+final class WireInternals extends WireAccess {
+
+    @Override
+    public Decoded readMessage(
+            Codec codec,
+            Naming naming,
+            byte[] stored,
+            Expected expected,
+            Supplier<List<StateMigration<?>>> migrations) {
+        Shapes shapes = codec.shapes();
+        Readings.Target target = switch (expected) {
+            case AnyOf(Predicate<Class<?>> classes) -> new Readings.Target(shapes.anyOf(classes), classes);
+            case Argument argument -> shapes.target(argument);
+        };
+        return new Readings(codec, naming, stored, target, migrations).best().decoded();
+    }
+
+    @Override
+    public Decoded readState(
+            Codec codec,
+            Naming naming,
+            byte[] stored,
+            StateFormat<Object> format,
+            List<StateMigration<Object>> migrations) {
+        return format.read(codec, naming, stored, migrations).decoded();
+    }
+
+    @Override
+    public List<Form> forms(Codec codec, Naming naming, byte[] stored) {
+        return FormReader.read(codec, naming, stored);
+    }
+
+    @Override
+    public Describer describer(Codec codec, Naming naming) {
+        return new ShapeDescriber(codec.shapes(), naming);
+    }
+}

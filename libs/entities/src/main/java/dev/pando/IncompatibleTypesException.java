@@ -1,0 +1,16 @@
+package dev.pando;
+
+/// A node refuses to start, because a change of its types would lose stored data or the requests of running nodes.
+/// No entity has changed, and the running nodes go on.
+///
+/// The message has a line for each change, with an affected entity or node, and the code that fixes it.
+///
+/// @since 0.5
+public final class IncompatibleTypesException extends IllegalStateException {
+
+    private static final long serialVersionUID = 1;
+
+    public IncompatibleTypesException(String message) {
+        super(message);
+    }
+}

@@ -1,0 +1,167 @@
+package dev.pando.entities.internal.manifest;
+
+import dev.pando.sql.internal.entities.Deployment;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedCollection;
+import java.util.SequencedMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The builds that have run on one database, in their order. Immutable, apart from the comparisons that it remembers.
+public final class BuildLog {
+
+    private static final Logger log = LoggerFactory.getLogger(BuildLog.class);
+
+    /// A build with the numbers of its first and its last [Deployment].
+    public record Build(String hash, Manifest manifest, int first, int last) {}
+
+    private record Pair(String writer, String reader) {}
+
+    private final List<String> hashes;
+    private final SequencedMap<String, Build> builds;
+    private final Map<String, Renames> renames = new ConcurrentHashMap<>();
+    private final Map<Pair, List<Change>> changes = new ConcurrentHashMap<>();
+
+    public BuildLog() {
+        this(List.of(), new LinkedHashMap<>());
+    }
+
+    private BuildLog(List<String> hashes, SequencedMap<String, Build> builds) {
+        this.hashes = hashes;
+        this.builds = builds;
+    }
+
+    /// Adds the entries that continue this log.
+    public BuildLog with(List<Deployment> entries) {
+        var next = new BuildLog(new ArrayList<>(hashes), new LinkedHashMap<>(builds));
+        for (Deployment entry : entries) {
+            if (entry.number() == next.size() + 1) {
+                Build known = next.builds.get(entry.build());
+                Manifest manifest = known == null ? next.parse(entry) : known.manifest();
+                next.builds.put(
+                        entry.build(),
+                        new Build(
+                                entry.build(),
+                                manifest,
+                                known == null ? entry.number() : known.first(),
+                                entry.number()));
+                next.hashes.add(entry.build());
+            }
+        }
+        return next;
+    }
+
+    /// Most deploys change one kind, so the others share their sections with the build before.
+    private Manifest parse(Deployment entry) {
+        try {
+            Manifest manifest = ManifestText.read(entry.manifest().orElse(""));
+            last().ifPresent(before -> manifest.sections()
+                    .replaceAll((kind, section) -> before.manifest()
+                            .section(kind)
+                            .filter(section::equals)
+                            .orElse(section)));
+            return manifest;
+        } catch (IllegalArgumentException e) {
+            log.warn(
+                    "the types of build {} are not compared, because this release cannot read its manifest: {}",
+                    entry.build(),
+                    e.getMessage());
+            return Manifest.EMPTY;
+        }
+    }
+
+    /// The entry with which a build would continue this log.
+    public Deployment entryOf(Manifest manifest) {
+        String hash = manifest.hash();
+        return new Deployment(
+                size() + 1,
+                hash,
+                builds.containsKey(hash) ? Optional.empty() : Optional.of(ManifestText.write(manifest)));
+    }
+
+    public BuildLog followedBy(Manifest manifest) {
+        return with(List.of(entryOf(manifest)));
+    }
+
+    public int size() {
+        return hashes.size();
+    }
+
+    /// In the order of their first deploys.
+    public SequencedCollection<Build> builds() {
+        return builds.sequencedValues();
+    }
+
+    public Optional<Build> build(String hash) {
+        return Optional.ofNullable(builds.get(hash));
+    }
+
+    public Optional<Build> last() {
+        return hashes.isEmpty() ? Optional.empty() : build(hashes.getLast());
+    }
+
+    /// The last build with a kind that has run before an entry.
+    public Optional<Build> before(int number, String kind) {
+        return hashes.subList(0, number - 1).reversed().stream()
+                .flatMap(hash -> build(hash).stream())
+                .filter(build -> build.manifest().sections().containsKey(kind))
+                .findFirst();
+    }
+
+    /// How a reader takes the values of a writer, in the kinds that both have.
+    public List<Change> changes(Build writer, Build reader) {
+        return changes.computeIfAbsent(
+                new Pair(writer.hash(), reader.hash()),
+                _ -> writer.manifest().sections().values().stream()
+                        .flatMap(section -> Comparison.of(
+                                section, reader.manifest(), renames.computeIfAbsent(section.name(), this::renamesOf))
+                                .stream())
+                        .toList());
+    }
+
+    /// A rollback undoes several deploys at once, so only the first deploy of a build shows what belongs together.
+    private Renames renamesOf(String kind) {
+        var found = new Renames();
+        for (Build build : builds()) {
+            build.manifest()
+                    .section(kind)
+                    .ifPresent(after -> before(build.first(), kind)
+                            .flatMap(former -> former.manifest().section(kind))
+                            .ifPresent(former -> found.addDeploy(former, after)));
+        }
+        return found;
+    }
+
+    /// The changes for which the start of a new build must read rows. It leaves out those that its predecessor has
+    /// too: that one has found no affected row, unless the writer has run again since.
+    public List<Change> unverifiedChanges(Build reader) {
+        return builds().reversed().stream()
+                .flatMap(writer -> changes(writer, reader).stream()
+                        .filter(change ->
+                                change.effect() != Change.Effect.SKIPS && !isVerified(change, writer, reader)))
+                .distinct()
+                .toList();
+    }
+
+    private boolean isVerified(Change change, Build writer, Build reader) {
+        boolean isOnlyOnce = change.effect() == Change.Effect.REDEFINES || change.effect() == Change.Effect.MIGRATES;
+        return before(reader.first(), change.scope().kind())
+                .filter(predecessor -> isOnlyOnce || predecessor.first() > writer.last())
+                .filter(predecessor -> changes(writer, predecessor).stream().anyMatch(change::isLike))
+                .isPresent();
+    }
+
+    /// Why a former build cannot read all that a later one writes, from the former's point of view.
+    public List<String> oneWayChanges(Build former, Build later) {
+        return changes(later, former).stream()
+                .filter(Change::breaksRunningWriter)
+                .map(Change::problem)
+                .distinct()
+                .toList();
+    }
+}

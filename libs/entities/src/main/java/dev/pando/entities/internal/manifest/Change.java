@@ -1,0 +1,61 @@
+package dev.pando.entities.internal.manifest;
+
+import java.util.List;
+import dev.pando.core.internal.schema.Form;
+
+/// One difference between what a *writer* build stores or sends, and how a *reader* build takes it.
+///
+/// @param problem a sentence from the reader's point of view, without a full stop
+/// @param remedy one or more sentences, likewise
+public record Change(Scope scope, Effect effect, Evidence evidence, String problem, String remedy) {
+
+    public enum Role { ID, STATE, MESSAGE, ANSWER }
+
+    /// The values to which a change can apply.
+    ///
+    /// @param roots the labels of whole values; empty for all
+    /// @param isWritten whether the writer produces such values. Otherwise it has only read them, from earlier builds
+    public record Scope(String kind, Role role, List<String> roots, boolean isWritten) {
+
+        Scope onlyStored() {
+            return new Scope(kind, role, roots, false);
+        }
+    }
+
+    /// What happens when the reader meets an affected value.
+    public enum Effect {
+        /// The reader may throw.
+        FAILS,
+        /// The reader adapts the value, and gets a wrong one.
+        MISREADS,
+        /// The value means something else, although it may fit exactly. Only a start can notice that: later on, the
+        /// reader's own values look the same.
+        REDEFINES,
+        /// The reader runs a migration, which is code that a manifest does not describe.
+        MIGRATES,
+        /// The reader does not know a field. A state keeps it, and a message loses it.
+        SKIPS
+    }
+
+    public boolean isBreaking() {
+        return effect != Effect.MIGRATES && effect != Effect.SKIPS;
+    }
+
+    /// Whether a running writer can produce an affected value at any time.
+    public boolean breaksRunningWriter() {
+        return isBreaking() && scope.isWritten();
+    }
+
+    /// Whether a value of its kind and role may be affected.
+    public boolean matches(List<Form> value) { return (scope.roots().isEmpty() || new Evidence.Has(Form.ROOT, Form.ROOT, scope.roots()).matches(value.getFirst()))
+                && value.stream().anyMatch(evidence::matches);
+    }
+
+    /// The problem, a sentence on what it affects, and the remedy.
+public String describe(String affected) { return problem + ". " + affected + ". " + remedy + "."; }
+
+/// Whether another reader of the same writer has this change too.
+    boolean isLike(Change other) {
+        return scope.equals(other.scope) && effect == other.effect && evidence.equals(other.evidence) && problem.equals(other.problem);
+    }
+}

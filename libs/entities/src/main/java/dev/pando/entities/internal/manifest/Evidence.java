@@ -1,0 +1,88 @@
+package dev.pando.entities.internal.manifest;
+
+import dev.pando.core.internal.schema.Declaration;
+import dev.pando.core.internal.schema.Form;
+import java.util.List;
+
+/// Recognizes the part of a stored value that a [Change] affects.
+public sealed interface Evidence {
+
+    Evidence ANY_VALUE = new OfType(Form.ROOT);
+
+    boolean matches(Form form);
+
+    /// Continues a sentence whose subject is the values that match.
+    default String predicate() {
+        return switch (this) {
+            case Has has
+            when !has.member().equals(Form.ROOT) && has.labels().isEmpty() -> "have `" + has.member() + "`";
+            case Lacks lacks -> "lack `" + lacks.field() + "`";
+            case Both both -> both.first().predicate();
+            default -> "are affected";
+        };
+    }
+
+    record OfType(String type) implements Evidence {
+        @Override
+        public boolean matches(Form form) {
+            return form.type().equals(type);
+        }
+    }
+
+    /// A field or a constant.
+    ///
+    /// @param labels see [Form]; empty for any
+    record Has(String type, String member, List<String> labels) implements Evidence {
+
+        public Has(String type, String member) {
+            this(type, member, List.of());
+        }
+
+        @Override
+        public boolean matches(Form form) {
+            String label = form.members().get(member);
+            return form.type().equals(type) && label != null && (labels.isEmpty() || fits(label, labels));
+        }
+    }
+
+    record Lacks(String type, String field) implements Evidence {
+        @Override
+        public boolean matches(Form form) {
+            return form.type().equals(type) && !form.members().containsKey(field);
+        }
+    }
+
+    /// A record that fits one declaration better than another, by the measure of the real reader.
+    record Closer(String type, Declaration.Fields near, Declaration.Fields far) implements Evidence {
+        @Override
+        public boolean matches(Form form) {
+            return form.type().equals(type) && distance(form, near).compareTo(distance(form, far)) < 0;
+        }
+
+        private static Fit.Distance distance(Form form, Declaration.Fields record) {
+            int shared = 0;
+            int converted = 0;
+            for (Declaration.Field field : record.fields()) {
+                String label = form.members().get(field.name());
+                if (label != null) {
+                    shared++;
+                    converted += fits(label, field.type().labels()) ? 0 : 1;
+                }
+            }
+            return new Fit.Distance(
+                    form.members().size() - shared, converted, record.fields().size() - shared);
+        }
+    }
+
+    /// Both hold for one record.
+    record Both(Evidence first, Evidence second) implements Evidence {
+        @Override
+        public boolean matches(Form form) {
+            return first.matches(form) && second.matches(form);
+        }
+    }
+
+    private static boolean fits(String label, List<String> labels) {
+        return label.equals(Form.NO_LABEL) || labels.contains(label);
+    }
+}

@@ -1,0 +1,233 @@
+package dev.pando.entities.internal.manifest;
+
+import dev.pando.core.internal.schema.Declaration;
+import dev.pando.core.internal.schema.TypeRef;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Turns the differences that a [Fit] has found into [Change]s.
+final class FitChanges {
+
+    private final Fit fit;
+    private final Change.Scope scope;
+    private final String subject;
+    private final Manifest reader;
+    private final List<Change> changes = new ArrayList<>();
+
+    /// @param subject names the whole value in a sentence
+    FitChanges(Fit fit, Change.Scope scope, String subject, Manifest reader) {
+        this.fit = fit;
+        this.scope = scope;
+        this.subject = subject;
+        this.reader = reader;
+    }
+
+    /// For a value that the reader takes as today's type.
+    List<Change> ofTodaysType(Renames renames) {
+        fit.records.forEach(this::addRedefinedFields);
+        fit.lost.forEach(lost -> addLost(
+                lost,
+                fit.gained.stream()
+                        .filter(gained -> renames.areRelated(lost.slot(), gained.slot()))
+                        .toList()));
+        addFailures();
+        return changes;
+    }
+
+    /// For a value that the reader takes as the former type of a migration.
+    List<Change> ofMigration() {
+        for (Fit.Unpaired lost : fit.lost) {
+            add(
+                    Change.Effect.FAILS,
+                    has(lost.slot()),
+                    Wording.type(lost.slot().type()) + " has a migration that would lose `"
+                            + lost.slot().name() + "`",
+                    "Add that field to the migration's former record, or write " + removedFields(lost) + " on it");
+        }
+        addFailures();
+        if (scope.isWritten()) {
+            add(
+                    Change.Effect.MIGRATES,
+                    Evidence.ANY_VALUE,
+                    subject + " has a migration that fails",
+                    "Correct the migration");
+        }
+        return changes;
+    }
+
+    private void addLost(Fit.Unpaired lost, List<Fit.Unpaired> related) {
+        Fit.Slot slot = lost.slot();
+        String type = Wording.type(slot.type());
+        List<Fit.Unpaired> beside = related.stream()
+                .filter(other -> other.slot().type().equals(slot.type()))
+                .toList();
+        String remove = "write " + removedFields(lost) + " on the record";
+        String convert = "To keep its values, add " + Wording.migration(scope.role()) + ". Otherwise " + remove;
+        if (related.isEmpty()) {
+            add(
+                    Change.Effect.SKIPS,
+                    has(slot),
+                    type + " has no field `" + slot.name() + "`",
+                    "If you have removed it, " + remove);
+        } else if (beside.isEmpty()) {
+            add(
+                    Change.Effect.MISREADS,
+                    has(slot),
+                    type + " has lost `" + slot.name() + "` to "
+                            + Wording.type(related.getFirst().slot().type()),
+                    convert);
+        }
+        List<String> successors = names(beside.stream().filter(other -> fit.couldRead(other, lost)));
+        for (Fit.Unpaired gained : beside) {
+            add(
+                    Change.Effect.MISREADS,
+                    new Evidence.Both(has(slot), lacks(gained.slot())),
+                    type + " has lost `" + slot.name() + "` and gained " + Wording.code(names(beside.stream()), "and"),
+                    successors.isEmpty() ? convert : Wording.renameOr(slot.name(), successors, remove));
+        }
+    }
+
+    private void addFailures() {
+        String migration = "add " + Wording.migration(scope.role());
+        for (Fit.Unpaired gained : fit.gained) {
+            if (!Fit.hasDefault(gained.field())) {
+                add(
+                        Change.Effect.FAILS,
+                        lacks(gained.slot()),
+                        Wording.type(gained.slot().type()) + " has gained `"
+                                + gained.slot().name() + "`, which has no default",
+                        Wording.wireDefault(gained.field(), fit.read)
+                                .map(annotation -> "If it is a new field, write " + annotation
+                                        + ", with the value for existing data")
+                                .orElse("If it is a new field, make it an `Optional`, or " + migration));
+            }
+        }
+        fit.narrowed.forEach(
+                field -> add(Change.Effect.FAILS, holding(field), retyped(field), "Restore the type, or " + migration));
+        for (Fit.Retyped field : fit.widened) {
+            if (!Collections.disjoint(field.written().labels(), List.of("float", "double"))
+                    && field.read().labels().contains("BigDecimal")) {
+                changes.add(new Change(
+                        scope,
+                        Change.Effect.MIGRATES,
+                        holding(field),
+                        retyped(field),
+                        "For values that are not finite, " + migration));
+            }
+        }
+        fit.vanished.forEach(gone -> addVanished(gone, migration));
+    }
+
+    private void addVanished(Fit.Vanished gone, String migration) {
+        String name = gone.owner().map(owner -> owner + "$").orElse("") + gone.name();
+        if (!reader.retires(name)) {
+            add(
+                    Change.Effect.FAILS,
+                    evidenceOf(gone),
+                    gone.owner()
+                            .map(owner -> Wording.type(owner) + " has lost the constant `" + gone.name() + "`")
+                            .orElse(Wording.type(name) + " is missing"
+                                    + (gone.slot().equals(Fit.Slot.ROOT) ? "" : " from " + describe(gone.slot()))),
+                    Wording.renameOr(
+                            gone.name(),
+                            gone.successors().stream().map(Wording::type).toList(),
+                            migration + ", or " + Wording.retire(name)));
+        }
+    }
+
+    private void addRedefinedFields(Fit.Records record) {
+        String type = Wording.type(record.type());
+        for (Declaration.Field field : record.read().fields()) {
+            var slot = new Fit.Slot(record.type(), field.name());
+            Optional<Declaration.Field> former = record.written().field(field.name());
+            if (record.written().removed().contains(field.name())) {
+                addRedefined(
+                        has(slot),
+                        type + " has `" + field.name() + "` again, which would bring removed values back",
+                        "Keep it in `@RemovedFields`, and write `@WireName(\"" + field.name() + "2\")` on `"
+                                + field.name() + "`");
+            } else if (former.isPresent() && Fit.hasDefault(former.get()) && !haveSameDefault(former.get(), field)) {
+                String restore = former.get()
+                        .literal()
+                        .map(literal -> "write `@WireDefault(\"" + literal + "\")` on `")
+                        .orElse("remove the `@WireDefault` of `");
+                addRedefined(
+                        lacks(slot),
+                        type + " has changed the default of `" + field.name() + "`",
+                        "Until `pando.migrate` has run, " + restore + field.name() + "`");
+            } else if (former.isEmpty()
+                    && record.read().isId()
+                    && field.literal().isEmpty()
+                    && Fit.hasDefault(field)) {
+                add(
+                        Change.Effect.MISREADS,
+                        lacks(slot),
+                        type + " is an id, and has gained `" + field.name() + "`",
+                        "Restore its components, or add " + Wording.migration(scope.role()));
+            }
+        }
+    }
+
+    /// A number is spelled differently once it is widened, and a primitive's default is zero anyway.
+    private static boolean haveSameDefault(Declaration.Field former, Declaration.Field field) {
+        return former.literal().equals(field.literal()) || normalDefault(former).equals(normalDefault(field));
+    }
+
+    private static Optional<String> normalDefault(Declaration.Field field) {
+        if (field.type().labels().contains("String")) {
+            return field.literal();
+        }
+        String zero = field.type().labels().contains("boolean") ? "false" : "0";
+        return field.literal()
+                .map(literal -> literal.replaceFirst("\\.0$", ""))
+                .or(() ->
+                        Optional.of(zero).filter(_ -> field.type() instanceof TypeRef.Scalar && Fit.hasDefault(field)));
+    }
+
+    private String retyped(Fit.Retyped field) {
+        return describe(field.slot()) + " has changed from " + Wording.type(field.written()) + " to "
+                + Wording.type(field.read());
+    }
+
+    private String describe(Fit.Slot slot) {
+        return slot.equals(Fit.Slot.ROOT) ? subject : Wording.type(slot.type()) + "." + slot.name();
+    }
+
+    private void addRedefined(Evidence evidence, String problem, String remedy) {
+        changes.add(new Change(scope.onlyStored(), Change.Effect.REDEFINES, evidence, problem, remedy));
+    }
+
+    private void add(Change.Effect effect, Evidence evidence, String problem, String remedy) {
+        changes.add(new Change(scope, effect, evidence, problem, remedy));
+    }
+
+    private static List<String> names(Stream<Fit.Unpaired> fields) {
+        return fields.map(each -> each.slot().name()).toList();
+    }
+
+    private static String removedFields(Fit.Unpaired lost) {
+        return "`@RemovedFields(\"" + lost.slot().name() + "\")`";
+    }
+
+    static Evidence evidenceOf(Fit.Vanished gone) {
+        return gone.owner()
+                .<Evidence>map(owner -> new Evidence.Has(owner, gone.name()))
+                .orElse(new Evidence.OfType(gone.name()));
+    }
+
+    static Evidence holding(Fit.Retyped field) {
+        return new Evidence.Has(
+                field.slot().type(), field.slot().name(), field.written().labels());
+    }
+
+    private static Evidence has(Fit.Slot slot) {
+        return new Evidence.Has(slot.type(), slot.name());
+    }
+
+    static Evidence lacks(Fit.Slot slot) {
+        return new Evidence.Lacks(slot.type(), slot.name());
+    }
+}

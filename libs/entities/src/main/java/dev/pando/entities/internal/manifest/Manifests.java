@@ -1,0 +1,140 @@
+package dev.pando.entities.internal.manifest;
+
+import dev.pando.Entity;
+import dev.pando.core.Call;
+import dev.pando.core.DurableServer;
+import dev.pando.core.GenServer;
+import dev.pando.core.Handoff;
+import dev.pando.core.internal.WireAccess;
+import dev.pando.core.internal.schema.Naming;
+import dev.pando.core.internal.schema.Schema;
+import dev.pando.core.internal.schema.TypeRef;
+import dev.pando.core.wire.Codec;
+import dev.pando.core.wire.StateMigration;
+import dev.pando.core.wire.WireException;
+import dev.pando.core.wire.WireNames;
+import dev.pando.entities.internal.base.JobClasses;
+import dev.pando.entities.internal.base.Kind;
+import dev.pando.entities.internal.base.Kinds;
+import dev.pando.entities.internal.base.Prototype;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Derives the [Manifest] of this build from its classes.
+///
+/// @param codec knows the protocols of the kinds
+public record Manifests(Codec codec, Kinds kinds) {
+
+    private static final Logger log = LoggerFactory.getLogger(Manifests.class);
+
+    private static final Comparator<Section.Message> ORDER =
+            Comparator.comparing(Section.Message::isJob).thenComparing(message -> ManifestText.type(message.type()));
+
+    /// The regional kinds, or the others.
+    public Manifest ofGroup(boolean regional) {
+        return of(kinds.all().stream().filter(kind -> kind.regional == regional).map(this::section));
+    }
+
+    /// All kinds, and the servers and messages that are listed beside them.
+    public Manifest ofAllTypes() {
+        Stream<Class<?>> protocols =
+                kinds.listed().stream().filter(type -> kinds.all().stream().noneMatch(kind -> isMessage(kind, type)));
+        return of(Stream.concat(kinds.all().stream().map(this::section), protocols.map(this::section)));
+    }
+
+    private Manifest of(Stream<Section> sections) {
+        SortedMap<String, Section> byName = new TreeMap<>();
+        sections.forEach(section -> byName.put(section.name(), section));
+        return new Manifest(byName, kinds.retired());
+    }
+
+    /// The former type of a migration, as an entity's section has it.
+    public Schema formerOf(StateMigration<?> migration) {
+        return describer().describe(migration);
+    }
+
+    private WireAccess.Describer describer() {
+        return WireAccess.get().describer(codec, new StoredNames(kinds.all(), List.of()));
+    }
+
+    private Section section(Kind kind) {
+        WireAccess.Describer types = describer();
+        Stream<TypeRef> others = Stream.concat(kind.protocols().stream(), kinds.listed().stream())
+                .filter(type -> isMessage(kind, type))
+                .map(types::describe);
+        Prototype prototype = kind.prototype();
+        return new Section(
+                kind.regional ? Section.Owner.REGIONAL_ENTITY : Section.Owner.ENTITY,
+                kind.name,
+                StoredNames.classNameOf(kind.type),
+                kind.id.components(),
+                kind.inMemory ? Optional.empty() : Optional.of(argument(types, kind.type, Entity.class, 1)),
+                messages(types, Stream.concat(Stream.of(argument(types, kind.type, Entity.class, 0)), others)),
+                types.declarations(),
+                formers(types, prototype.stateMigrations()),
+                formers(types, prototype.messageMigrations()));
+    }
+
+    private static boolean isMessage(Kind kind, Class<?> type) {
+        return kind.handlesClass(type) || JobClasses.isJobOrAction(type);
+    }
+
+    /// Processes know their types by their full names.
+    private Section section(Class<?> protocol) {
+        WireAccess.Describer types = WireAccess.get().describer(codec, Naming.EXACT);
+        Stream<TypeRef> roots = Stream.of(types.describe(protocol), argument(types, protocol, GenServer.class, 0));
+        return new Section(
+                Section.Owner.PROTOCOL,
+                WireNames.of(protocol),
+                StoredNames.classNameOf(protocol),
+                List.of(),
+                Stream.of(DurableServer.class, Handoff.class)
+                        .filter(stateful -> stateful.isAssignableFrom(protocol))
+                        .findFirst()
+                        .map(stateful -> argument(types, protocol, stateful, 1)),
+                messages(types, roots),
+                types.declarations(),
+                formers(types, Prototype.of(protocol).stateMigrations()),
+                List.of());
+    }
+
+    private static List<Section.Message> messages(WireAccess.Describer types, Stream<TypeRef> roots) {
+        return roots.filter(root -> !root.equals(TypeRef.ANY))
+                .flatMap(root -> root instanceof TypeRef.Named(List<String> cases)
+                        ? cases.stream().map(key -> message(types, key))
+                        : Stream.of(new Section.Message(false, root, TypeRef.VOID)))
+                .distinct()
+                .sorted(ORDER)
+                .toList();
+    }
+
+    private static Section.Message message(WireAccess.Describer types, String key) {
+        Class<?> type = types.classOf(key);
+        TypeRef answer = Call.class.isAssignableFrom(type) ? argument(types, type, Call.class, 0) : TypeRef.VOID;
+        return new Section.Message(JobClasses.isJobOrAction(type), new TypeRef.Named(List.of(key)), answer);
+    }
+
+    private static TypeRef argument(WireAccess.Describer types, Class<?> owner, Class<?> ancestor, int index) {
+        return types.describe(new WireAccess.Argument(owner, ancestor, index));
+    }
+
+    private static List<Schema> formers(WireAccess.Describer types, List<StateMigration<?>> migrations) {
+        List<Schema> formers = new ArrayList<>();
+        for (StateMigration<?> migration : migrations) {
+            try {
+                formers.add(types.describe(migration));
+            } catch (WireException e) {
+                log.warn("the {} can never run: {}", migration, e.getMessage());
+            }
+        }
+        formers.sort(Comparator.comparing(ManifestText::sortKey));
+        return formers;
+    }
+}

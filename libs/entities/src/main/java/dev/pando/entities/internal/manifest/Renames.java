@@ -1,0 +1,53 @@
+package dev.pando.entities.internal.manifest;
+
+import dev.pando.core.internal.schema.Declaration;
+import dev.pando.core.internal.schema.TypeRef;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// The fields of one kind that may be the same under different names, or in different records.
+///
+/// States keep removed fields for ever, so a healthy row can have one unknown field and lack another. The two are
+/// related only if one deploy has removed the first and added the second, or if a chain of such deploys links them.
+final class Renames {
+
+    private final Map<Fit.Slot, Set<Fit.Slot>> groups = new HashMap<>();
+
+    void addDeploy(Section before, Section after) {
+        List<Fit.Slot> gained = onlyIn(after, before, false);
+        for (Fit.Slot lost : onlyIn(before, after, true)) {
+            gained.stream()
+                    .filter(other ->
+                            other.type().equals(lost.type()) || other.name().equals(lost.name()))
+                    .forEach(other -> link(lost, other));
+        }
+    }
+
+    private static List<Fit.Slot> onlyIn(Section section, Section other, boolean unlessRemoved) {
+        List<Fit.Slot> slots = new ArrayList<>();
+        section.declarations().forEach((key, declaration) -> {
+            if (declaration instanceof Declaration.Fields own
+                    && other.declarations().get(key) instanceof Declaration.Fields theirs) {
+                Fit.without(own.names(), theirs.names()).stream()
+                        .filter(name -> !unlessRemoved || !theirs.removed().contains(name))
+                        .forEach(name -> slots.add(new Fit.Slot(TypeRef.nameOf(key), name)));
+            }
+        });
+        return slots;
+    }
+
+    private void link(Fit.Slot one, Fit.Slot other) {
+        Set<Fit.Slot> merged = new HashSet<>(List.of(one, other));
+        merged.addAll(groups.getOrDefault(one, Set.of()));
+        merged.addAll(groups.getOrDefault(other, Set.of()));
+        merged.forEach(slot -> groups.put(slot, merged));
+    }
+
+    boolean areRelated(Fit.Slot one, Fit.Slot other) {
+        return groups.getOrDefault(one, Set.of()).contains(other);
+    }
+}

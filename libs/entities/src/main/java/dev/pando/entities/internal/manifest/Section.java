@@ -1,0 +1,50 @@
+package dev.pando.entities.internal.manifest;
+
+import dev.pando.core.internal.schema.Declaration;
+import dev.pando.core.internal.schema.Schema;
+import dev.pando.core.internal.schema.TypeRef;
+import dev.pando.entities.internal.base.EntityId;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/// The types of one kind of entity, or of one server.
+///
+/// @param className without its package. The stored names of nested types begin with it
+/// @param state empty if it is neither stored nor sent
+/// @param declarations of the state and the messages
+public record Section(
+        Owner owner,
+        String name,
+        String className,
+        List<EntityId.Component> id,
+        Optional<TypeRef> state,
+        List<Message> messages,
+        SortedMap<String, Declaration> declarations,
+        List<Schema> stateMigrations,
+        List<Schema> messageMigrations) {
+
+    public enum Owner {
+        ENTITY,
+        REGIONAL_ENTITY,
+        PROTOCOL
+    }
+
+    /// One class of request, job or action.
+    public record Message(boolean isJob, TypeRef type, TypeRef answer) {}
+
+    Schema schema(TypeRef root) {
+        return new Schema(root, declarations);
+    }
+
+    /// Whether a request or a job has this name.
+    public boolean hasMessage(String type) {
+        return messages.stream().anyMatch(message -> message.type().labels().contains(type));
+    }
+
+    /// Whether a migration converts the messages of this name.
+    public boolean convertsMessage(String type) {
+        return messageMigrations.stream()
+                .anyMatch(former -> former.root().labels().contains(type));
+    }
+}

@@ -1,0 +1,156 @@
+package dev.pando.entities.internal.upgrade;
+
+import dev.pando.core.internal.WireAccess;
+import dev.pando.core.internal.schema.Declaration;
+import dev.pando.core.internal.schema.Form;
+import dev.pando.core.internal.schema.TypeRef;
+import dev.pando.entities.internal.base.Environment;
+import dev.pando.entities.internal.manifest.BuildLog;
+import dev.pando.entities.internal.manifest.BuildLog.Build;
+import dev.pando.entities.internal.manifest.Change;
+import dev.pando.entities.internal.manifest.Evidence;
+import dev.pando.entities.internal.manifest.Manifest;
+import dev.pando.entities.internal.manifest.Section;
+import dev.pando.entities.internal.manifest.StoredNames;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The log of builds at one time, from the point of view of this node's build. Immutable.
+final class BuildView {
+
+    /// A reason why this build must not handle a value that another one writes.
+    record Finding(Build writer, Change change) {}
+
+    /// As it is in the database.
+    final BuildLog stored;
+
+    /// Has this build in any case.
+    final BuildLog log;
+
+    final Build own;
+    final Decoder decoder;
+    private final List<Finding> findings = new ArrayList<>();
+
+    /// The type, the name and a label of each member that a [Form] of any build can have.
+    private final Set<List<String>> members = new HashSet<>();
+
+    BuildView(Environment environment, Manifest manifest, BuildLog stored) {
+        String hash = manifest.hash();
+        this.stored = stored;
+        this.log = stored.build(hash).isPresent() ? stored : stored.followedBy(manifest);
+        this.own = log.build(hash).orElseThrow();
+        List<Manifest> manifests = log.builds().stream().map(Build::manifest).toList();
+        this.decoder =
+                new Decoder(environment, new StoredNames(environment.kinds().all(), manifests));
+        Set<Change> seen = new HashSet<>();
+        for (Build writer : log.builds().reversed()) {
+            obstacles(writer, own).filter(seen::add).forEach(change -> findings.add(new Finding(writer, change)));
+        }
+        manifests.stream()
+                .flatMap(each -> each.sections().values().stream())
+                .distinct()
+                .forEach(this::addMembers);
+    }
+
+    /// A field of an earlier build was removed, and one of a later build is not known yet.
+    private Stream<Change> obstacles(Build writer, Build reader) {
+        return log.changes(writer, reader).stream().filter(change -> switch (change.effect()) {
+            case FAILS, MISREADS -> true;
+            case SKIPS -> writer.first() > reader.first() && change.scope().isWritten();
+            case REDEFINES, MIGRATES -> false;
+        });
+    }
+
+    private void addMembers(Section section) {
+        section.state().ifPresent(state -> addMember(Form.ROOT, Form.ROOT, state.labels()));
+        for (Section.Message message : section.messages()) {
+            addMember(Form.ROOT, Form.ROOT, message.type().labels());
+            addMember(Form.ROOT, Form.ROOT, message.answer().labels());
+        }
+        section.declarations().forEach((key, declaration) -> {
+            String type = TypeRef.nameOf(key);
+            if (declaration instanceof Declaration.Fields record) {
+                record.fields()
+                        .forEach(field ->
+                                addMember(type, field.name(), field.type().labels()));
+                record.removed().forEach(removed -> addMember(type, removed, List.of()));
+            } else if (declaration instanceof Declaration.Constants(List<String> names)) {
+                names.forEach(constant -> addMember(type, constant, List.of()));
+            }
+        });
+    }
+
+    private void addMember(String type, String member, List<String> labels) {
+        members.add(List.of(type, member, Form.NO_LABEL));
+        labels.forEach(label -> members.add(List.of(type, member, label)));
+    }
+
+    /// The members of a value that no build in the log has.
+    List<List<String>> unexplained(Reading value) {
+        return value.forms().stream()
+                .flatMap(form -> form.members().entrySet().stream()
+                        .map(member -> List.of(form.type(), member.getKey(), member.getValue())))
+                .filter(member -> !members.contains(member))
+                .toList();
+    }
+
+    boolean explains(WireAccess.UnknownField field) {
+        return members.contains(List.of(decoder.naming().canonical(field.type()), field.name(), Form.NO_LABEL));
+    }
+
+    Optional<Finding> damageTo(Reading value) {
+        return findings.stream()
+                .filter(finding -> value.isAffectedBy(finding.change()))
+                .findFirst();
+    }
+
+    /// A field of a later build that the value has, other than with its default.
+    Optional<Finding> laterFieldOf(Reading value) {
+        for (WireAccess.UnknownField field : value.decoded().unknown()) {
+            var evidence = new Evidence.Has(decoder.naming().canonical(field.type()), field.name());
+            for (Finding finding : findings) {
+                if (finding.change().evidence().equals(evidence)
+                        && value.matches(finding.change())
+                        && isSet(field, evidence.type(), finding)) {
+                    return Optional.of(finding);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isSet(WireAccess.UnknownField field, String type, Finding finding) {
+        Section section = finding.writer()
+                .manifest()
+                .section(finding.change().scope().kind())
+                .orElseThrow();
+        Optional<String> literal = section.declarations().get(type) instanceof Declaration.Fields record
+                ? record.field(field.name()).flatMap(Declaration.Field::literal)
+                : Optional.empty();
+        return literal.isPresent() ? !literal.equals(field.literal()) : !field.isZero();
+    }
+
+    /// Whether another build can read a value that this one cannot.
+    boolean isReadBy(String build, Finding finding, Reading value) {
+        return log.build(build)
+                .filter(reader -> !build.equals(own.hash())
+                        && reader.manifest()
+                                .section(finding.change().scope().kind())
+                                .isPresent())
+                .filter(reader -> obstacles(finding.writer(), reader).noneMatch(value::matches))
+                .isPresent();
+    }
+
+    /// Whether this build may give its shards to another. Two builds never give them to each other.
+    boolean yieldsTo(String build) {
+        return log.build(build)
+                .filter(other -> other.first() > own.first()
+                        || obstacles(own, other)
+                                .noneMatch(change -> change.scope().isWritten()))
+                .isPresent();
+    }
+}

@@ -1,0 +1,126 @@
+package dev.pando.entities.internal.upgrade;
+
+import dev.pando.Entity;
+import dev.pando.core.internal.LogLimiter;
+import dev.pando.entities.internal.base.Environment;
+import dev.pando.entities.internal.base.Kind;
+import dev.pando.entities.internal.base.StoredText;
+import dev.pando.entities.internal.manifest.Change;
+import dev.pando.sql.internal.entities.EntityStore;
+import dev.pando.sql.internal.entities.Key;
+import dev.pando.sql.internal.entities.StoredItem;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Searches a database for a row that a change of types affects, with the real reader and migrations. A row that is
+/// unreadable for another reason does not count.
+final class RowScan {
+
+    private static final Logger log = LoggerFactory.getLogger(RowScan.class);
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
+
+    private final Environment environment;
+    private final Rows rows;
+    private final Decoder decoder;
+    private final List<Change> changes;
+    private final LogLimiter progress = new LogLimiter(PROGRESS_INTERVAL);
+    private long read;
+
+    RowScan(Environment environment, EntityStore store, Decoder decoder, List<Change> changes) {
+        this.environment = environment;
+        this.rows = new Rows(store);
+        this.decoder = decoder;
+        this.changes = changes;
+        progress.postpone(environment.nanos());
+    }
+
+    /// Describes the changes that affect the first such state of each kind, and the first such item.
+    List<String> firstFindings() {
+        SequencedMap<String, String> byProblem = new LinkedHashMap<>();
+        for (Kind kind : environment.kinds().all()) {
+            if (changes.stream()
+                    .anyMatch(
+                            change -> change.scope().kind().equals(kind.name) && concerns(change, Change.Role.STATE))) {
+                first(rows.states(kind.name).map(row -> ofState(kind, row.getKey(), row.getValue())))
+                        .forEach(byProblem::putIfAbsent);
+            }
+        }
+        if (changes.stream().anyMatch(change -> concerns(change, Change.Role.MESSAGE))) {
+            first(rows.items().map(this::ofItem)).forEach(byProblem::putIfAbsent);
+        }
+        return List.copyOf(byProblem.values());
+    }
+
+    private static boolean concerns(Change change, Change.Role role) {
+        return change.scope().role() == role || change.scope().role() == Change.Role.ID;
+    }
+
+    private static Map<String, String> first(Stream<Map<String, String>> findings) {
+        return findings.filter(found -> !found.isEmpty()).findFirst().orElse(Map.of());
+    }
+
+    private Map<String, String> ofState(Kind kind, String id, byte[] state) {
+        Reading entity = decoder.id(kind, id);
+        List<Reading> readings = entity.failure().isPresent()
+                ? List.of(entity)
+                : List.of(
+                        entity,
+                        decoder.state(kind, (Entity<?, ?>) entity.decoded().value(), kind.newFormat(), state));
+        return findings(readings, "states", kind.name, id);
+    }
+
+    private Map<String, String> ofItem(StoredItem stored) {
+        Key key = stored.entity();
+        Optional<Reading> id =
+                Optional.ofNullable(environment.kinds().named(key.kind())).map(kind -> decoder.id(kind, key.id()));
+        String sort = switch (stored.item().type()) {
+            case MESSAGE -> "messages";
+            case TIMER -> "timers";
+            case ACTION -> "jobs or actions";
+        };
+        return findings(
+                Stream.concat(id.stream(), decoder.item(key, stored.item()).stream())
+                        .toList(),
+                stored.dead() ? "dead letters" : sort,
+                key.kind(),
+                key.id());
+    }
+
+    private Map<String, String> findings(List<Reading> readings, String sort, String kind, String id) {
+        read++;
+        if (progress.tryAcquire(environment.nanos())) {
+            log.info(
+                    "checking the stored data against this build's types: {} rows so far, now the {} of {}",
+                    read,
+                    sort,
+                    kind);
+        }
+        Map<String, String> found = new LinkedHashMap<>();
+        for (Reading reading : readings) {
+            List<Change> affecting =
+                    changes.stream().filter(reading::isAffectedBy).toList();
+            boolean isExplained = affecting.stream().anyMatch(Change::isBreaking);
+            for (Change change : affecting) {
+                if (change.isBreaking() == isExplained) {
+                    String cause = isExplained
+                            ? ""
+                            : ": "
+                                    + StoredText.error(
+                                            reading.failure().orElseThrow().toString());
+                    found.putIfAbsent(
+                            change.problem(),
+                            change.describe("Stored " + sort + " "
+                                    + change.evidence().predicate() + ", such as " + kind + "/" + id + cause));
+                }
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,117 @@
+package dev.pando.entities.internal.upgrade;
+
+import dev.pando.IncompatibleTypesException;
+import dev.pando.entities.internal.base.Environment;
+import dev.pando.entities.internal.manifest.AddressChanges;
+import dev.pando.entities.internal.manifest.BuildLog.Build;
+import dev.pando.entities.internal.manifest.Change;
+import dev.pando.entities.internal.manifest.Manifest;
+import dev.pando.entities.internal.manifest.Section;
+import dev.pando.sql.internal.entities.EntityStore;
+import dev.pando.sql.internal.entities.Member;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.SortedSet;
+
+/// Decides whether a build may start on one database. It reads rows only for a breaking change or a new migration.
+record TypeCheck(Environment environment, EntityStore store, BuildView view) {
+
+    /// The lease of a node that was just killed lasts a second, unless its database was slow.
+    private static final Duration LEASE_WAIT = Duration.ofSeconds(2);
+
+    /// @return warnings
+    /// @throws IncompatibleTypesException if a row or a running node is affected
+    List<String> run() {
+        Optional<Build> previous = view.stored.last();
+        if (previous.isEmpty()) {
+            return List.of();
+        }
+        if (view.stored.build(view.own.hash()).isPresent()) {
+            // A restart or an emergency rollback must start.
+            return prefixed(
+                    "this build cannot read all that the one before it may have stored, and leaves that unchanged: ",
+                    view.log.oneWayChanges(view.own, previous.get()));
+        }
+        refuse(renamedKinds());
+        List<Change> unverified = view.log.unverifiedChanges(view.own);
+        // A writer that stops during the scan may have stored a row behind it, so the nodes come first.
+        List<String> running = affectedNodes();
+        if (!running.isEmpty() && environment.sleep(LEASE_WAIT)) {
+            running = affectedNodes();
+        }
+        refuse(new RowScan(environment, store, view.decoder, unverified).firstFindings());
+        refuse(running.isEmpty() && !unverified.isEmpty() ? affectedNodes() : running);
+        return prefixed(
+                "this deploy is one-way. After a rollback, the former build would find that ",
+                view.log.oneWayChanges(previous.get(), view.own));
+    }
+
+    private List<String> affectedNodes() {
+        SequencedMap<String, String> findings = new LinkedHashMap<>();
+        for (Member member : store.members()) {
+            String node = member.holder().node();
+            member
+                    .build()
+                    .flatMap(view.log::build)
+                    .filter(_ -> !node.equals(environment.node().name().toString()))
+                    .stream()
+                    .flatMap(writer -> view.log.changes(writer, view.own).stream())
+                    .filter(Change::breaksRunningWriter)
+                    .forEach(change -> findings.putIfAbsent(
+                            change.problem(), change.describe("The running node " + node + " uses the former type")));
+        }
+        return List.copyOf(findings.values());
+    }
+
+    /// A kind that only vanishes may run on other nodes, or belong to another program.
+    private List<String> renamedKinds() {
+        Manifest own = view.own.manifest();
+        List<String> findings = new ArrayList<>();
+        SortedSet<String> stored = store.kinds();
+        for (String kind : stored) {
+            if (own.section(kind).isEmpty() && !own.retires(kind)) {
+                view.log
+                        .before(view.own.first(), kind)
+                        .filter(this::isPredecessor)
+                        .map(Build::manifest)
+                        .ifPresent(before -> {
+                            Section vanished = before.section(kind).orElseThrow();
+                            List<String> successors = AddressChanges.successors(vanished, before, own).stream()
+                                    .filter(added -> !stored.contains(added))
+                                    .toList();
+                            if (!successors.isEmpty()) {
+                                findings.add(AddressChanges.ofKind(vanished, successors)
+                                        .describe("The database has entities of the kind " + kind
+                                                + ", which would start empty"));
+                            }
+                        });
+            }
+        }
+        return findings;
+    }
+
+    /// Whether all builds since this one belong to other programs, or it still runs.
+    private boolean isPredecessor(Build build) {
+        return view.stored.builds().stream()
+                        .filter(other -> other.last() > build.last())
+                        .allMatch(other -> Collections.disjoint(
+                                other.manifest().sections().keySet(),
+                                build.manifest().sections().keySet()))
+                || store.members().stream().anyMatch(member -> member.build().equals(Optional.of(build.hash())));
+    }
+
+    private static List<String> prefixed(String prefix, List<String> problems) {
+        return problems.stream().map(problem -> prefix + problem).toList();
+    }
+
+    private static void refuse(List<String> findings) {
+        if (!findings.isEmpty()) {
+            throw new IncompatibleTypesException(String.join("\n", findings));
+        }
+    }
+}
