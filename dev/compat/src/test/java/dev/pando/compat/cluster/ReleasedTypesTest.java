@@ -36,12 +36,13 @@ final class ReleasedTypesTest {
     private static final String RELEASE_01 = "f25e999";
     private static final String RELEASE_02 = "00ae678";
     private static final String RELEASE_03 = "514a3a83";
+    private static final String RELEASE_04 = "64e729c3";
 
-    private static final Set<Feature> FEATURES_OF_03 = EnumSet.range(Feature.NEGOTIATION, Feature.SCOPES);
+    private static final Set<Feature> FEATURES_OF_04 = EnumSet.range(Feature.NEGOTIATION, Feature.POOLED_WORKERS);
 
-    /// Types since 0.3 that need no feature, since they are only in fields that all releases skip, or in types that
+    /// Types since 0.4 that need no feature, since they are only in fields that all releases skip, or in types that
     /// require one. The names include their nested types.
-    private static final List<String> IN_NEW_FIELDS = List.of("dev.pando.Inspection", "dev.pando.Erasure");
+    private static final List<String> IN_NEW_FIELDS = List.of();
 
     private final List<WireType> today = today();
 
@@ -83,7 +84,7 @@ final class ReleasedTypesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {RELEASE_01, RELEASE_02, RELEASE_03})
+    @ValueSource(strings = {RELEASE_01, RELEASE_02, RELEASE_03, RELEASE_04})
     void aReleasedTypeKeepsItsNameItsFieldsAndItsFeature(String commit) throws IOException {
         List<WireType> released = released(commit);
 
@@ -98,13 +99,13 @@ final class ReleasedTypesTest {
     }
 
     @Test
-    void aNewTypeRequiresAFeatureThatRelease03Lacks() throws IOException {
-        List<WireType> released = released(RELEASE_03);
+    void aNewTypeRequiresAFeatureThatRelease04Lacks() throws IOException {
+        List<WireType> released = released(RELEASE_04);
 
         assertThat(today)
                 .filteredOn(type -> released.stream().noneMatch(former -> continues(type, former)))
                 .filteredOn(
-                        type -> type.required().map(FEATURES_OF_03::contains).orElse(true))
+                        type -> type.required().map(FEATURES_OF_04::contains).orElse(true))
                 .filteredOn(type -> IN_NEW_FIELDS.stream().noneMatch(type.name()::startsWith))
                 .as("new types: mark them with @Requires and a new Feature, and ask Node.understands before sending"
                         + " them; see docs/internals/adr/0026-features-of-a-peer.md")
