@@ -39,6 +39,15 @@ public enum Build {
             GlobalRegistry.class,
             SqlStateStore.class,
             Pando.class),
+    /// Release 0.4, from the jars among the resources.
+    RELEASE_04(
+            "64e729c3",
+            Node.class,
+            Cluster.class,
+            HordeRegistry.class,
+            GlobalRegistry.class,
+            SqlStateStore.class,
+            Pando.class),
     /// What this test was compiled against.
     TODAY("");
 

@@ -20,10 +20,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A JVM of release 0.3 and this one, which is of today's build, serve the entities of one PostgreSQL database.
+/// A JVM of a release and this one, which is of today's build, serve the entities of one PostgreSQL database.
 class MixedEntitiesIT {
 
     /// Of today's node, see [Tally.Outside].
@@ -32,17 +34,62 @@ class MixedEntitiesIT {
     @TempDir
     private Path folder;
 
-    @Test
-    void aRollingUpgradeFromRelease03AndARollbackLoseAndRepeatNothing() throws Exception {
-        Tools.need(PostgresServer.programs().isPresent(), PostgresServer.MISSING);
-        String url = SharedPostgres.newDatabase() + "?user=" + PostgresServer.USER;
-        Jdbc.Connector database = () -> DriverManager.getConnection(url);
-        Jdbc.execute(database, "create table mails (subject text, sender int)");
+    private String url = "";
+    private final Jdbc.Connector database = () -> DriverManager.getConnection(url);
 
-        try (LoggedProgram old = startOld(url)) {
+    @BeforeEach
+    void createDatabase() throws SQLException {
+        Tools.need(PostgresServer.programs().isPresent(), PostgresServer.MISSING);
+        url = SharedPostgres.newDatabase() + "?user=" + PostgresServer.USER;
+        Jdbc.execute(database, "create table mails (subject text, sender int)");
+    }
+
+    @Test
+    void aRollingUpgradeFromRelease04AndARollbackLoseAndRepeatNothing() throws Exception {
+        upgradeAndLeaveWork(Build.RELEASE_04);
+
+        try (LoggedProgram alone = startOld(Build.RELEASE_04)) {
+            startLine(alone);
+            awaitMails(database, "rolled back");
+            awaitNoItems(database);
+
+            gate.release();
+            try (Pando today = startToday()) {
+                awaitSums(today, 9);
+                awaitCallsInBothDirections(today, Build.RELEASE_04);
+                Tally.RING.forEach(tally -> today.call(tally, new Tally.Work("mixed jobs", true)));
+                awaitNoItems(database);
+                awaitSums(today, 10);
+            }
+        }
+        assertThat(Jdbc.number(database, "select count(*) from mails")).isEqualTo(4L * Tally.RING.size());
+    }
+
+    @Test
+    @Tag("thorough")
+    void aRollingUpgradeFromRelease03AndARollbackLoseAndRepeatNothing() throws Exception {
+        upgradeAndLeaveWork(Build.RELEASE_03);
+
+        try (LoggedProgram alone = startOld(Build.RELEASE_03)) {
+            assertThat(startLine(alone)).endsWith("[8]");
+            awaitMails(database, "rolled back");
+            Waits.until("only the jobs are left", () -> items(database) == Tally.RING.size());
+
+            gate.release();
+            try (Pando today = startToday()) {
+                awaitNoItems(database);
+                awaitSums(today, 9);
+            }
+        }
+        assertThat(Jdbc.number(database, "select count(*) from mails")).isEqualTo(3L * Tally.RING.size());
+    }
+
+    /// Ends with no node running. Each tally then has the sum 8, a waiting mail and a waiting job.
+    private void upgradeAndLeaveWork(Build release) throws Exception {
+        try (LoggedProgram old = startOld(release)) {
             assertThat(startLine(old)).endsWith("[0]");
-            try (Pando today = startToday(url)) {
-                awaitCallsInBothDirections(today);
+            try (Pando today = startToday()) {
+                awaitCallsInBothDirections(today, release);
                 var waits = Tally.RING.stream()
                         .map(tally -> today.awaitAsync(tally, new Tally.Sum(), sum -> sum == 2, Waits.LIMIT))
                         .toList();
@@ -59,13 +106,13 @@ class MixedEntitiesIT {
                 pass(today, "upgraded", 4);
                 holdUpWork(today, new Tally.Work("waiting", false));
 
-                try (LoggedProgram again = startOld(url)) {
+                try (LoggedProgram again = startOld(release)) {
                     assertThat(startLine(again)).endsWith("[4]");
-                    awaitCallsInBothDirections(today);
+                    awaitCallsInBothDirections(today, release);
                     pass(today, "upgraded", 4);
                     pass(today, "rolling back", 6);
                     Waits.until(
-                            "release 0.3 takes over waiting actions",
+                            "the release takes over waiting actions",
                             () -> !mails(database, "waiting").isEmpty());
                     gate.release();
                     awaitMails(database, "waiting");
@@ -76,32 +123,19 @@ class MixedEntitiesIT {
                 holdUpWork(today, new Tally.Work("rolled back", true));
             }
         }
-        try (LoggedProgram alone = startOld(url)) {
-            assertThat(startLine(alone)).endsWith("[8]");
-            awaitMails(database, "rolled back");
-            Waits.until("only the jobs are left", () -> items(database) == Tally.RING.size());
-
-            gate.release();
-            try (Pando today = startToday(url)) {
-                awaitNoItems(database);
-                awaitSums(today, 9);
-            }
-        }
-        assertThat(Jdbc.number(database, "select count(*) from mails")).isEqualTo(3L * Tally.RING.size());
     }
 
     @Test
+    @Tag("thorough")
     void release03CannotEraseButBringsNothingBackThatWasErased() throws Exception {
-        Tools.need(PostgresServer.programs().isPresent(), PostgresServer.MISSING);
-        String url = SharedPostgres.newDatabase() + "?user=" + PostgresServer.USER;
         try (Pando today =
                 Tally.start(Pando.builder(Tally.class).callTimeout(Duration.ofSeconds(3)), Build.TODAY, url, gate)) {
             pass(today, "erased", 2);
             Tally.RING.forEach(today::erase);
 
-            try (LoggedProgram old = startOld(url)) {
+            try (LoggedProgram old = startOld(Build.RELEASE_03)) {
                 assertThat(startLine(old)).endsWith("[0]");
-                awaitCallsInBothDirections(today);
+                awaitCallsInBothDirections(today, Build.RELEASE_03);
                 Tally onOld = Tally.RING.stream()
                         .filter(tally ->
                                 today.call(tally, new Tally.WhereIsNext()).getFirst() == Build.RELEASE_03)
@@ -117,7 +151,7 @@ class MixedEntitiesIT {
         }
     }
 
-    private Pando startToday(String url) {
+    private Pando startToday() {
         Pando.Builder builder = Pando.builder(Tally.class)
                 .job(Tally.Mail.class, options -> options.concurrency(2))
                 .job(TallyJob.class, options -> options.concurrency(2))
@@ -148,14 +182,13 @@ class MixedEntitiesIT {
         Waits.until("all items are handled", () -> items(database) == 0);
     }
 
-    private static void awaitCallsInBothDirections(Pando pando) {
+    private static void awaitCallsInBothDirections(Pando pando, Build release) {
         Waits.until(
                 "each release calls the other",
                 () -> Tally.RING.stream()
                         .map(tally -> pando.call(tally, new Tally.WhereIsNext()))
                         .toList()
-                        .containsAll(List.of(
-                                List.of(Build.RELEASE_03, Build.TODAY), List.of(Build.TODAY, Build.RELEASE_03))));
+                        .containsAll(List.of(List.of(release, Build.TODAY), List.of(Build.TODAY, release))));
     }
 
     /// A new key adds 2 to each sum. A repeated key gets its first answer, and adds nothing.
@@ -173,15 +206,16 @@ class MixedEntitiesIT {
         }
     }
 
-    private LoggedProgram startOld(String url) throws IOException {
-        return LoggedProgram.start(folder, "old", List.of(), Build.RELEASE_03.classPath(), Tally.class, List.of(url));
+    private LoggedProgram startOld(Build release) throws IOException {
+        return LoggedProgram.start(
+                folder, "old", List.of(), release.classPath(), Tally.class, List.of(url, release.name()));
     }
 
     private static String startLine(LoggedProgram node) throws IOException {
         Waits.until(
-                "the start of release 0.3",
+                "the start of the release",
                 () -> !node.process().isAlive() || findStartLine(node).isPresent());
-        return findStartLine(node).orElseThrow(() -> new AssertionError("release 0.3 has ended; see " + node.log()));
+        return findStartLine(node).orElseThrow(() -> new AssertionError("the release has ended; see " + node.log()));
     }
 
     private static Optional<String> findStartLine(LoggedProgram node) throws IOException {

@@ -31,7 +31,7 @@ record Tally(int number) implements Entity<Tally.Request, Long> {
 
     record Count() implements Request, Ask<Tally, Void> {}
 
-    /// Performs a [Mail]. Only today's build can also start a [TallyJob].
+    /// Performs a [Mail]. Builds since 0.4 can also start a [TallyJob].
     record Work(String subject, boolean withJob) implements Request, Ask<Tally, Void> {}
 
     /// A resource of each node.
@@ -97,9 +97,14 @@ record Tally(int number) implements Entity<Tally.Request, Long> {
         return builder.resource(build).resource(new Outside(database, gate)).start(database);
     }
 
-    /// Runs a node of release 0.3, and prints the distinct sums that it finds at its start.
+    /// Runs a node of a release, and prints the distinct sums that it finds at its start.
+    ///
+    /// @param arguments the JDBC URL and the [Build]
     public static void main(String[] arguments) throws InterruptedException {
-        Pando pando = start(Pando.builder(Tally.class), Build.RELEASE_03, arguments[0], new Semaphore(1));
+        Build release = Build.valueOf(arguments[1]);
+        Pando.Builder builder =
+                release == Build.RELEASE_03 ? Pando.builder(Tally.class) : Pando.builder(Tally.class, TallyJob.class);
+        Pando pando = start(builder, release, arguments[0], new Semaphore(1));
         List<Long> sums = RING.stream()
                 .map(tally -> pando.call(tally, new Sum()))
                 .distinct()

@@ -13,46 +13,68 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// The entities, answers, timers, messages and action that release 0.3 has stored. The program that wrote them also
-/// checks them. It is a resource, because its class names are part of the data.
+/// The entities, answers, timers, messages, actions and jobs that releases 0.3 and 0.4 have stored. The programs that
+/// wrote them also check them. They are resources, because their class names are part of the data.
 @Execution(ExecutionMode.CONCURRENT)
 final class StoredEntitiesIT {
 
-    private static final String PROGRAM = "src/test/resources/514a3a83/StoredEntities.java.txt";
+    private static final String ENTITIES = "src/test/resources/514a3a83/StoredEntities.java.txt";
+    private static final String JOBS = "src/test/resources/64e729c3/StoredJobs.java.txt";
 
     @TempDir
     private Path folder;
 
-    @Test
+    @ParameterizedTest
+    @CsvSource({"64e729c3/entities," + ENTITIES, "64e729c3/jobs," + JOBS})
     @Tag("quick")
-    void openWholeOnSqlite() throws Exception {
-        Path data = StoredData.copy("514a3a83/entities", folder.resolve("entities"));
+    void openWholeOnSqlite(String name, String program) throws Exception {
+        Path data = StoredData.copy(name, folder.resolve("data"));
 
-        assertThat(run(Build.TODAY, "check", data.toString())).contains("right");
+        assertThat(run(Build.TODAY, program, "check", data.toString())).contains("right");
     }
 
     @Test
-    @Tag("quick")
-    void openWholeOnPostgres() throws Exception {
-        String url = StoredData.restore("514a3a83/entities.postgresql.sql");
+    void thoseOfRelease03OpenWholeOnSqlite() throws Exception {
+        openWholeOnSqlite("514a3a83/entities", ENTITIES);
+    }
 
-        assertThat(run(Build.TODAY, "check", url + "?user=" + PostgresServer.USER))
+    @ParameterizedTest
+    @CsvSource({"514a3a83/entities," + ENTITIES, "64e729c3/entities," + ENTITIES, "64e729c3/jobs," + JOBS})
+    void openWholeOnPostgres(String name, String program) throws Exception {
+        String url = StoredData.restore(name + ".postgresql.sql");
+
+        assertThat(run(Build.TODAY, program, "check", url + "?user=" + PostgresServer.USER))
                 .contains("right");
     }
 
-    @Test
-    void aRollbackToRelease03LosesNothingThatTodaysBuildHasStored() throws Exception {
-        String data = folder.resolve("entities").toString();
-        assertThat(run(Build.TODAY, "write", data)).contains("written");
+    @ParameterizedTest
+    @ValueSource(strings = {ENTITIES, JOBS})
+    void aRollbackToRelease04LosesNothingThatTodaysBuildHasStored(String program) throws Exception {
+        rollBack(Build.RELEASE_04, program);
+    }
 
-        assertThat(run(Build.RELEASE_03, "check", data)).contains("right");
+    @Test
+    @Tag("thorough")
+    void aRollbackToRelease03LosesNothingThatTodaysBuildHasStored() throws Exception {
+        rollBack(Build.RELEASE_03, ENTITIES);
+    }
+
+    private void rollBack(Build release, String program) throws IOException, InterruptedException {
+        String data = folder.resolve("data").toString();
+        assertThat(run(Build.TODAY, program, "write", data)).contains("written");
+
+        assertThat(run(release, program, "check", data)).contains("right");
     }
 
     /// Compiles the program against a build, runs it, and returns its output.
-    private String run(Build build, String command, String target) throws IOException, InterruptedException {
+    private String run(Build build, String program, String command, String target)
+            throws IOException, InterruptedException {
         return Command.smallJvm(256)
-                .with("-cp", build.classPath(), "--source", "25", PROGRAM, command, target)
+                .with("-cp", build.classPath(), "--source", "25", program, command, target)
                 .mergeErrors()
                 .run(Waits.LIMIT)
                 .assertSuccess();
