@@ -18,6 +18,8 @@
     <pando.module>dev.pando.compat</pando.module>
     <!-- The manifests of cron-utils and of a library of japicmp name jars that Maven keeps elsewhere. -->
     <pando.lint>-Xlint:all,-path</pando.lint>
+    <!-- Lets the simulator give virtual threads a scheduler, which makes it faster. -->
+    <pando.test.jvm>${pando.open}</pando.test.jvm>
     <!-- Tests only. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>

@@ -14,7 +14,7 @@ public final class Compiler {
     private Compiler() {}
 
     /// A source file that exists only here.
-    static JavaFileObject source(String type, String text) {
+    public static JavaFileObject source(String type, String text) {
         return new SimpleJavaFileObject(URI.create("string:///" + type + ".java"), JavaFileObject.Kind.SOURCE) {
             @Override
             public String getCharContent(boolean ignoreEncodingErrors) {

@@ -1,0 +1,140 @@
+package dev.pando.compat.refactoring;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.pando.compat.refactoring.Content.Cell;
+import dev.pando.compat.refactoring.Type.Declared;
+import dev.pando.compat.refactoring.Type.Many;
+import dev.pando.compat.refactoring.Type.Maybe;
+import dev.pando.compat.refactoring.Type.Reference;
+import dev.pando.compat.refactoring.Type.Scalar;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Converts between a [Content] and the objects of a build, by reflection and without Pando's codec.
+///
+/// @param schema that of the build, or the former one of a migration
+record Binding(Schema schema, Function<Declaration, Class<?>> classes, Build build) {
+
+    /// @throws IllegalArgumentException if the types cannot hold the content
+    Object toObject(Content content) {
+        return record(schema.get(content.root()), "", content);
+    }
+
+    Content toContent(int root, Object value) {
+        var content = new Content(root, new LinkedHashMap<>());
+        putFields(schema.get(root), "", value, content.cells());
+        return content;
+    }
+
+    private Object record(Declaration type, String indexes, Content content) {
+        return construct(
+                classes.apply(type),
+                type.members().stream()
+                        .map(field -> value(new Cell(field.id(), indexes), field, field.type(), content))
+                        .toArray());
+    }
+
+    private Object value(Cell cell, Member field, Type type, Content content) {
+        String text = content.text(cell, field)
+                .orElseThrow(() -> new IllegalArgumentException("no value for " + field.name()));
+        return switch (type) {
+            case Scalar.INT -> Integer.valueOf(text);
+            case Scalar.LONG -> Long.valueOf(text);
+            case Scalar.DECIMAL -> new BigDecimal(text);
+            case Scalar.BOOLEAN -> Boolean.valueOf(text);
+            case Scalar.TEXT -> text;
+            case Scalar.DATE -> LocalDate.parse(text);
+            case Reference(int kind) -> build.entity(new Address(kind, Integer.parseInt(text)));
+            case Declared(int id) ->
+                text.equals(Content.RECORD)
+                        ? record(schema.get(id), cell.indexes(), content)
+                        : constant(schema.get(id), text);
+            case Maybe(Type element) ->
+                text.equals(Content.ABSENT) ? Optional.empty() : Optional.of(value(cell, field, element, content));
+            case Many many -> {
+                Map<Integer, Object> elements = new LinkedHashMap<>();
+                for (int i = 0; i < Integer.parseInt(text); i++) {
+                    elements.put(i, value(cell.element(many, i), field, many.element(), content));
+                }
+                yield many.isMap() ? elements : List.copyOf(elements.values());
+            }
+        };
+    }
+
+    private Object constant(Declaration type, String text) {
+        int index = type.members().stream().map(Content::constant).toList().indexOf(text);
+        if (index < 0) {
+            throw new IllegalArgumentException(type.name().simple() + " lacks the " + text);
+        }
+        return classes.apply(type).getEnumConstants()[index];
+    }
+
+    private void putFields(Declaration type, String indexes, Object record, Map<Cell, String> cells) {
+        for (Member field : type.members()) {
+            put(
+                    new Cell(field.id(), indexes),
+                    field.type(),
+                    component(classes.apply(type), record, field.name()),
+                    cells);
+        }
+    }
+
+    private void put(Cell cell, Type type, Object value, Map<Cell, String> cells) {
+        switch (type) {
+            case Scalar _ -> cells.put(cell, value.toString());
+            case Reference _ ->
+                cells.put(cell, Integer.toString(build.addressOf(value).number()));
+            case Declared(int id)
+            when value instanceof Enum<?> constant ->
+                cells.put(cell, Content.constant(schema.get(id).member(constant.name())));
+            case Declared(int id) -> {
+                cells.put(cell, Content.RECORD);
+                putFields(schema.get(id), cell.indexes(), value, cells);
+            }
+            case Maybe(Type element) ->
+                ((Optional<?>) value)
+                        .ifPresentOrElse(
+                                present -> put(cell, element, present, cells), () -> cells.put(cell, Content.ABSENT));
+            case Many many
+            when value instanceof Map<?, ?> map -> {
+                cells.put(cell, Integer.toString(map.size()));
+                map.forEach((key, element) -> put(cell.element(many, (Integer) key), many.element(), element, cells));
+            }
+            case Many many -> {
+                List<?> list = (List<?>) value;
+                cells.put(cell, Integer.toString(list.size()));
+                for (int i = 0; i < list.size(); i++) {
+                    put(cell.element(many, i), many.element(), list.get(i), cells);
+                }
+            }
+        }
+    }
+
+    static Object construct(Class<?> record, Object... components) {
+        try {
+            Constructor<?> constructor = record.getDeclaredConstructors()[0];
+            constructor.setAccessible(true);
+            return constructor.newInstance(components);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static Object component(Class<?> type, Object record, String name) {
+        try {
+            Method accessor = type.getMethod(name);
+            accessor.setAccessible(true);
+            return requireNonNull(accessor.invoke(record), name);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package dev.pando.compat.refactoring;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.pando.Entity;
+import dev.pando.Pando;
+import dev.pando.compat.refactoring.Declaration.Role;
+import java.io.ByteArrayOutputStream;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// One compiled build of the application, and the loader of its classes.
+final class Build extends ClassLoader {
+
+    static final int SHARDS = 4;
+
+    /// The [Handlers] make messages and jobs wait by failing them.
+    private static final int ATTEMPTS = 10_000;
+
+    private static final Duration JOB_BACK_OFF = Duration.ofSeconds(2);
+
+    private final Schema schema;
+    private final Map<String, ByteArrayOutputStream> classFiles;
+    private final Binding binding;
+    private final Callbacks callbacks;
+
+    Build(int number, Schema schema, Function<Build, Callbacks> callbacks) {
+        super("build " + number, Build.class.getClassLoader());
+        this.schema = schema;
+        this.classFiles = BuildCompiler.compile(schema);
+        this.binding = new Binding(schema, this::classOf, this);
+        this.callbacks = callbacks.apply(this);
+    }
+
+    Schema schema() {
+        return schema;
+    }
+
+    Callbacks callbacks() {
+        return callbacks;
+    }
+
+    Binding binding() {
+        return binding;
+    }
+
+    Pando.Builder builder() {
+        Pando.Builder builder = Pando.builder(
+                        schema.kinds().stream().map(this::classOf).toArray(Class<?>[]::new))
+                .shards(SHARDS)
+                .attempts(ATTEMPTS)
+                .idempotencyRetention(Duration.ofDays(365))
+                .retire(schema.retired().values().toArray(String[]::new));
+        for (Declaration type : schema.declarations()) {
+            if (type.role() == Role.JOB) {
+                builder = builder.job(classOf(type), options -> options.backOff(JOB_BACK_OFF, JOB_BACK_OFF));
+            }
+        }
+        return builder;
+    }
+
+    Class<?> classOf(Declaration type) {
+        return load(
+                schema.packageOf(type.kind()) + "." + schema.sourceName(type).replace('.', '$'));
+    }
+
+    /// A class inside of an entity that the schema does not describe.
+    Class<?> nested(int kind, String name) {
+        return load(classOf(schema.get(kind)).getName() + "$" + name);
+    }
+
+    /// Empty for a [#nested] class.
+    Optional<Declaration> declarationOf(Object value) {
+        return schema.declarations().stream()
+                .filter(type -> classOf(type).isInstance(value))
+                .findFirst();
+    }
+
+    Entity<?, ?> entity(Address address) {
+        return (Entity<?, ?>) binding.toObject(address.id(schema));
+    }
+
+    /// @throws IllegalStateException if Pando has made up an id
+    Address addressOf(Object entity) {
+        return Address.all(schema).stream()
+                .filter(address -> entity(address).equals(entity))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("nobody has addressed " + entity));
+    }
+
+    private Class<?> load(String name) {
+        return requireNonNull(Class.forName(getUnnamedModule(), name), name);
+    }
+
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+        ByteArrayOutputStream file = classFiles.get(name);
+        if (file == null) {
+            throw new ClassNotFoundException(name);
+        }
+        return defineClass(name, file.toByteArray(), 0, file.size());
+    }
+
+    @Override
+    public String toString() {
+        return getName();
+    }
+}

@@ -1,0 +1,225 @@
+package dev.pando.compat.refactoring;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.pando.Entity;
+import dev.pando.IncompatibleTypesException;
+import dev.pando.MigrationReport;
+import dev.pando.Pando;
+import dev.pando.compat.refactoring.Change.Safety;
+import dev.pando.compat.refactoring.Declaration.Role;
+import dev.pando.compat.refactoring.Schema.Migration;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The life of one generated application: builds are deployed, refused, fixed and rolled back while clients call.
+final class History {
+
+    private static final boolean LOGS_SOURCES = Boolean.getBoolean("pando.sources");
+
+    /// How often the audit lets the platform idle while items are missing.
+    private static final int AUDIT_ATTEMPTS = 120;
+
+    private enum Strategy {
+        /// All nodes stop before the first new one starts.
+        RESTART,
+        ROLLING,
+        /// One new node runs beside the others for a round.
+        CANARY
+    }
+
+    private final long seed;
+    private final Platform platform;
+    private final Dice dice;
+    private final Refactorings refactorings;
+    private final Fleet fleet;
+    private final Oracle oracle;
+    private final Backlog backlog;
+    private final Clients clients;
+    private final List<String> log = new ArrayList<>();
+    private int builds;
+
+    History(long seed, Platform platform) {
+        this.seed = seed;
+        this.platform = platform;
+        this.dice = new Dice(seed);
+        this.refactorings = new Refactorings(dice.split());
+        this.fleet = new Fleet(platform, !dice.oneIn(6));
+        this.oracle = new Oracle(!fleet.canDrain());
+        this.backlog = new Backlog(platform.roundTime());
+        this.clients = new Clients(fleet, oracle, dice.split());
+    }
+
+    /// @throws AssertionError with the seed and the steps so far
+    void run(int deploys) {
+        try {
+            log.add("connections: " + platform.hasConnections() + ", drain: " + fleet.canDrain());
+            release(new Change("the first build", refactorings.first(), Safety.SAFE));
+            fleet.rollTo(fleet.newest(), clients::changeAll);
+            for (int i = 0; i < deploys; i++) {
+                deploy(maybeMigrate()
+                        .orElseGet(() -> refactorings.next(fleet.newest().schema())));
+                if (dice.oneIn(5)) {
+                    log.add("  wake all entities");
+                    clients.changeAll();
+                }
+                backlog.nextRound();
+                platform.idle();
+            }
+            audit();
+        } catch (RuntimeException | AssertionError e) {
+            throw new AssertionError(
+                    "%s\n\nReplay with -Dpando.seed=%d. The history:\n%s\nrunning: %s"
+                            .formatted(
+                                    e.getMessage(),
+                                    seed,
+                                    String.join("\n", log),
+                                    fleet.running().stream()
+                                            .map(Fleet.Instance::build)
+                                            .toList()),
+                    e);
+        }
+    }
+
+    private void deploy(Change change) {
+        Build former = fleet.running().getFirst().build();
+        Strategy strategy = dice.pick(List.of(Strategy.values()));
+        log.add(strategy + " from " + former);
+        if (strategy == Strategy.RESTART) {
+            fleet.stopAll();
+        }
+        if (!release(change)) {
+            rollTo("stay with", former);
+            return;
+        }
+        clients.burst();
+        // After a breaking change, the former build would write what no later one can read.
+        boolean rollsBack = dice.oneIn(3) && fleet.safetySince(former) != Safety.BREAKING;
+        if (strategy == Strategy.CANARY) {
+            platform.idle();
+            clients.burst();
+            requireMigrateToRefuse(former);
+        }
+        if (strategy != Strategy.CANARY || !rollsBack) {
+            rollTo("roll out", fleet.newest());
+        }
+        if (rollsBack) {
+            rollTo("roll back to", former);
+            // Otherwise the next build is deployed over the former one.
+            if (dice.oneIn(2)) {
+                platform.idle();
+                rollTo("roll forward to", fleet.newest());
+            }
+        }
+    }
+
+    private void rollTo(String step, Build build) {
+        log.add("  " + step + " " + build);
+        fleet.rollTo(build, clients::burst);
+    }
+
+    /// Starts a node with the change, if need be with the remedy that Pando suggests.
+    ///
+    /// @return false if the change is refused and has no remedy
+    private boolean release(Change change) {
+        Schema schema = change.schema();
+        log.add("  build " + ++builds + " (" + change.safety() + "): " + change.description());
+        if (LOGS_SOURCES) {
+            schema.kinds()
+                    .forEach(kind -> log.add(new Sources(schema).file(kind).indent(8)));
+        }
+        oracle.expect(schema);
+        try {
+            fleet.release(
+                    new Build(builds, schema, build -> new Handlers(build, oracle, backlog, seed)), change.safety());
+            return true;
+        } catch (IncompatibleTypesException e) {
+            String refusal = String.valueOf(e.getMessage());
+            log.add(("refused: " + refusal).indent(4).stripTrailing());
+            if (change.safety() != Safety.BREAKING) {
+                throw new AssertionError("a build that keeps all data was refused", e);
+            }
+            oracle.expect(fleet.newest().schema());
+            return change.remedy()
+                    .map(remedy -> remedy.follow(refusal)
+                            .orElseThrow(
+                                    () -> new AssertionError("the refusal does not suggest " + remedy.suggestion())))
+                    .map(this::release)
+                    .orElse(false);
+        }
+    }
+
+    /// Sometimes runs `pando.migrate`, which may be interrupted, and returns the deletion of the migrations.
+    private Optional<Change> maybeMigrate() {
+        Build build = fleet.newest();
+        Declaration kind = dice.pick(build.schema().kinds());
+        List<Migration> migrations = build.schema().migrationsOf(kind.id());
+        if (!fleet.runsOnly(build) || !dice.oneIn(migrations.isEmpty() ? 12 : 3)) {
+            return Optional.empty();
+        }
+        if (dice.oneIn(2)) {
+            Duration after = Duration.ofMillis(dice.between(1, 40));
+            log.add("migrate " + kind.name().simple() + ", interrupted after " + after.toMillis() + " ms");
+            fleet.abort(pando -> migrate(pando, build, kind), after);
+            clients.burst();
+            if (dice.oneIn(2)) {
+                return delete(migrations, Safety.BREAKING);
+            }
+        }
+        log.add("migrate " + kind.name().simple());
+        MigrationReport report = fleet.running().getLast().node().call(pando -> migrate(pando, build, kind));
+        log.add("  " + report);
+        // The migration of a state is obsolete whatever the report says. A stored answer may still need its own.
+        List<Migration> obsolete = migrations.stream()
+                .filter(migration -> build.schema().get(migration.root()).role() == Role.STATE
+                        || report.obsoleteMigrations().stream()
+                                .anyMatch(name -> name.contains(Sources.formerName(migration))))
+                .toList();
+        return delete(obsolete, Safety.SAFE);
+    }
+
+    private Optional<Change> delete(List<Migration> migrations, Safety safety) {
+        return migrations.isEmpty()
+                ? Optional.empty()
+                : Optional.of(TypeRefactorings.deleteMigrations(fleet.newest().schema(), migrations, safety));
+    }
+
+    private void requireMigrateToRefuse(Build former) {
+        Fleet.Instance canary = fleet.running().getLast();
+        Declaration kind = canary.build().schema().kinds().getFirst();
+        if (!former.schema().migrations().containsAll(canary.build().schema().migrationsOf(kind.id()))) {
+            assertThatThrownBy(
+                            () -> canary.node().call(pando -> migrate(pando, canary.build(), kind)),
+                            "migrate beside %s",
+                            former)
+                    .isInstanceOf(IllegalStateException.class);
+        }
+    }
+
+    @SuppressWarnings("unchecked") // the generated types are known only at run time
+    private static MigrationReport migrate(Pando pando, Build build, Declaration kind) {
+        return pando.migrate((Class<? extends Entity<?, ?>>) build.classOf(kind));
+    }
+
+    /// On the newest build, each entity must work and each item must arrive.
+    private void audit() {
+        rollTo("audit", fleet.newest());
+        backlog.releaseAll();
+        List<String> missing = oracle.missingItems(clients.peekAll());
+        for (int i = 0; i < AUDIT_ATTEMPTS && !missing.isEmpty(); i++) {
+            platform.idle();
+            missing = oracle.missingItems(clients.peekAll());
+        }
+        if (!missing.isEmpty()) {
+            throw new AssertionError("these items never arrived: " + missing + "\n" + clients.inspectAll());
+        }
+        clients.changeAll();
+        // New nodes have no caches, so they show what the database has.
+        fleet.stopAll();
+        fleet.start(fleet.newest());
+        clients.peekAll();
+        oracle.requireNoViolations();
+    }
+}

@@ -1,0 +1,44 @@
+package dev.pando.compat.refactoring;
+
+import dev.pando.compat.refactoring.Type.Scalar;
+import java.util.Optional;
+
+/// A field of a record, a component of an id, or a constant of an enum.
+///
+/// @param id stays the same through all refactorings, and so says what the developer means
+/// @param storedName becomes a `@WireName` if it differs from the name
+/// @param initial what the field means in values that are older than it; empty if it is as old as its record
+/// @param declaresDefault whether a `@WireDefault` states the initial value
+record Member(int id, String name, String storedName, Type type, Optional<String> initial, boolean declaresDefault) {
+
+    /// Identifies a state or a message to the [Oracle]. Refactorings only change its position.
+    static final Member SERIAL = of(0, "serial", Scalar.LONG);
+
+    static Member of(int id, String name, Type type) {
+        return new Member(id, name, name, type, Optional.empty(), false);
+    }
+
+    boolean hasWireName() {
+        return !name.equals(storedName);
+    }
+
+    boolean hasDefault() {
+        return declaresDefault || type.implicitDefault().isPresent();
+    }
+
+    Member withNames(String name, String storedName) {
+        return new Member(id, name, storedName, type, initial, declaresDefault);
+    }
+
+    Member withType(Type type) {
+        return new Member(id, name, storedName, type, initial, declaresDefault);
+    }
+
+    Member withInitial(String initial) {
+        return new Member(id, name, storedName, type, Optional.of(initial), declaresDefault);
+    }
+
+    Member declaringDefault(boolean declaresDefault) {
+        return new Member(id, name, storedName, type, initial, declaresDefault);
+    }
+}
