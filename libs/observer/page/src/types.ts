@@ -191,7 +191,7 @@ export type ItemType = "message" | "timer" | "action";
 export interface Entities {
     shards: number;
     /** A node that does not answer has no count of active entities. */
-    nodes: { node: string; shards: number; active?: number }[];
+    nodes: { node: string; shards: number; active?: number; build?: string }[];
     kinds: { kind: string; active: number; nodes: number }[];
     latenessMillis: Record<ItemType, number>;
     deadLetters: number;

@@ -81,15 +81,16 @@ function Kinds({ entities }: { entities: Entities }) {
 }
 
 function Nodes({ entities }: { entities: Entities }) {
-    const rows = entities.nodes.map(({ node, shards, active }) => [
+    const rows = entities.nodes.map(({ node, build, shards, active }) => [
         <span title={node}>{short(node)}</span>,
+        build ?? "–",
         count(shards),
         active === undefined ? <span class="bad">no answer</span> : count(active),
     ]);
     return (
         <section class="card shards">
             <h2>Nodes</h2>
-            <Table numbers columns={["Node", "Shards", "In memory"]} rows={rows} />
+            <Table numbers columns={["Node", "Build", "Shards", "In memory"]} rows={rows} />
         </section>
     );
 }

@@ -18,6 +18,9 @@ final class Draining {
     static Optional<String> refusal(Parts parts, NodeName drained) {
         return parts.supervisors().stream()
                 .filter(one -> one.members(CALL_TIMEOUT).active().stream().allMatch(drained::equals))
+                .filter(one -> parts.entities()
+                        .filter(entities -> entities.hasStandbyBesides(one.name(), drained))
+                        .isEmpty())
                 .findFirst()
                 .map(one -> drained + " is the last node that could run the "
                         + parts.noun().many() + " of " + one.name() + "; undrain or start another node first");
@@ -29,6 +32,7 @@ final class Draining {
         if (refusal.isPresent()) {
             return new Question.Drained(refusal, children(parts, self));
         }
+        parts.entities().ifPresent(entities -> entities.setDrainedByOperator(true));
         int left = 0;
         for (DistributedSupervisor supervisor : parts.supervisors()) {
             left += supervisor.drain(DRAIN_TIMEOUT);
@@ -56,6 +60,7 @@ final class Draining {
     static Question.Drained undrain(Parts parts) {
         try {
             parts.supervisors().forEach(supervisor -> supervisor.undrain(CALL_TIMEOUT));
+            parts.entities().ifPresent(entities -> entities.setDrainedByOperator(false));
             return new Question.Drained(Optional.empty(), 0);
         } catch (IllegalStateException e) {
             return new Question.Drained(Optional.ofNullable(e.getMessage()), 0);

@@ -3,6 +3,7 @@ package dev.pando.observer.entities;
 import dev.pando.EntityException;
 import dev.pando.Inspection;
 import dev.pando.Pando;
+import dev.pando.core.NodeName;
 import dev.pando.entities.internal.admin.Inspector;
 import dev.pando.entities.internal.inspect.DeadLetterCauses;
 import dev.pando.observer.internal.EntitySource;
@@ -24,6 +25,16 @@ record ConsoleSource(Pando pando) implements EntitySource {
     }
 
     @Override
+    public boolean hasStandbyBesides(String supervisor, NodeName node) {
+        return pando.runtime().inspector().hasStandbyBesides(supervisor, node);
+    }
+
+    @Override
+    public void setDrainedByOperator(boolean drained) {
+        pando.runtime().inspector().setDrainedByOperator(drained);
+    }
+
+    @Override
     public Summary summary(boolean bounded) throws Unavailable {
         Inspector inspector = pando.runtime().inspector();
         Inspector.Survey survey = inspector.survey().orElseThrow(this::unavailable);
@@ -32,7 +43,13 @@ record ConsoleSource(Pando pando) implements EntitySource {
         boolean more = bounded && deadLetters >= Inspector.DEAD_LETTERS_COUNTED_MAX;
         Map<String, Long> lateness = new TreeMap<>();
         survey.lateness().forEach((type, late) -> lateness.put(label(type), late.toMillis()));
-        return new Summary(survey.shardsTotal(), nodes(survey), kinds(survey), lateness, deadLetters, more);
+        return new Summary(
+                survey.shardsTotal(),
+                nodes(survey, inspector.buildsByNode()),
+                kinds(survey),
+                lateness,
+                deadLetters,
+                more);
     }
 
     private Unavailable unavailable() {
@@ -43,13 +60,21 @@ record ConsoleSource(Pando pando) implements EntitySource {
     }
 
     /// A node on the other side of a partition has shards and does not answer.
-    private static List<OnNode> nodes(Inspector.Survey survey) {
+    private static List<OnNode> nodes(Inspector.Survey survey, Map<String, String> builds) {
         SortedMap<String, OnNode> nodes = new TreeMap<>();
-        survey.shards().forEach((node, shards) -> nodes.put(node, new OnNode(node, shards, Optional.empty())));
+        survey.shards()
+                .forEach((node, shards) -> nodes.put(
+                        node, new OnNode(node, shards, Optional.empty(), Optional.ofNullable(builds.get(node)))));
         survey.active().forEach((name, byKind) -> {
             String node = name.toString();
             long active = byKind.values().stream().mapToLong(Long::longValue).sum();
-            nodes.put(node, new OnNode(node, survey.shards().getOrDefault(node, 0), Optional.of(active)));
+            nodes.put(
+                    node,
+                    new OnNode(
+                            node,
+                            survey.shards().getOrDefault(node, 0),
+                            Optional.of(active),
+                            Optional.ofNullable(builds.get(node))));
         });
         return List.copyOf(nodes.values());
     }

@@ -113,6 +113,7 @@ public final class EntityObserver implements Function<Pando, Supervisable> {
     /// | `entities.lateness` | warning | a message or a timer has been due for over a minute |
     /// | `entities.hung` | warning | a handler on this node has been running for 10 seconds |
     /// | `entities.overloaded` | warning | an entity on this node refuses requests, and for 30 seconds afterwards |
+    /// | `entities.types` | warning | this node has met a state, request or job that only another build can read |
     /// | `entities.failing` | warning | an entity on this node keeps failing, or has dropped a one-way request |
     /// | `entities.restored` | warning | the database has gone back in time within the last hour |
     /// | `entities.shared-database` | warning | a node with a regional database cannot reach the shared one |

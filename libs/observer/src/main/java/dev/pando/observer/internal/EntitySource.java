@@ -1,5 +1,6 @@
 package dev.pando.observer.internal;
 
+import dev.pando.core.NodeName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,8 @@ public interface EntitySource {
     /// The shards and entities of one node.
     ///
     /// @param active entities in memory; empty if the node does not answer
-    record OnNode(String node, int shards, Optional<Long> active) {}
+    /// @param build empty for a node of an earlier release, or of another database
+    record OnNode(String node, int shards, Optional<Long> active, Optional<String> build) {}
 
     /// The active entities of one kind.
     ///
@@ -151,6 +153,12 @@ public interface EntitySource {
 
     /// Whether the children of a distributed supervisor are shards.
     boolean runsShards(String supervisor);
+
+    /// Whether another node than this one has drained itself, and takes shards again if this one is drained.
+    boolean hasStandbyBesides(String supervisor, NodeName node);
+
+    /// Keeps the node from ending an operator's drain by itself.
+    void setDrainedByOperator(boolean drained);
 
     /// With `bounded`, the count of dead letters, which costs a row each, stops at a limit.
     Summary summary(boolean bounded) throws Unavailable;

@@ -623,17 +623,17 @@ r("dd",{children:[J(Su(e.nodes.map(t=>t.shards)))," of ",J(e.shards)]})]}),vp.ma
 r("dd",{class:o>bp?"bad":void 0,children:o<1e3?"on time":`${ct(o)} late`})]},t)}),r("div",{children:[r("dt",{children:"Dead letters"}),r("dd",{class:e.deadLetters>
 0?"bad":void 0,children:Do(e.deadLetters,e.moreDeadLetters)})]})]})}function Su(e){return e.reduce((t,n)=>t+n,0)}function Sp({entities:e}){let t=e.kinds.map(({kind:n,
 active:o,nodes:s})=>[n,J(o),s===0?r("span",{class:"bad",children:"no node"}):ke(s,"node")]);return r("section",{class:"card kinds",children:[r("h2",{children:"K\
-inds"}),r(cn,{numbers:!0,columns:["Kind","In memory","Known to"],rows:t})]})}function kp({entities:e}){let t=e.nodes.map(({node:n,shards:o,active:s})=>[r("span",
-{title:n,children:Z(n)}),J(o),s===void 0?r("span",{class:"bad",children:"no answer"}):J(s)]);return r("section",{class:"card shards",children:[r("h2",{children:"\
-Nodes"}),r(cn,{numbers:!0,columns:["Node","Shards","In memory"],rows:t})]})}function xp({total:e}){let[t,n]=oe([]),o=`api/dead-letters?after=${t.at(-1)??0}&limi\
-t=${yp}`,{value:s,problem:l}=rt(o,1e3),a=s?.deadLetters??[];return r("section",{class:"card dead-letters",children:[r("header",{children:[r("h2",{children:"Dead\
- letters"}),e>1&&r(Ne,{action:{name:"retry-dead-letters",verb:"Retry all",title:"Retry all dead letters",body:{}}})]}),l&&r("p",{class:"problem",children:l}),s&&
-a.length===0&&r("p",{class:"quiet",children:t.length>0?"There are no more.":"No message, timer or action has run out of attempts."}),r("ul",{class:"plain entrie\
-s",children:a.map(u=>r(Tp,{letter:u},u.number))}),(t.length>0||s?.more)&&r("footer",{children:[r("button",{type:"button",disabled:t.length===0,onClick:()=>n(t.slice(
-0,-1)),children:"Previous"}),r("button",{type:"button",disabled:!s?.more,onClick:()=>n([...t,a.at(-1).number]),children:"Next"})]})]})}function Tp({letter:e}){let t={
-message:`message from ${so(e.name)}`,timer:`timer ${e.name}`,action:"action"}[e.type];return r("li",{children:[r("div",{class:"what",children:[r("p",{children:[
-r("strong",{children:r(An,{entity:e.entity})}),": ",t]}),r("p",{class:"bad",children:e.error}),r("p",{class:"quiet",children:["No. ",e.number," · ",e.content,"\
- · ",ke(e.attempts,"attempt"),", the last at ",ye(e.time)]})]}),r(Ns,{number:e.number})]})}var Cp=/"[^"\\]*(?:\\.[^"\\]*)*"?|\{\}|\[\]|[{}[\],:]|\s+/g;function ll(e){let t=0,n=()=>`
+inds"}),r(cn,{numbers:!0,columns:["Kind","In memory","Known to"],rows:t})]})}function kp({entities:e}){let t=e.nodes.map(({node:n,build:o,shards:s,active:l})=>[
+r("span",{title:n,children:Z(n)}),o??"–",J(s),l===void 0?r("span",{class:"bad",children:"no answer"}):J(l)]);return r("section",{class:"card shards",children:[
+r("h2",{children:"Nodes"}),r(cn,{numbers:!0,columns:["Node","Build","Shards","In memory"],rows:t})]})}function xp({total:e}){let[t,n]=oe([]),o=`api/dead-letters\
+?after=${t.at(-1)??0}&limit=${yp}`,{value:s,problem:l}=rt(o,1e3),a=s?.deadLetters??[];return r("section",{class:"card dead-letters",children:[r("header",{children:[
+r("h2",{children:"Dead letters"}),e>1&&r(Ne,{action:{name:"retry-dead-letters",verb:"Retry all",title:"Retry all dead letters",body:{}}})]}),l&&r("p",{class:"pr\
+oblem",children:l}),s&&a.length===0&&r("p",{class:"quiet",children:t.length>0?"There are no more.":"No message, timer or action has run out of attempts."}),r("u\
+l",{class:"plain entries",children:a.map(u=>r(Tp,{letter:u},u.number))}),(t.length>0||s?.more)&&r("footer",{children:[r("button",{type:"button",disabled:t.length===
+0,onClick:()=>n(t.slice(0,-1)),children:"Previous"}),r("button",{type:"button",disabled:!s?.more,onClick:()=>n([...t,a.at(-1).number]),children:"Next"})]})]})}function Tp({
+letter:e}){let t={message:`message from ${so(e.name)}`,timer:`timer ${e.name}`,action:"action"}[e.type];return r("li",{children:[r("div",{class:"what",children:[
+r("p",{children:[r("strong",{children:r(An,{entity:e.entity})}),": ",t]}),r("p",{class:"bad",children:e.error}),r("p",{class:"quiet",children:["No. ",e.number,"\
+ · ",e.content," · ",ke(e.attempts,"attempt"),", the last at ",ye(e.time)]})]}),r(Ns,{number:e.number})]})}var Cp=/"[^"\\]*(?:\\.[^"\\]*)*"?|\{\}|\[\]|[{}[\],:]|\s+/g;function ll(e){let t=0,n=()=>`
 ${"  ".repeat(Math.max(0,Math.min(t,30)))}`;return e.replace(Cp,o=>{switch(o){case"{":case"[":return t++,o+n();case"}":case"]":return t--,n()+o;case",":return o+
 n();case":":return": ";default:return o.trim()}})}function xu({handler:e,holder:t,holderAnswers:n,items:o,stateBytes:s,failedReceivers:l},a){let u=w=>o.filter(k=>k.status===w),[f]=u("dead"),[p]=u("retrying"),[h]=[
 ...u("running"),...u("ready"),...u("held-back")],[_]=u("scheduled").sort((w,k)=>Date.parse(w.due)-Date.parse(k.due)),b=e&&`The handler of ${e.request} has been \

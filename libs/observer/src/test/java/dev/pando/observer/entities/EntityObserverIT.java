@@ -310,6 +310,7 @@ final class EntityObserverIT {
             browser.find("nav a", "Entities").click();
             browser.find(".kinds tbody tr", "Account");
             browser.find(".shards tbody tr", "n1");
+            browser.find(".shards tbody tr", "1 (");
             browser.find(".dead-letters li", "<b>the account is closed</b>");
             open.set(true);
 
