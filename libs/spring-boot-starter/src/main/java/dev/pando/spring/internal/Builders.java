@@ -63,6 +63,8 @@ public final class Builders {
         set("idempotency-retention", properties.idempotencyRetention(), builder::idempotencyRetention);
         set("attempts", properties.attempts(), builder::attempts);
         set("job-shutdown-timeout", properties.jobShutdownTimeout(), builder::jobShutdownTimeout);
+        set("retire", properties.retire(), names -> names.forEach(builder::retire));
+        builder.drainOutdatedNodes(properties.drainOutdatedNodes());
         builder.cluster(defaults -> configure(defaults, properties.cluster()));
         context.getBeanProvider(PandoCustomizer.class).orderedStream().forEach(one -> one.customize(builder));
         return builder;

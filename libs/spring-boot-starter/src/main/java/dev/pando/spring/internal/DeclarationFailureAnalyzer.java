@@ -2,6 +2,7 @@ package dev.pando.spring.internal;
 
 import dev.pando.Action;
 import dev.pando.Entity;
+import dev.pando.IncompatibleTypesException;
 import dev.pando.Job;
 import dev.pando.Pando;
 import dev.pando.core.wire.WireException;
@@ -14,7 +15,7 @@ import org.springframework.boot.diagnostics.FailureAnalyzer;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
-/// Reports a wrongly declared entity or action without the nested exceptions of the beans that depend on [Pando].
+/// Reports a wrongly declared or changed entity without the nested exceptions of the beans that depend on [Pando].
 /// It precedes Spring Boot's analysis of a missing bean, which would recommend a bean for an entity's id.
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class DeclarationFailureAnalyzer implements FailureAnalyzer {
@@ -29,6 +30,15 @@ final class DeclarationFailureAnalyzer implements FailureAnalyzer {
                 return new FailureAnalysis(
                         EntityScanner.notABean(constructor.getDeclaringClass()),
                         "Remove the annotation that makes it a bean, such as @Component.",
+                        cause);
+            }
+            if (cause instanceof IncompatibleTypesException) {
+                return new FailureAnalysis(
+                        "This build would lose data of its entities:\n\n"
+                                + String.valueOf(cause.getMessage())
+                                        .replaceAll("builder\\.retire\\(\"([^\"]*)\"\\)", "pando.retire=$1"),
+                        "Change the code as described, and deploy again. No entity has changed, and running instances"
+                                + " go on.",
                         cause);
             }
             Throwable refusal = cause.getCause();

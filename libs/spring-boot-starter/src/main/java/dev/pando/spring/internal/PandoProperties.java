@@ -32,6 +32,9 @@ import org.springframework.util.unit.DataSize;
 /// @param idempotencyRetention How long callOnce remembers an answer, 24h by default.
 /// @param attempts How often a message, timer or action is tried before it becomes a dead letter, 15 by default.
 /// @param jobShutdownTimeout How long a shutdown lets running jobs and actions finish, 10s by default.
+/// @param retire Kinds, types and enum constants that the application has given up, such as Coupon or Order.Redeem.
+/// @param drainOutdatedNodes Whether an instance gives its shards to those of another build while they use a request,
+///     a field or a state that it cannot read.
 /// @param exitOnFailure Whether to exit the JVM with status 1 if Pando's supervision tree gives up. The application
 ///     context closes in any case.
 @ConfigurationProperties(prefix = "pando", ignoreUnknownFields = false)
@@ -54,6 +57,8 @@ public record PandoProperties(
         @Nullable Duration idempotencyRetention,
         @Nullable Integer attempts,
         @Nullable Duration jobShutdownTimeout,
+        @DefaultValue List<String> retire,
+        @DefaultValue("true") boolean drainOutdatedNodes,
         @DefaultValue("true") boolean exitOnFailure,
         @DefaultValue Cluster cluster,
         @DefaultValue Events events,
