@@ -47,18 +47,22 @@ public interface Entity<M, S> {
         return new Effects<>(HandlerScope.of(this));
     }
 
-    /// Converts states that earlier builds stored as another type, or with renamed or retyped fields. You need no
-    /// migration to add or remove a field, to widen a number, or to make a field `Optional`.
+    /// Converts states that earlier builds stored as another type, or with retyped or moved fields. Return the same
+    /// list for every id.
+    ///
+    /// A renamed field needs only `@WireName`. A new `Optional`, collection or primitive field starts empty, zero or
+    /// false, and any other new field needs `@WireDefault` or a migration. A node that could not read a stored state
+    /// refuses to start, with an [IncompatibleTypesException].
     default List<StateMigration<S>> migrations() {
         return List.of();
     }
 
-    /// Converts the messages, timers and actions that earlier builds stored as another type, or with renamed or
-    /// retyped fields. Each migration returns a request of this entity, an [Action] or a [Job].
+    /// Converts the requests, timers, jobs, actions and answers of earlier builds, as [#migrations] converts states.
+    /// Each migration returns a request of this entity, an answer, an [Action] or a [Job].
     ///
     /// ```java
     /// record Payout(String id) implements Entity<Payout.Due, Long> {
-    ///     @WireName("Payout$Due") record Due(long amount) {}
+    ///     record Due(long amount) {}
     ///     @WireName("Payout$Due") record FormerDue(long cents) {}
     ///
     ///     public List<StateMigration<?>> messageMigrations() {
@@ -69,9 +73,6 @@ public interface Entity<M, S> {
     ///     public Step<Long> handle(Due due, Long paid) { return Step.noReply(paid + due.amount()); }
     /// }
     /// ```
-    ///
-    /// Without a migration, a stored record that has an unknown field and lacks a known one fails, and becomes a
-    /// [DeadLetter]. Other unknown fields are skipped with a warning.
     default List<StateMigration<?>> messageMigrations() {
         return List.of();
     }

@@ -2,7 +2,6 @@ package dev.pando;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.pando.entities.internal.Preflight;
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.Location;
@@ -20,6 +19,7 @@ import dev.pando.core.wire.ValueCodec;
 import dev.pando.entities.internal.EntityRuntime;
 import dev.pando.entities.internal.Launcher;
 import dev.pando.entities.internal.Lifecycle;
+import dev.pando.entities.internal.Preflight;
 import dev.pando.entities.internal.base.JobClasses;
 import dev.pando.entities.internal.base.Settings;
 import java.nio.file.Path;
@@ -73,7 +73,7 @@ public final class Pando implements AutoCloseable {
     ///
     /// @param types the entities. Also list the [Action]s and [Job]s that are not declared inside an entity
     /// @throws IncompatibleTypesException if a change of these types would lose data
-public static Pando start(Path folder, Class<?>... types) {
+    public static Pando start(Path folder, Class<?>... types) {
         return builder(types).start(folder);
     }
 
@@ -82,7 +82,7 @@ public static Pando start(Path folder, Class<?>... types) {
     ///
     /// @param types the entities. Also list the [Action]s and [Job]s that are not declared inside an entity
     /// @throws IncompatibleTypesException if a change of these types would lose data
-public static Pando start(DataSource database, Class<?>... types) {
+    public static Pando start(DataSource database, Class<?>... types) {
         return builder(types).start(database);
     }
 
@@ -242,17 +242,19 @@ public static Pando start(DataSource database, Class<?>... types) {
     }
 
     /// Stores all states, messages, timers and jobs of a kind in this build's form, so that the next build can delete
-/// its migrations and defaults. The entities keep working, and their items keep their order. Earlier builds may be
-/// unable to read the result, so run it only once you will not roll back.
-///
-/// It can be interrupted and repeated. For a [RegionalEntity] it covers this node's region.
-///
-/// @throws IllegalStateException while a node of another build runs the kind
-/// @throws EntityException at the first value that cannot be converted, or if the database is unavailable
-/// @since 0.5
-public MigrationReport migrate(Class<?> kind) { return runtime.migrate(requireNonNull(kind, "kind")); }
+    /// its migrations and defaults. The entities keep working, and their items keep their order. Earlier builds may be
+    /// unable to read the result, so run it only once you will not roll back.
+    ///
+    /// It can be interrupted and repeated. For a [RegionalEntity] it covers this node's region.
+    ///
+    /// @throws IllegalStateException while a node of another build runs the kind
+    /// @throws EntityException at the first value that cannot be converted, or if the database is unavailable
+    /// @since 0.5
+    public MigrationReport migrate(Class<?> kind) {
+        return runtime.migrate(requireNonNull(kind, "kind"));
+    }
 
-/// The database that this node was started on, for the application's own tables.
+    /// The database that this node was started on, for the application's own tables.
     ///
     /// On SQLite, a transaction takes the write lock at its first statement, unless its connection is read-only.
     /// Entities wait until it ends, so a call from inside it is rejected: use [#outbox].
@@ -382,8 +384,8 @@ public MigrationReport migrate(Class<?> kind) { return runtime.migrate(requireNo
         private final Map<Class<?>, Function<JobOptions, JobOptions>> jobs = new LinkedHashMap<>();
         private Duration jobShutdownTimeout = Duration.ofSeconds(10);
         private final List<String> retired = new ArrayList<>();
-private boolean drainOutdatedNodes = true;
-private boolean shutdownHook = true;
+        private boolean drainOutdatedNodes = true;
+        private boolean shutdownHook = true;
         private Consumer<ExitReason> onFailure = _ -> {};
 
         private Builder(List<Class<?>> types) {
@@ -561,33 +563,40 @@ private boolean shutdownHook = true;
             return this;
         }
 
-        /// Gives up kinds, types or enum constants that this build no longer has, so that it starts although stored data or
-/// running nodes use them. This deletes nothing. A message or timer of a retired type becomes a [DeadLetter].
-///
-/// ```java
-/// Pando.builder(Order.class).retire("Coupon", "Order.Redeem");
-/// ```
-///
-/// @param names without their packages, as an [IncompatibleTypesException] spells them
-/// @since 0.5
-public Builder retire(String... names) {
-for (String name : names) {
-if (requireNonNull(name, "name").isBlank()) { throw new IllegalArgumentException("a retired name is blank: give a kind such as 'Coupon', or a type such as 'Order.Redeem'"); }
-retired.add(name.strip());
-}
-return this;
-}
+        /// Gives up kinds, types or enum constants that this build no longer has, so that it starts although stored
+        /// data or running nodes use them. This deletes nothing. A message or timer of a retired type becomes a
+        /// [DeadLetter].
+        ///
+        /// ```java
+        /// Pando.builder(Order.class).retire("Coupon", "Order.Redeem");
+        /// ```
+        ///
+        /// @param names without their packages, as an [IncompatibleTypesException] spells them
+        /// @since 0.5
+        public Builder retire(String... names) {
+            for (String name : names) {
+                if (requireNonNull(name, "name").isBlank()) {
+                    throw new IllegalArgumentException(
+                            "a retired name is blank: give a kind such as 'Coupon', or a type such as 'Order.Redeem'");
+                }
+                retired.add(name.strip());
+            }
+            return this;
+        }
 
-/// Whether this node gives its shards to the nodes of another build while they use a request, a field or a
-/// state that it cannot read; `true` by default. A canary can so get all shards, and a move resets in-memory
-/// entities.
-///
-/// With `false`, such requests wait until this node is replaced, and it skips the added fields of calls.
-///
-/// @since 0.5
-public Builder drainOutdatedNodes(boolean enabled) { drainOutdatedNodes = enabled; return this; }
+        /// Whether this node gives its shards to the nodes of another build while they use a request, a field or a
+        /// state that it cannot read; `true` by default. A canary can so get all shards, and a move resets in-memory
+        /// entities.
+        ///
+        /// With `false`, such requests wait until this node is replaced, and it skips the added fields of calls.
+        ///
+        /// @since 0.5
+        public Builder drainOutdatedNodes(boolean enabled) {
+            drainOutdatedNodes = enabled;
+            return this;
+        }
 
-/// Makes a value class that is no record serializable, such as one for money from another library.
+        /// Makes a value class that is no record serializable, such as one for money from another library.
         public Builder valueCodec(ValueCodec<?> codec) {
             valueCodecs.add(requireNonNull(codec, "codec"));
             return this;
@@ -661,20 +670,24 @@ public Builder drainOutdatedNodes(boolean enabled) { drainOutdatedNodes = enable
         }
 
         /// Compares this build's types with the stored data and the running nodes, as `start` does. It only reads, and
-/// joins no cluster, so a pipeline can run it against production before a deploy.
-///
-/// @return warnings, such as for changes that rule out a rollback
-/// @throws IncompatibleTypesException if `start` would
-/// @throws dev.pando.core.StateStoreException if the database is unavailable
-/// @since 0.5
-public List<String> check(DataSource database) { return Preflight.check(settings(), Optional.of(requireNonNull(database, "database"))); }
+        /// joins no cluster, so a pipeline can run it against production before a deploy.
+        ///
+        /// @return warnings, such as for changes that rule out a rollback
+        /// @throws IncompatibleTypesException if `start` would
+        /// @throws dev.pando.core.StateStoreException if the database is unavailable
+        /// @since 0.5
+        public List<String> check(DataSource database) {
+            return Preflight.check(settings(), Optional.of(requireNonNull(database, "database")));
+        }
 
-/// As [#check(DataSource)], for the SQLite database in a folder.
-///
-/// @since 0.5
-public List<String> check(Path folder) { return Preflight.check(settings(), Settings.existingDatabaseIn(requireNonNull(folder, "folder"))); }
+        /// As [#check(DataSource)], for the SQLite database in a folder.
+        ///
+        /// @since 0.5
+        public List<String> check(Path folder) {
+            return Preflight.check(settings(), Settings.existingDatabaseIn(requireNonNull(folder, "folder")));
+        }
 
-/// Starts on a node that is in a cluster already, for the test kit.
+        /// Starts on a node that is in a cluster already, for the test kit.
         ///
         /// @hidden
         public Pando start(Launcher.Attachment attachment) {
@@ -701,7 +714,9 @@ public List<String> check(Path folder) { return Preflight.check(settings(), Sett
                     cacheBytes,
                     idempotencyRetention,
                     attempts,
-                    new Settings.Jobs(defaults, byQueue, jobShutdownTimeout), List.copyOf(retired), drainOutdatedNodes,
+                    new Settings.Jobs(defaults, byQueue, jobShutdownTimeout),
+                    List.copyOf(retired),
+                    drainOutdatedNodes,
                     List.copyOf(valueCodecs),
                     List.copyOf(resources),
                     List.copyOf(children),

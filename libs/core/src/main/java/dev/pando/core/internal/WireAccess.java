@@ -2,20 +2,20 @@ package dev.pando.core.internal;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.pando.core.internal.schema.Schema;
-import org.jspecify.annotations.Nullable;
-import dev.pando.core.internal.schema.Form;
 import dev.pando.core.internal.schema.Declaration;
+import dev.pando.core.internal.schema.Form;
+import dev.pando.core.internal.schema.Naming;
+import dev.pando.core.internal.schema.Schema;
+import dev.pando.core.internal.schema.TypeRef;
+import dev.pando.core.wire.Codec;
+import dev.pando.core.wire.StateFormat;
+import dev.pando.core.wire.StateMigration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.Supplier;
-import dev.pando.core.internal.schema.TypeRef;
-import java.util.List;
-import dev.pando.core.internal.schema.Naming;
-import dev.pando.core.wire.StateFormat;
-import dev.pando.core.wire.Codec;
 import java.util.function.Predicate;
-import dev.pando.core.wire.StateMigration;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Gives the module of entities what `core.wire` keeps out of its public API. [Codec] registers it when it is
 /// initialized, which is before a caller can have a codec.
@@ -31,7 +31,7 @@ public abstract class WireAccess {
 
     /// A value as this build reads it.
     ///
-    /// @param exact whether the bytes have just the fields and types of today's type, or of a migration's former one
+    /// @param exact whether the bytes fit today's type, or the former one of a migration, without an adaptation
     /// @param unknown the stored fields that the type does not have, without its `@RemovedFields`
     public record Decoded(Object value, boolean exact, boolean migrated, List<UnknownField> unknown) {}
 
@@ -40,7 +40,8 @@ public abstract class WireAccess {
     /// @param isZero whether it is zero, false or empty
     /// @param literal its value as a `@WireDefault` would spell it, if one could
     /// @param missing the fields that the same stored record lacks
-    public record UnknownField(String type, String name, boolean isZero, Optional<String> literal, List<String> missing) {}
+    public record UnknownField(
+            String type, String name, boolean isZero, Optional<String> literal, List<String> missing) {}
 
     /// Describes types of one codec, and collects their declarations.
     public interface Describer {
@@ -72,10 +73,16 @@ public abstract class WireAccess {
     /// Reads a message as an expected type, or through a migration that fits better and gives such a type.
     ///
     /// @throws dev.pando.core.wire.WireException if nothing fits
-    public abstract Decoded readMessage(Codec codec, Naming naming, byte[] stored, Expected expected, Supplier<List<StateMigration<?>>> migrations);
+    public abstract Decoded readMessage(
+            Codec codec, Naming naming, byte[] stored, Expected expected, Supplier<List<StateMigration<?>>> migrations);
 
     /// As [StateFormat#read].
-    public abstract Decoded readState(Codec codec, Naming naming, byte[] stored, StateFormat<Object> format, List<StateMigration<Object>> migrations);
+    public abstract Decoded readState(
+            Codec codec,
+            Naming naming,
+            byte[] stored,
+            StateFormat<Object> format,
+            Supplier<List<StateMigration<?>>> migrations);
 
     /// The distinct forms in a value. The first is that of [Form#ROOT].
     ///

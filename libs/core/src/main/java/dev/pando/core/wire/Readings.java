@@ -84,6 +84,9 @@ final class Readings {
             if (migration == null) {
                 return each;
             }
+            if (losesFieldOfToday(each)) {
+                continue;
+            }
             requireLossless(each);
             Object converted = migration.apply(each.value());
             if (target.accepts().test(converted.getClass())) {
@@ -95,13 +98,18 @@ final class Readings {
                 + ". Run the build that stored it or a newer one, or add a StateMigration from the stored form");
     }
 
-    private void requireLossless(Reading former) {
+    /// Such a value was stored after the migration, however well the rest of it fits.
+    private boolean losesFieldOfToday(Reading former) {
+        return readings.stream()
+                .filter(today -> today.migration() == null)
+                .anyMatch(today -> former.differences().significant().stream()
+                        .anyMatch(field -> today.shapes().hasField(field, naming)));
+    }
+
+    private static void requireLossless(Reading former) {
         Set<String> lost = former.differences().significant();
         if (!lost.isEmpty()) {
-            readings.stream()
-                    .filter(today -> today.migration() == null
-                            && lost.stream().anyMatch(field -> today.shapes().hasField(field, naming)))
-                    .forEach(this::requireNothingToMigrate);
+
             String first = lost.iterator().next();
             throw new WireException(
                     "the " + former.migration() + " would lose the stored field " + String.join(", ", lost)

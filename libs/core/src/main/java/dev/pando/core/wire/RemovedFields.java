@@ -13,12 +13,12 @@ import java.lang.annotation.Target;
 /// record Customer(String name, String email) {}
 /// ```
 ///
-/// A durable server keeps the stored fields that its build does not know, since a newer build may have added them. A
-/// field that is named here is erased with the next change of the state instead, and never causes a refused write. A
-/// build that still has the field then reads its default, or fails if it has none.
+/// A state keeps the stored fields that its build does not know, since a newer build may have added them. A field
+/// that is named here is erased with the next change of the state instead, and never causes a refused write. A build
+/// that still has the field then reads its default, or fails if it has none.
 ///
-/// The messages between nodes need no such annotation: their unknown fields are always skipped. A stored message of
-/// an entity needs it if the record has also gained a field, because that looks like a renamed one.
+/// The messages between processes need no such annotation: their unknown fields are always skipped. Any record of an
+/// entity needs it if the same deploy adds a field to it, because that looks like a rename.
 @Documented
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

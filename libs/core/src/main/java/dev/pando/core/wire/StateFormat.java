@@ -3,6 +3,7 @@ package dev.pando.core.wire;
 import dev.pando.core.internal.schema.Naming;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and writes one stored state across builds: it applies migrations, and keeps the fields that this build
@@ -37,12 +38,16 @@ public final class StateFormat<S> {
     /// @throws WireException if none of them can read it without loss
     @SuppressWarnings("unchecked") // the reading has checked the type
     public S read(Codec codec, byte[] stored, List<StateMigration<S>> migrations) {
-        return (S) read(codec, codec.naming(), stored, migrations).value();
+        return (S) read(codec, codec.naming(), stored, () -> migrations).value();
     }
 
-    Readings.Reading read(Codec codec, Naming naming, byte[] stored, List<StateMigration<S>> migrations) {
+    Readings.Reading read(
+            Codec codec,
+            Naming naming,
+            byte[] stored,
+            Supplier<? extends List<? extends StateMigration<?>>> migrations) {
         kept = null;
-        var readings = new Readings(codec, naming, stored, codec.shapes().target(declared), () -> migrations);
+        var readings = new Readings(codec, naming, stored, codec.shapes().target(declared), migrations);
         Readings.Reading best = readings.best();
         if (best.migration() == null && !best.differences().extended().isEmpty()) {
             readings.requireNothingToMigrate(best);

@@ -31,7 +31,7 @@ final class WireInternals extends WireAccess {
             Naming naming,
             byte[] stored,
             StateFormat<Object> format,
-            List<StateMigration<Object>> migrations) {
+            Supplier<List<StateMigration<?>>> migrations) {
         return format.read(codec, naming, stored, migrations).decoded();
     }
 

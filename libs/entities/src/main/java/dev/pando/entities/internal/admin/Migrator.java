@@ -127,8 +127,7 @@ public final class Migrator {
         awaitTurns(TURNS_MAX - 1);
         Decoder decoder = group.builds().decoder();
         decoder.entityOf(environment.kinds().keyOf(kind.name, id))
-                .filter(entity -> !kind.inMemory
-                        && !decoder.state(kind, entity, kind.newFormat(), state).isCurrent())
+                .filter(entity -> !kind.inMemory && isOutdated(decoder.state(kind, entity, kind.newFormat(), state)))
                 .ifPresent(entity -> turns.add(environment.node().spawn(() -> {
                     try {
                         states.addAndGet(
@@ -166,9 +165,8 @@ public final class Migrator {
         Optional<Reading> outdated = (isOwn || isJob
                         ? group.builds().decoder().item(key, item)
                         : Optional.<Reading>empty())
-                .filter(reading -> isOwn ? !reading.isCurrent() : reading.isMigrated() && converts(reading.type()))
                 .filter(reading ->
-                        reading.isMigrated() || !group.builds().manifest().retires(reading.type()));
+                        isOutdated(reading) && (isOwn || (reading.isMigrated() && converts(reading.type()))));
         if (outdated.isEmpty()) {
             return Optional.empty();
         }
@@ -187,6 +185,11 @@ public final class Migrator {
                             + " cannot be converted: " + e,
                     e);
         }
+    }
+
+    private boolean isOutdated(Reading value) {
+        return !value.isCurrent()
+                && value.retiredPart(group.builds().manifest()).isEmpty();
     }
 
     private boolean converts(String type) {

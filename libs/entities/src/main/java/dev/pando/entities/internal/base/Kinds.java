@@ -11,6 +11,7 @@ import dev.pando.core.wire.ValueCodec;
 import dev.pando.sql.internal.entities.Key;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,10 +34,14 @@ public final class Kinds {
 
     public static final String INLET = "%inlet";
 
+    /// The starter adds this kind to each application, so it tells neither applications nor builds apart.
+    public static final String SCHEDULES = "PandoSchedule";
+
     private final Map<String, Kind> byName = new LinkedHashMap<>();
     private final Map<Class<?>, Kind> byType = new LinkedHashMap<>();
     private final List<Class<?>> protocols = new ArrayList<>();
     private final List<Class<?>> listed = new ArrayList<>();
+    private final Set<Class<?>> declared = new HashSet<>();
     private final SortedSet<String> retired = new TreeSet<>();
     private final List<ValueCodec<?>> valueCodecs;
     private final Map<String, Kind> internal = new LinkedHashMap<>();
@@ -88,6 +93,7 @@ public final class Kinds {
         }
         byType.put(kind.type, kind);
         protocols.addAll(kind.protocols());
+        declared.addAll(kind.protocols());
     }
 
     /// Describes each known [Ask] that compiles as a request to its entity, but that the entity's handler does not
@@ -111,6 +117,11 @@ public final class Kinds {
     /// The types that the node was started with, other than entities.
     public List<Class<?>> listed() {
         return listed;
+    }
+
+    /// Whether the node would know a type even if it were not [#listed].
+    public boolean isDeclaredByKind(Class<?> type) {
+        return declared.contains(type);
     }
 
     /// The kinds, types and constants that the application has given up, spelled with dots.

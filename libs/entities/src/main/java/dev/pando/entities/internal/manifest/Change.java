@@ -1,7 +1,7 @@
 package dev.pando.entities.internal.manifest;
 
-import java.util.List;
 import dev.pando.core.internal.schema.Form;
+import java.util.List;
 
 /// One difference between what a *writer* build stores or sends, and how a *reader* build takes it.
 ///
@@ -9,12 +9,17 @@ import dev.pando.core.internal.schema.Form;
 /// @param remedy one or more sentences, likewise
 public record Change(Scope scope, Effect effect, Evidence evidence, String problem, String remedy) {
 
-    public enum Role { ID, STATE, MESSAGE, ANSWER }
+    public enum Role {
+        ID,
+        STATE,
+        MESSAGE,
+        ANSWER
+    }
 
     /// The values to which a change can apply.
     ///
     /// @param roots the labels of whole values; empty for all
-    /// @param isWritten whether the writer produces such values. Otherwise it has only read them, from earlier builds
+    /// @param isWritten whether the writer produces such values. Otherwise it only reads them
     public record Scope(String kind, Role role, List<String> roots, boolean isWritten) {
 
         Scope onlyStored() {
@@ -47,15 +52,22 @@ public record Change(Scope scope, Effect effect, Evidence evidence, String probl
     }
 
     /// Whether a value of its kind and role may be affected.
-    public boolean matches(List<Form> value) { return (scope.roots().isEmpty() || new Evidence.Has(Form.ROOT, Form.ROOT, scope.roots()).matches(value.getFirst()))
+    public boolean matches(List<Form> value) {
+        return (scope.roots().isEmpty()
+                        || new Evidence.Has(Form.ROOT, Form.ROOT, scope.roots()).matches(value.getFirst()))
                 && value.stream().anyMatch(evidence::matches);
     }
 
     /// The problem, a sentence on what it affects, and the remedy.
-public String describe(String affected) { return problem + ". " + affected + ". " + remedy + "."; }
+    public String describe(String affected) {
+        return problem + ". " + affected + ". " + remedy + ".";
+    }
 
-/// Whether another reader of the same writer has this change too.
+    /// Whether another reader of the same writer has this change too.
     boolean isLike(Change other) {
-        return scope.equals(other.scope) && effect == other.effect && evidence.equals(other.evidence) && problem.equals(other.problem);
+        return scope.equals(other.scope)
+                && effect == other.effect
+                && evidence.equals(other.evidence)
+                && problem.equals(other.problem);
     }
 }

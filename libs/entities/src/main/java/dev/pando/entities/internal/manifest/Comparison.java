@@ -30,6 +30,13 @@ final class Comparison {
             return !fit.read.equals(today);
         }
 
+        /// As [#best], for a type that the writer has beside these migrations.
+        Fit bestForCurrent(Schema written, List<Schema> ofWriter) {
+            List<Schema> newer = new ArrayList<>(migrations);
+            InheritedMigration.of(written, ofWriter, migrations).forEach(inherited -> newer.remove(inherited.former()));
+            return new Readers(today, newer).best(written);
+        }
+
         /// The real reader drops the candidates that throw. Today's type wins a tie.
         Fit best(Schema written) {
             return Stream.concat(
@@ -99,7 +106,11 @@ final class Comparison {
         }
         var readers = new Readers(reader.schema(reader.state().get()), reader.stateMigrations());
         for (Schema written : writer.schema(state).cases()) {
-            add(scope(Change.Role.STATE, written), writer.name() + "'s state", readers.best(written), readers);
+            add(
+                    scope(Change.Role.STATE, written),
+                    writer.name() + "'s state",
+                    readers.bestForCurrent(written, writer.stateMigrations()),
+                    readers);
         }
         casesOf(writer.stateMigrations())
                 .forEach(former -> compareMigration(Change.Role.STATE, former, writer.schema(state), readers));
@@ -113,7 +124,7 @@ final class Comparison {
         var readers = new Readers(
                 messagesLike(message.type(), reader),
                 owners.flatMap(owner -> owner.messageMigrations().stream()).toList());
-        Fit fit = readers.best(written);
+        Fit fit = readers.bestForCurrent(written, writer.messageMigrations());
         if (fit.acceptsRoot() || !message.isJob() || !mayRunElsewhere(fit)) {
             add(scope(Change.Role.MESSAGE, written), name, fit, readers);
         }
@@ -121,7 +132,11 @@ final class Comparison {
             if (own.type().equals(message.type())) {
                 var answers = new Readers(reader.schema(own.answer()), reader.messageMigrations());
                 for (Schema answer : writer.schema(message.answer()).cases()) {
-                    add(scope(Change.Role.ANSWER, answer), name + "'s answer", answers.best(answer), answers);
+                    add(
+                            scope(Change.Role.ANSWER, answer),
+                            name + "'s answer",
+                            answers.bestForCurrent(answer, writer.messageMigrations()),
+                            answers);
                 }
             }
         }
@@ -162,7 +177,8 @@ final class Comparison {
         Optional<Fit> ofCurrent = current.cases().stream()
                 .filter(one -> new Fit(former, one).acceptsRoot() || new Fit(one, former).acceptsRoot())
                 .findFirst()
-                .map(readers::best);
+                .map(one -> readers.bestForCurrent(
+                        one, role == Change.Role.STATE ? writer.stateMigrations() : writer.messageMigrations()));
         Optional<Fit> confused = ofCurrent.filter(other -> other.read.equals(ofFormer.read));
         boolean isReverted = confused.isPresent()
                 && ofFormer.distance().compareTo(confused.get().distance()) < 0;
@@ -175,9 +191,9 @@ final class Comparison {
             if (confused.isPresent()) {
                 // The names in the bytes do not show all changes of a container, but those make the reader throw.
                 ofFormer.narrowed.forEach(
-                        field -> addLostMigration(scope, name, Change.Effect.FAILS, FitChanges.holding(field)));
+                        field -> addLostMigration(scope, name, Change.Effect.FAILS, field.evidence()));
             }
-            for (Evidence evidence : step.acceptsRoot() ? distinctions(step) : List.of(Evidence.ANY_VALUE)) {
+            for (Evidence evidence : step.acceptsRoot() ? step.distinctions() : List.of(Evidence.ANY_VALUE)) {
                 addLostMigration(
                         scope, name, ofFormer.acceptsRoot() ? Change.Effect.MISREADS : Change.Effect.FAILS, evidence);
             }
@@ -194,19 +210,6 @@ final class Comparison {
                         + ".class)` has run"));
     }
 
-    /// How a value of the written type can differ from all of the read type.
-    private static List<Evidence> distinctions(Fit step) {
-        List<Evidence> evidence = new ArrayList<>();
-        step.records.stream()
-                .filter(record -> !record.written().equals(record.read()))
-                .forEach(record -> evidence.add(new Evidence.Closer(record.type(), record.written(), record.read())));
-        step.vanished.forEach(gone -> evidence.add(FitChanges.evidenceOf(gone)));
-        step.widened.stream()
-                .filter(field -> field.slot().equals(Fit.Slot.ROOT))
-                .forEach(field -> evidence.add(FitChanges.holding(field)));
-        return evidence;
-    }
-
     /// The reader has the form from before the writer's migration, which may have changed a unit or merged fields.
     private void addMigrated(Change.Role role, Fit current, Fit former) {
         List<Evidence> evidence = new ArrayList<>();
@@ -221,7 +224,7 @@ final class Comparison {
                 .filter(field -> Collections.disjoint(
                                 field.written().labels(), field.read().labels())
                         && !former.widened.contains(field))
-                .forEach(field -> evidence.add(FitChanges.holding(field)));
+                .forEach(field -> evidence.add(field.evidence()));
         evidence.forEach(each -> changes.add(new Change(
                 scope(role, current.written),
                 Change.Effect.MISREADS,
@@ -239,7 +242,7 @@ final class Comparison {
         return new Change.Scope(writer.name(), role, written.root().labels(), true);
     }
 
-    private static List<Schema> casesOf(List<Schema> schemas) {
+    static List<Schema> casesOf(List<Schema> schemas) {
         return schemas.stream().flatMap(schema -> schema.cases().stream()).toList();
     }
 }

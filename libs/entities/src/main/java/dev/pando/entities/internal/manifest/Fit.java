@@ -26,12 +26,20 @@ final class Fit {
     /// A field that only one side has.
     record Unpaired(Slot slot, Declaration.Field field) {}
 
-    record Retyped(Slot slot, TypeRef written, TypeRef read) {}
+    record Retyped(Slot slot, TypeRef written, TypeRef read) {
+        Evidence evidence() {
+            return new Evidence.Has(slot.type(), slot.name(), written.labels());
+        }
+    }
 
     /// A type, or a constant of `owner`, that the reader does not have.
     ///
     /// @param successors the names in its place that only the reader has
-    record Vanished(Slot slot, Optional<String> owner, String name, List<String> successors) {}
+    record Vanished(Slot slot, Optional<String> owner, String name, List<String> successors) {
+        Evidence evidence() {
+            return owner.<Evidence>map(type -> new Evidence.Has(type, name)).orElse(new Evidence.OfType(name));
+        }
+    }
 
     record Records(String type, Declaration.Fields written, Declaration.Fields read) {}
 
@@ -99,6 +107,19 @@ final class Fit {
                 && vanished.stream()
                         .noneMatch(each ->
                                 each.slot().equals(Slot.ROOT) && each.owner().isEmpty());
+    }
+
+    /// How a value of the written type can differ from all of the read type.
+    List<Evidence> distinctions() {
+        List<Evidence> evidence = new ArrayList<>();
+        records.stream()
+                .filter(record -> !record.written().equals(record.read()))
+                .forEach(record -> evidence.add(new Evidence.Closer(record.type(), record.written(), record.read())));
+        vanished.forEach(gone -> evidence.add(gone.evidence()));
+        widened.stream()
+                .filter(field -> field.slot().equals(Slot.ROOT))
+                .forEach(field -> evidence.add(field.evidence()));
+        return evidence;
     }
 
     static boolean hasDefault(Declaration.Field field) {

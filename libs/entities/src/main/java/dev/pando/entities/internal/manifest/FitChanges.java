@@ -105,15 +105,15 @@ final class FitChanges {
                                 .orElse("If it is a new field, make it an `Optional`, or " + migration));
             }
         }
-        fit.narrowed.forEach(
-                field -> add(Change.Effect.FAILS, holding(field), retyped(field), "Restore the type, or " + migration));
+        fit.narrowed.forEach(field ->
+                add(Change.Effect.FAILS, field.evidence(), retyped(field), "Restore the type, or " + migration));
         for (Fit.Retyped field : fit.widened) {
             if (!Collections.disjoint(field.written().labels(), List.of("float", "double"))
                     && field.read().labels().contains("BigDecimal")) {
                 changes.add(new Change(
                         scope,
                         Change.Effect.MIGRATES,
-                        holding(field),
+                        field.evidence(),
                         retyped(field),
                         "For values that are not finite, " + migration));
             }
@@ -126,7 +126,7 @@ final class FitChanges {
         if (!reader.retires(name)) {
             add(
                     Change.Effect.FAILS,
-                    evidenceOf(gone),
+                    gone.evidence(),
                     gone.owner()
                             .map(owner -> Wording.type(owner) + " has lost the constant `" + gone.name() + "`")
                             .orElse(Wording.type(name) + " is missing"
@@ -210,17 +210,6 @@ final class FitChanges {
 
     private static String removedFields(Fit.Unpaired lost) {
         return "`@RemovedFields(\"" + lost.slot().name() + "\")`";
-    }
-
-    static Evidence evidenceOf(Fit.Vanished gone) {
-        return gone.owner()
-                .<Evidence>map(owner -> new Evidence.Has(owner, gone.name()))
-                .orElse(new Evidence.OfType(gone.name()));
-    }
-
-    static Evidence holding(Fit.Retyped field) {
-        return new Evidence.Has(
-                field.slot().type(), field.slot().name(), field.written().labels());
     }
 
     private static Evidence has(Fit.Slot slot) {

@@ -39,7 +39,9 @@ public record Manifests(Codec codec, Kinds kinds) {
 
     /// The regional kinds, or the others.
     public Manifest ofGroup(boolean regional) {
-        return of(kinds.all().stream().filter(kind -> kind.regional == regional).map(this::section));
+        return of(kinds.all().stream()
+                .filter(kind -> kind.regional == regional && !kind.name.equals(Kinds.SCHEDULES))
+                .map(this::section));
     }
 
     /// All kinds, and the servers and messages that are listed beside them.
@@ -66,7 +68,10 @@ public record Manifests(Codec codec, Kinds kinds) {
 
     private Section section(Kind kind) {
         WireAccess.Describer types = describer();
-        Stream<TypeRef> others = Stream.concat(kind.protocols().stream(), kinds.listed().stream())
+        Stream<TypeRef> others = Stream.concat(
+                        kind.protocols().stream(),
+                        kinds.listed().stream()
+                                .filter(type -> kind.handlesClass(type) || !kinds.isDeclaredByKind(type)))
                 .filter(type -> isMessage(kind, type))
                 .map(types::describe);
         Prototype prototype = kind.prototype();

@@ -2,6 +2,7 @@ package dev.pando.entities.internal.peers;
 
 import dev.pando.IncompatibleTypesException;
 import dev.pando.core.StateStoreException;
+import dev.pando.entities.internal.base.Kinds;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Member;
 import java.util.Collections;
@@ -21,9 +22,6 @@ import org.slf4j.LoggerFactory;
 public final class Admission {
 
     private static final Logger log = LoggerFactory.getLogger(Admission.class);
-
-    /// The starter adds this kind to each application, so it tells none from another.
-    private static final String SCHEDULES = "PandoSchedule";
 
     private final PeerContext context;
     private volatile boolean admitted;
@@ -77,8 +75,8 @@ public final class Admission {
         running.remove(context.ownName());
         SortedSet<String> theirs = new KindCoverage(running, new TreeSet<>()).all();
         SortedSet<String> own = context.ownKinds();
-        theirs.remove(SCHEDULES);
-        own.remove(SCHEDULES);
+        theirs.remove(Kinds.SCHEDULES);
+        own.remove(Kinds.SCHEDULES);
         if (!own.isEmpty() && !theirs.isEmpty() && Collections.disjoint(own, theirs)) {
             context.database().store().leave(context.holder());
             throw new IllegalStateException("the cluster '" + context.cluster().name() + "' runs " + theirs + " on "

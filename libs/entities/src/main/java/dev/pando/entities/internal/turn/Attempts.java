@@ -63,8 +63,10 @@ public record Attempts(Environment environment, String region, Quarantine quaran
     /// Logs a failed attempt, and decides whether another one follows.
     Settlement.Failed failed(Key entity, Item item, Fault fault) {
         int attempts = item.attempts() + 1;
-        // A retry would hang the entity again.
-        if (fault.wasEnded() || attempts >= environment.settings().attempts()) {
+        // A retry would hang the entity again, or meet the retired type again.
+        if (fault.wasEnded()
+                || fault.isRetired()
+                || attempts >= environment.settings().attempts()) {
             return dead(entity, item, attempts, fault);
         }
         count(item);

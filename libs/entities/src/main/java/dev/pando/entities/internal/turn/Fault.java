@@ -2,6 +2,7 @@ package dev.pando.entities.internal.turn;
 
 import dev.pando.core.ExitReason;
 import dev.pando.entities.internal.base.StoredText;
+import dev.pando.entities.internal.upgrade.RetiredException;
 import dev.pando.entities.internal.upgrade.UnreadableException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -24,6 +25,10 @@ public record Fault(String text, String stack, Throwable cause, boolean wasEnded
     /// Present if no code has failed, but this build must leave the work to another.
     public Optional<UnreadableException> unreadable() {
         return cause instanceof UnreadableException unreadable ? Optional.of(unreadable) : Optional.empty();
+    }
+
+    boolean isRetired() {
+        return cause instanceof RetiredException;
     }
 
     Fault asEnded() {

@@ -5,6 +5,7 @@ import dev.pando.entities.internal.base.Origin;
 import dev.pando.entities.internal.transition.Changeset;
 import dev.pando.entities.internal.upgrade.Handover;
 import dev.pando.entities.internal.upgrade.UnreadableException;
+import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Settlement;
@@ -26,6 +27,9 @@ final class InboxDelivery {
 
     /// A node notices a new peer within this time, and until then cannot know that an item has a reader.
     private static final Duration PEER_DELAY = Duration.ofSeconds(2);
+
+    /// The escaped name of a user's kind never begins like this.
+    private static final String RETIRED_SENDER = "%retired ";
 
     private enum Next {
         CONTINUE,
@@ -139,6 +143,11 @@ final class InboxDelivery {
         if (fault.get().unreadable().isPresent()) {
             return postpone(item, fault.get().unreadable().get(), isCounted);
         }
+        if (fault.get().isRetired()
+                && item.type() == Item.Type.MESSAGE
+                && !item.name().startsWith(RETIRED_SENDER)) {
+            return setAside(item);
+        }
         Settlement.Failed failed = attempts.failed(activation.key, item, fault.get());
         entity.pending().settled.add(failed);
         if (item.type() == Item.Type.MESSAGE) {
@@ -148,6 +157,16 @@ final class InboxDelivery {
                     .ifPresent(at -> awaitRetry(item, at));
         }
         return Next.CONTINUE;
+    }
+
+    /// Gives a retired message a sender of its own, so that its dead letter holds no other message back.
+    private Next setAside(Item message) {
+        String sender = RETIRED_SENDER + message.number() + " of " + message.name();
+        entity.pending().settled.add(attempts.succeeded(activation.key, message));
+        entity.pending()
+                .messages
+                .add(new Changes.Message(activation.key, Optional.of(sender), message.payload(), message.trace()));
+        return Next.RELOAD;
     }
 
     /// Leaves an item to another build, without spending an attempt. If that build is about to get the shard, the

@@ -11,7 +11,6 @@ import dev.pando.entities.internal.manifest.Change;
 import dev.pando.entities.internal.manifest.Evidence;
 import dev.pando.entities.internal.manifest.Manifest;
 import dev.pando.entities.internal.manifest.Section;
-import dev.pando.entities.internal.manifest.StoredNames;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -44,8 +43,7 @@ final class BuildView {
         this.log = stored.build(hash).isPresent() ? stored : stored.followedBy(manifest);
         this.own = log.build(hash).orElseThrow();
         List<Manifest> manifests = log.builds().stream().map(Build::manifest).toList();
-        this.decoder =
-                new Decoder(environment, new StoredNames(environment.kinds().all(), manifests));
+        this.decoder = new Decoder(environment, manifest, manifests);
         Set<Change> seen = new HashSet<>();
         for (Build writer : log.builds().reversed()) {
             obstacles(writer, own).filter(seen::add).forEach(change -> findings.add(new Finding(writer, change)));

@@ -6,6 +6,7 @@ import dev.pando.core.internal.WireAccess;
 import dev.pando.core.internal.WireAccess.Decoded;
 import dev.pando.core.internal.schema.Form;
 import dev.pando.core.internal.schema.Naming;
+import dev.pando.core.internal.schema.Schema;
 import dev.pando.core.wire.Codec;
 import dev.pando.core.wire.StateFormat;
 import dev.pando.core.wire.StateMigration;
@@ -14,16 +15,46 @@ import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.JobClasses;
 import dev.pando.entities.internal.base.Kind;
 import dev.pando.entities.internal.manifest.Change;
+import dev.pando.entities.internal.manifest.InheritedMigration;
+import dev.pando.entities.internal.manifest.Manifest;
+import dev.pando.entities.internal.manifest.Manifests;
+import dev.pando.entities.internal.manifest.StoredNames;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /// Reads the user's values with this build's types and migrations. It runs the user's code.
-public record Decoder(Environment environment, Naming naming) {
+public final class Decoder {
+
+    private final Environment environment;
+    private final Naming naming;
+    private final List<InheritedMigration> inherited;
+
+    /// By the name of a migration's former type.
+    private final Map<String, List<InheritedMigration>> byMigration = new ConcurrentHashMap<>();
+
+    /// @param builds this one among them
+    Decoder(Environment environment, Manifest own, List<Manifest> builds) {
+        this.environment = environment;
+        this.naming = new StoredNames(environment.kinds().all(), builds);
+        this.inherited = builds.stream()
+                .flatMap(build -> build.sections().values().stream())
+                .distinct()
+                .flatMap(writer -> own.section(writer.name()).stream()
+                        .flatMap(reader -> InheritedMigration.between(writer, reader)))
+                .distinct()
+                .toList();
+    }
+
+    public Naming naming() {
+        return naming;
+    }
 
     Reading id(Kind kind, String id) {
         return new Reading(
@@ -33,14 +64,13 @@ public record Decoder(Environment environment, Naming naming) {
                 () -> new Decoded(kind.id.read(id), true, false, List.of()));
     }
 
-    @SuppressWarnings("unchecked") // the format checks the state's class
     public Reading state(Kind kind, Entity<?, ?> entity, StateFormat<Object> format, byte[] stored) {
         return new Reading(
                 Optional.of(kind.name),
                 Change.Role.STATE,
                 () -> forms(stored),
                 () -> WireAccess.get()
-                        .readState(codec(), naming, stored, format, ((Entity<?, Object>) entity).migrations()));
+                        .readState(codec(), naming, stored, format, () -> applicable(entity.migrations(), stored)));
     }
 
     Reading request(Kind kind, Entity<?, ?> entity, byte[] payload) {
@@ -104,7 +134,26 @@ public record Decoder(Environment environment, Naming naming) {
                 kind,
                 role,
                 () -> forms(payload),
-                () -> WireAccess.get().readMessage(codec(), naming, payload, expected, migrations));
+                () -> WireAccess.get()
+                        .readMessage(codec(), naming, payload, expected, () -> applicable(migrations.get(), payload)));
+    }
+
+    private List<StateMigration<?>> applicable(List<? extends StateMigration<?>> migrations, byte[] stored) {
+        List<StateMigration<?>> applicable = new ArrayList<>(migrations);
+        if (!migrations.isEmpty()) {
+            List<Form> value = forms(stored);
+            applicable.removeIf(migration -> inherited(migration).stream().anyMatch(each -> each.predates(value)));
+        }
+        return applicable;
+    }
+
+    private List<InheritedMigration> inherited(StateMigration<?> migration) {
+        return byMigration.computeIfAbsent(migration.toString(), _ -> {
+            Schema former = new Manifests(codec(), environment.kinds()).formerOf(migration);
+            return inherited.stream()
+                    .filter(each -> each.former().equals(former))
+                    .toList();
+        });
     }
 
     private List<Form> forms(byte[] stored) {

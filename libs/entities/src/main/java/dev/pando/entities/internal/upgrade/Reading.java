@@ -5,9 +5,11 @@ import static java.util.Objects.requireNonNull;
 import dev.pando.core.internal.WireAccess.Decoded;
 import dev.pando.core.internal.schema.Form;
 import dev.pando.entities.internal.manifest.Change;
+import dev.pando.entities.internal.manifest.Manifest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The result of reading one value.
@@ -70,6 +72,17 @@ public final class Reading {
     /// The name of the value's type.
     public String type() {
         return forms().getFirst().members().getOrDefault(Form.ROOT, Form.NO_LABEL);
+    }
+
+    /// A retired type or constant in a value that has failed.
+    public Optional<String> retiredPart(Manifest own) {
+        return failure().stream()
+                .flatMap(_ -> forms().stream())
+                .flatMap(form -> Stream.concat(
+                        Stream.of(form.type()),
+                        form.members().keySet().stream().map(member -> form.type() + "$" + member)))
+                .filter(own::retires)
+                .findFirst();
     }
 
     boolean matches(Change change) {

@@ -6,6 +6,7 @@ import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.Kind;
 import dev.pando.entities.internal.base.StoredText;
 import dev.pando.entities.internal.manifest.Change;
+import dev.pando.entities.internal.manifest.Manifest;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.StoredItem;
@@ -29,14 +30,16 @@ final class RowScan {
     private final Environment environment;
     private final Rows rows;
     private final Decoder decoder;
+    private final Manifest own;
     private final List<Change> changes;
     private final LogLimiter progress = new LogLimiter(PROGRESS_INTERVAL);
     private long read;
 
-    RowScan(Environment environment, EntityStore store, Decoder decoder, List<Change> changes) {
+    RowScan(Environment environment, EntityStore store, BuildView view, List<Change> changes) {
         this.environment = environment;
         this.rows = new Rows(store);
-        this.decoder = decoder;
+        this.decoder = view.decoder;
+        this.own = view.own.manifest();
         this.changes = changes;
         progress.postpone(environment.nanos());
     }
@@ -104,6 +107,9 @@ final class RowScan {
         }
         Map<String, String> found = new LinkedHashMap<>();
         for (Reading reading : readings) {
+            if (reading.retiredPart(own).isPresent()) {
+                continue;
+            }
             List<Change> affecting =
                     changes.stream().filter(reading::isAffectedBy).toList();
             boolean isExplained = affecting.stream().anyMatch(Change::isBreaking);

@@ -135,6 +135,11 @@ public final class StoredReader implements StateReader {
         if (!view.equals(builds.view())) {
             return read(source, entity, decode);
         }
+        if (source == Source.CALL || source == Source.ITEM) {
+            value.retiredPart(builds.manifest()).ifPresent(name -> {
+                throw new RetiredException(name);
+            });
+        }
         view.damageTo(value).ifPresent(finding -> refuse(source, entity.get(), value, finding));
         if (value.failure().isPresent() && isRequestOfUnknownBuild(source, entity.get(), value)) {
             throw reported(
@@ -154,7 +159,6 @@ public final class StoredReader implements StateReader {
         return (source == Source.CALL
                         || (source == Source.ITEM && environment.kinds().hasRegional()))
                 && !value.type().equals(Reading.DAMAGED)
-                && !builds.manifest().retires(value.type())
                 && builds.manifest()
                         .section(entity.kind())
                         .filter(own -> !own.hasMessage(value.type()) && !own.convertsMessage(value.type()))

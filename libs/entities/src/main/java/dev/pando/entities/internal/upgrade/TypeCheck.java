@@ -44,7 +44,7 @@ record TypeCheck(Environment environment, EntityStore store, BuildView view) {
         if (!running.isEmpty() && environment.sleep(LEASE_WAIT)) {
             running = affectedNodes();
         }
-        refuse(new RowScan(environment, store, view.decoder, unverified).firstFindings());
+        refuse(new RowScan(environment, store, view, unverified).firstFindings());
         refuse(running.isEmpty() && !unverified.isEmpty() ? affectedNodes() : running);
         return prefixed(
                 "this deploy is one-way. After a rollback, the former build would find that ",
