@@ -50,9 +50,9 @@ public interface Entity<M, S> {
     /// Converts states that earlier builds stored as another type, or with retyped or moved fields. Return the same
     /// list for every id.
     ///
-    /// A renamed field needs only `@WireName`. A new `Optional`, collection or primitive field starts empty, zero or
-    /// false, and any other new field needs `@WireDefault` or a migration. A node that could not read a stored state
-    /// refuses to start, with an [IncompatibleTypesException].
+    /// A renamed field needs only `@WireName`. A new `Optional`, collection or primitive field starts empty, zero
+    /// or false, and any other new field needs `@WireDefault` or a migration. A node that could not read a stored
+    /// state refuses to start, with an [IncompatibleTypesException].
     default List<StateMigration<S>> migrations() {
         return List.of();
     }

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.pando.Ask;
+import dev.pando.Entity;
 import dev.pando.Pando;
 import dev.pando.RegionalEntity;
 import dev.pando.core.Step;
 import dev.pando.mistakes.component.Welcome;
 import dev.pando.shop.Counter;
+import dev.pando.sql.SqliteDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,6 +116,37 @@ final class ConfigurationTest {
                                 .getDescription())
                         .startsWith("Pando cannot start: dev.pando.mistakes.")
                         .contains(advice));
+    }
+
+    /// An earlier build of the application in the package `renamed`.
+    record Coupon(String code) implements Entity<Coupon.Redeem, Boolean> {
+        record Redeem() implements Ask<Coupon, Void> {}
+
+        @Override
+        public Boolean init() {
+            return false;
+        }
+
+        @Override
+        public Step<Boolean> handle(Redeem redeem, Boolean used) {
+            return Step.reply(redeem, true);
+        }
+    }
+
+    @Test
+    void aRefusedChangeOfTypesIsExplainedAndItsPropertyHelps(@TempDir Path folder) {
+        try (Pando former = Pando.start(folder, Coupon.class)) {
+            former.call(new Coupon("spring"), new Coupon.Redeem());
+        }
+        ApplicationContextRunner renamed = application
+                .withBean(DataSource.class, () -> SqliteDatabase.at(folder.resolve("pando.db")))
+                .withPropertyValues("pando.packages=dev.pando.mistakes.renamed");
+
+        renamed.run(context -> assertThat(
+                        analyze(requireNonNull(context.getStartupFailure())).getDescription())
+                .contains("`@WireName(\"Coupon\")` on `Voucher`", "`pando.retire=Coupon`"));
+        renamed.withPropertyValues("pando.retire=Coupon")
+                .run(context -> assertThat(context).hasNotFailed());
     }
 
     @Test

@@ -21,18 +21,15 @@ final class Differences {
 
     private record Key(int tag, String type, List<String> members) {}
 
-    /// Puts the better fit first. A converted value weighs more than a missing field: each added field would otherwise
-    /// bring a migrated value closer to its former type, until it is migrated twice.
+    /// Puts the better fit first. Another order would change what stored values mean.
     static final Comparator<Differences> FIT = Comparator.<Differences>comparingInt(each -> each.surplus)
-            .thenComparingInt(each -> each.converted)
-            .thenComparingInt(each -> each.missing)
+            .thenComparingInt(each -> each.adaptations)
             .thenComparingInt(each -> each.aliased);
 
     private final List<Extended> extended = new ArrayList<>();
     private final Map<Key, Definition> definitions = new LinkedHashMap<>();
     private int surplus;
-    private int converted;
-    private int missing;
+    private int adaptations;
     private int aliased;
 
     /// Notes a stored field that the type does not have.
@@ -40,13 +37,9 @@ final class Differences {
         surplus++;
     }
 
-    /// Notes a value of another type than the declared one.
-    void convertedValue() {
-        converted++;
-    }
-
-    void missingField() {
-        missing++;
+    /// Notes a value that was converted, or a field that was missing.
+    void adapted() {
+        adaptations++;
     }
 
     /// Notes a type that was stored under another name, such as that of a former package.
@@ -88,7 +81,7 @@ final class Differences {
 
     /// Whether at most the names of types differ.
     boolean isExact() {
-        return surplus == 0 && converted == 0 && missing == 0;
+        return surplus == 0 && adaptations == 0;
     }
 
     List<Extended> extended() {

@@ -24,26 +24,33 @@ record FormReader(WireReader in, Shapes shapes, Naming naming, SequencedSet<Form
         int tag = in.peek();
         return switch (tag) {
             case Tag.RECORD, Tag.ENUM, Tag.VALUE -> named(in.definition());
-            case Tag.EMPTY, Tag.PRESENT -> lastOf(in.tag() == Tag.EMPTY ? 0 : 1);
-            case Tag.LIST, Tag.SET, Tag.MAP -> lastOf((in.tag() == Tag.MAP ? 2L : 1L) * in.count());
+            case Tag.EMPTY, Tag.PRESENT -> container("Optional", in.tag() == Tag.EMPTY ? 0 : 1);
+            case Tag.LIST, Tag.SET, Tag.MAP ->
+                container(in.tag() == Tag.MAP ? "Map" : tag == Tag.SET ? "Set" : "List", in.count());
             default -> Scalars.nameOf(shapes.any().read(in).getClass());
         };
     }
 
-    private String lastOf(long values) {
+    /// An element that is an empty container itself shows less, so the longest label counts.
+    private String container(String name, int elements) {
         in.enter();
-        String last = Form.NO_LABEL;
-        for (long left = values; left > 0; left--) {
-            last = label();
+        String longest = name;
+        for (int left = elements; left > 0; left--) {
+            String next = name.equals("Map") ? Form.label(name, label(), label()) : Form.label(name, label());
+            longest = next.length() > longest.length() ? next : longest;
         }
         in.leave();
-        return last;
+        return longest;
     }
 
     private String named(Definition definition) {
         Map<String, String> members = new LinkedHashMap<>();
-        for (String member : definition.members()) {
-            members.put(member, lastOf(definition.tag() == Tag.RECORD ? 1 : 0));
+        if (definition.tag() == Tag.RECORD) {
+            in.enter();
+            definition.members().forEach(field -> members.put(field, label()));
+            in.leave();
+        } else {
+            definition.members().forEach(constant -> members.put(constant, Form.NO_LABEL));
         }
         if (definition.tag() == Tag.VALUE) {
             var _ = in.raw();

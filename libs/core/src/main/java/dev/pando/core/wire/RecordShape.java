@@ -218,7 +218,7 @@ final class RecordShape implements NamedShape {
         for (int i = 0; i < values.length; i++) {
             if (values[i] == null) {
                 in.at(i);
-                Optional.ofNullable(in.differences()).ifPresent(Differences::missingField);
+                in.converted();
                 values[i] = declaredDefault(definition.member(i))
                         .or(fields[i]::absent)
                         .orElseThrow(() -> new WireException("missing, and has no default; make a field that was added"

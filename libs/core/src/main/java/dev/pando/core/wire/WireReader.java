@@ -89,7 +89,7 @@ final class WireReader {
     /// Notes that a value was converted, because its type in the frame differs from the declared type.
     void converted() {
         if (differences != null) {
-            differences.convertedValue();
+            differences.adapted();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.pando.core.internal.schema;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,9 +43,26 @@ public sealed interface TypeRef {
     default List<String> labels() {
         return switch (this) {
             case Scalar(String name) -> List.of(name);
-            case Container container -> container.arguments().getLast().labels();
+            case Container(String name, List<TypeRef> arguments) -> {
+                List<String> labels = new ArrayList<>(List.of(name));
+                for (String first : arguments.getFirst().labels()) {
+                    if (arguments.size() == 1) {
+                        labels.add(Form.label(name, first));
+                    } else {
+                        arguments.getLast().labels().forEach(value -> labels.add(Form.label(name, first, value)));
+                    }
+                }
+                yield labels;
+            }
             case Named(List<String> cases) ->
                 cases.stream().map(TypeRef::nameOf).toList();
         };
+    }
+
+    /// Whether this is a scalar of that name, or a container of such.
+    default boolean holds(String scalar) {
+        return this instanceof Container container
+                ? container.arguments().stream().anyMatch(each -> each.holds(scalar))
+                : equals(new Scalar(scalar));
     }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.SequencedCollection;
 import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -128,13 +129,31 @@ public final class BuildLog {
     private Renames renamesOf(String kind) {
         var found = new Renames();
         for (Build build : builds()) {
-            build.manifest()
-                    .section(kind)
-                    .ifPresent(after -> before(build.first(), kind)
-                            .flatMap(former -> former.manifest().section(kind))
-                            .ifPresent(former -> found.addDeploy(former, after)));
+            Optional<Build> parent = before(build.first(), kind);
+            if (parent.isPresent() && build.manifest().section(kind).orElse(null) instanceof Section after) {
+                Section former = parent.get().manifest().section(kind).orElseThrow();
+                found.addDeploy(former, after);
+                builds().stream()
+                        .filter(other -> other.first() > parent.get().first() && other.first() < build.first())
+                        .flatMap(rolledBack -> rolledBack.manifest().section(kind).stream())
+                        .forEach(rolledBack -> found.addSecondAttempt(former, rolledBack, after));
+            }
         }
         return found;
+    }
+
+    /// Whether a reader has removed a field that it skips. Otherwise the field belongs to a later build, or to one that
+    /// was rolled back, and may come again.
+    public boolean hasRemoved(Change skipped, Build writer, Build reader) {
+        String kind = skipped.scope().kind();
+        return writer.first() < reader.first()
+                && Stream.iterate(
+                                before(reader.first(), kind),
+                                Optional::isPresent,
+                                child -> before(child.orElseThrow().first(), kind))
+                        .flatMap(Optional::stream)
+                        .anyMatch(ancestor -> changes(ancestor, reader).stream()
+                                .anyMatch(other -> other.evidence().equals(skipped.evidence())));
     }
 
     /// The changes for which the start of a new build must read rows. It leaves out those that its predecessor has
@@ -149,7 +168,7 @@ public final class BuildLog {
     }
 
     private boolean isVerified(Change change, Build writer, Build reader) {
-        boolean isOnlyOnce = change.effect() == Change.Effect.REDEFINES || change.effect() == Change.Effect.MIGRATES;
+        boolean isOnlyOnce = change.effect() == Change.Effect.REDEFINES || change.effect() == Change.Effect.UNCERTAIN;
         return before(reader.first(), change.scope().kind())
                 .filter(predecessor -> isOnlyOnce || predecessor.first() > writer.last())
                 .filter(predecessor -> changes(writer, predecessor).stream().anyMatch(change::isLike))

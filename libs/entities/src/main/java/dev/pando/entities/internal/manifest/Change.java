@@ -36,14 +36,14 @@ public record Change(Scope scope, Effect effect, Evidence evidence, String probl
         /// The value means something else, although it may fit exactly. Only a start can notice that: later on, the
         /// reader's own values look the same.
         REDEFINES,
-        /// The reader runs a migration, which is code that a manifest does not describe.
-        MIGRATES,
+        /// Only the rows can show whether the reader throws, as when it runs a migration.
+        UNCERTAIN,
         /// The reader does not know a field. A state keeps it, and a message loses it.
         SKIPS
     }
 
     public boolean isBreaking() {
-        return effect != Effect.MIGRATES && effect != Effect.SKIPS;
+        return effect != Effect.UNCERTAIN && effect != Effect.SKIPS;
     }
 
     /// Whether a running writer can produce an affected value at any time.
@@ -63,11 +63,11 @@ public record Change(Scope scope, Effect effect, Evidence evidence, String probl
         return problem + ". " + affected + ". " + remedy + ".";
     }
 
-    /// Whether another reader of the same writer has this change too.
+    /// Whether another reader of the same writer has this change too. Which values fail depends on the reader.
     boolean isLike(Change other) {
         return scope.equals(other.scope)
                 && effect == other.effect
                 && evidence.equals(other.evidence)
-                && problem.equals(other.problem);
+                && (effect != Effect.FAILS || problem.equals(other.problem));
     }
 }

@@ -3,7 +3,6 @@ package dev.pando.entities.internal.manifest;
 import dev.pando.core.internal.schema.Schema;
 import dev.pando.core.internal.schema.TypeRef;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,7 +45,7 @@ final class Comparison {
                                     .filter(Fit::acceptsRoot))
                     .min(Comparator.comparing((Fit fit) -> !fit.acceptsRoot())
                             .thenComparingInt(this::obstacles)
-                            .thenComparing(Fit::distance))
+                            .thenComparing(Fit::distance, Fit.Distance.OF_READER))
                     .orElseThrow();
         }
 
@@ -54,7 +53,7 @@ final class Comparison {
         private int obstacles(Fit fit) {
             boolean isUnrelated = isMigration(fit)
                     && !fit.lost.isEmpty()
-                    && fit.distance().compareTo(new Fit(fit.written, today).distance()) >= 0;
+                    && Fit.Distance.OF_READER.compare(fit.distance(), new Fit(fit.written, today).distance()) >= 0;
             return isUnrelated ? Integer.MAX_VALUE : fit.failures();
         }
     }
@@ -188,11 +187,7 @@ final class Comparison {
         if (isReverted || (confused.isEmpty() && ofFormer.acceptsRoot())) {
             add(scope.onlyStored(), name, ofFormer, readers);
         } else if (!readerBuild.retires(name)) {
-            if (confused.isPresent()) {
-                // The names in the bytes do not show all changes of a container, but those make the reader throw.
-                ofFormer.narrowed.forEach(
-                        field -> addLostMigration(scope, name, Change.Effect.FAILS, field.evidence()));
-            }
+
             for (Evidence evidence : step.acceptsRoot() ? step.distinctions() : List.of(Evidence.ANY_VALUE)) {
                 addLostMigration(
                         scope, name, ofFormer.acceptsRoot() ? Change.Effect.MISREADS : Change.Effect.FAILS, evidence);
@@ -221,10 +216,8 @@ final class Comparison {
                             new Evidence.Closer(record.type(), record.written(), record.read()))));
         }
         Stream.concat(current.widened.stream(), current.narrowed.stream())
-                .filter(field -> Collections.disjoint(
-                                field.written().labels(), field.read().labels())
-                        && !former.widened.contains(field))
-                .forEach(field -> evidence.add(field.evidence()));
+                .filter(field -> !former.widened.contains(field))
+                .forEach(field -> field.distinction().ifPresent(evidence::add));
         evidence.forEach(each -> changes.add(new Change(
                 scope(role, current.written),
                 Change.Effect.MISREADS,

@@ -41,7 +41,7 @@ public sealed interface Evidence {
         @Override
         public boolean matches(Form form) {
             String label = form.members().get(member);
-            return form.type().equals(type) && label != null && (labels.isEmpty() || fits(label, labels));
+            return form.type().equals(type) && label != null && (labels.isEmpty() || labels.contains(label));
         }
     }
 
@@ -52,7 +52,7 @@ public sealed interface Evidence {
         }
     }
 
-    /// A record that fits one declaration better than another, by the measure of the real reader.
+    /// A record that fits one declaration better than another.
     record Closer(String type, Declaration.Fields near, Declaration.Fields far) implements Evidence {
         @Override
         public boolean matches(Form form) {
@@ -66,7 +66,7 @@ public sealed interface Evidence {
                 String label = form.members().get(field.name());
                 if (label != null) {
                     shared++;
-                    converted += fits(label, field.type().labels()) ? 0 : 1;
+                    converted += field.type().labels().contains(label) ? 0 : 1;
                 }
             }
             return new Fit.Distance(
@@ -80,9 +80,5 @@ public sealed interface Evidence {
         public boolean matches(Form form) {
             return first.matches(form) && second.matches(form);
         }
-    }
-
-    private static boolean fits(String label, List<String> labels) {
-        return label.equals(Form.NO_LABEL) || labels.contains(label);
     }
 }

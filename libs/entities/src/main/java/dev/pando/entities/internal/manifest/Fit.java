@@ -30,6 +30,13 @@ final class Fit {
         Evidence evidence() {
             return new Evidence.Has(slot.type(), slot.name(), written.labels());
         }
+
+        /// As [#evidence], without the values that both types write alike.
+        Optional<Evidence> distinction() {
+            return Optional.of(without(written.labels(), read.labels()))
+                    .filter(labels -> !labels.isEmpty())
+                    .map(labels -> new Evidence.Has(slot.type(), slot.name(), labels));
+        }
     }
 
     /// A type, or a constant of `owner`, that the reader does not have.
@@ -43,8 +50,12 @@ final class Fit {
 
     record Records(String type, Declaration.Fields written, Declaration.Fields read) {}
 
-    /// Orders the candidates for a value as the real reader does.
+    /// How far two types are apart. A converted field weighs more than a missing one, which any deploy may add.
     record Distance(int surplus, int converted, int missing) implements Comparable<Distance> {
+        /// The order in which the real reader prefers its candidates.
+        static final Comparator<Distance> OF_READER =
+                Comparator.comparingInt(Distance::surplus).thenComparingInt(each -> each.converted + each.missing);
+
         private static final Comparator<Distance> ORDER = Comparator.comparingInt(Distance::surplus)
                 .thenComparingInt(Distance::converted)
                 .thenComparingInt(Distance::missing);
@@ -118,7 +129,7 @@ final class Fit {
         vanished.forEach(gone -> evidence.add(gone.evidence()));
         widened.stream()
                 .filter(field -> field.slot().equals(Slot.ROOT))
-                .forEach(field -> evidence.add(field.evidence()));
+                .forEach(field -> field.distinction().ifPresent(evidence::add));
         return evidence;
     }
 

@@ -3,7 +3,6 @@ package dev.pando.entities.internal.manifest;
 import dev.pando.core.internal.schema.Declaration;
 import dev.pando.core.internal.schema.TypeRef;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,7 +26,8 @@ final class FitChanges {
 
     /// For a value that the reader takes as today's type.
     List<Change> ofTodaysType(Renames renames) {
-        fit.records.forEach(this::addRedefinedFields);
+        fit.records.forEach(this::addGainedFields);
+        fit.records.forEach(record -> addChangedDefaults(record, ""));
         fit.lost.forEach(lost -> addLost(
                 lost,
                 fit.gained.stream()
@@ -39,6 +39,7 @@ final class FitChanges {
 
     /// For a value that the reader takes as the former type of a migration.
     List<Change> ofMigration() {
+        fit.records.forEach(record -> addChangedDefaults(record, " in its migration"));
         for (Fit.Unpaired lost : fit.lost) {
             add(
                     Change.Effect.FAILS,
@@ -50,7 +51,7 @@ final class FitChanges {
         addFailures();
         if (scope.isWritten()) {
             add(
-                    Change.Effect.MIGRATES,
+                    Change.Effect.UNCERTAIN,
                     Evidence.ANY_VALUE,
                     subject + " has a migration that fails",
                     "Correct the migration");
@@ -108,11 +109,11 @@ final class FitChanges {
         fit.narrowed.forEach(field ->
                 add(Change.Effect.FAILS, field.evidence(), retyped(field), "Restore the type, or " + migration));
         for (Fit.Retyped field : fit.widened) {
-            if (!Collections.disjoint(field.written().labels(), List.of("float", "double"))
-                    && field.read().labels().contains("BigDecimal")) {
+            if ((field.written().holds("float") || field.written().holds("double"))
+                    && field.read().holds("BigDecimal")) {
                 changes.add(new Change(
                         scope,
-                        Change.Effect.MIGRATES,
+                        Change.Effect.UNCERTAIN,
                         field.evidence(),
                         retyped(field),
                         "For values that are not finite, " + migration));
@@ -138,7 +139,7 @@ final class FitChanges {
         }
     }
 
-    private void addRedefinedFields(Fit.Records record) {
+    private void addGainedFields(Fit.Records record) {
         String type = Wording.type(record.type());
         for (Declaration.Field field : record.read().fields()) {
             var slot = new Fit.Slot(record.type(), field.name());
@@ -149,15 +150,6 @@ final class FitChanges {
                         type + " has `" + field.name() + "` again, which would bring removed values back",
                         "Keep it in `@RemovedFields`, and write `@WireName(\"" + field.name() + "2\")` on `"
                                 + field.name() + "`");
-            } else if (former.isPresent() && Fit.hasDefault(former.get()) && !haveSameDefault(former.get(), field)) {
-                String restore = former.get()
-                        .literal()
-                        .map(literal -> "write `@WireDefault(\"" + literal + "\")` on `")
-                        .orElse("remove the `@WireDefault` of `");
-                addRedefined(
-                        lacks(slot),
-                        type + " has changed the default of `" + field.name() + "`",
-                        "Until `pando.migrate` has run, " + restore + field.name() + "`");
             } else if (former.isEmpty()
                     && record.read().isId()
                     && field.literal().isEmpty()
@@ -171,16 +163,38 @@ final class FitChanges {
         }
     }
 
+    /// Rows from before the first manifest can lack any field that has had a default.
+    private void addChangedDefaults(Fit.Records record, String where) {
+        for (Declaration.Field field : record.read().fields()) {
+            record.written().field(field.name()).filter(Fit::hasDefault).ifPresent(former -> {
+                Evidence evidence = new Evidence.Lacks(record.type(), field.name());
+                String problem =
+                        Wording.type(record.type()) + " has changed the default of `" + field.name() + "`" + where;
+                if (!haveSameDefault(former, field)) {
+                    String restore = former.literal()
+                            .map(literal -> "write `@WireDefault(\"" + literal + "\")` on `")
+                            .orElse("remove the `@WireDefault` of `");
+                    addRedefined(evidence, problem, "Until `pando.migrate` has run, " + restore + field.name() + "`");
+                } else if (!Fit.hasDefault(field)) {
+                    String remedy = Wording.wireDefault(field, fit.read)
+                            .map(annotation -> "Write " + annotation)
+                            .orElse("Restore its type");
+                    changes.add(new Change(scope.onlyStored(), Change.Effect.UNCERTAIN, evidence, problem, remedy));
+                }
+            });
+        }
+    }
+
     /// A number is spelled differently once it is widened, and a primitive's default is zero anyway.
     private static boolean haveSameDefault(Declaration.Field former, Declaration.Field field) {
         return former.literal().equals(field.literal()) || normalDefault(former).equals(normalDefault(field));
     }
 
     private static Optional<String> normalDefault(Declaration.Field field) {
-        if (field.type().labels().contains("String")) {
+        if (field.type().holds("String")) {
             return field.literal();
         }
-        String zero = field.type().labels().contains("boolean") ? "false" : "0";
+        String zero = field.type().holds("boolean") ? "false" : "0";
         return field.literal()
                 .map(literal -> literal.replaceFirst("\\.0$", ""))
                 .or(() ->

@@ -9,6 +9,8 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// The types that one build stores and sends.
 ///
@@ -17,6 +19,7 @@ import java.util.SortedSet;
 public record Manifest(SortedMap<String, Section> sections, SortedSet<String> retired) {
 
     private static final int HASH_BYTES = 8;
+    private static final Pattern OUTER_TYPE = Pattern.compile("(?U)(?<![^\\s`<])\\w+(?=\\.\\w)");
 
     public static final Manifest EMPTY = new Manifest(Collections.emptySortedMap(), Collections.emptySortedSet());
 
@@ -26,6 +29,17 @@ public record Manifest(SortedMap<String, Section> sections, SortedSet<String> re
 
     public boolean retires(String name) {
         return retired.contains(Wording.type(name));
+    }
+
+    /// Names the nested types in a [Change]'s text after their entities' classes, which differ from the kinds after a
+    /// rename. Names in quotes are for annotations, and stay.
+    public String withClassNames(String text) {
+        return OUTER_TYPE
+                .matcher(text)
+                .replaceAll(kind -> Matcher.quoteReplacement(section(kind.group())
+                        .map(entity ->
+                                entity.className().substring(entity.className().lastIndexOf('$') + 1))
+                        .orElse(kind.group())));
     }
 
     /// Identifies the build. This is a stored format.

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// The fields of one kind that may be the same under different names, or in different records.
@@ -25,6 +26,26 @@ final class Renames {
                             other.type().equals(lost.type()) || other.name().equals(lost.name()))
                     .forEach(other -> link(lost, other));
         }
+    }
+
+    /// A deploy after a rollback may be the corrected one, in which a new field has got another name.
+    void addSecondAttempt(Section before, Section rolledBack, Section after) {
+        List<Fit.Slot> attempted = onlyIn(rolledBack, after, true);
+        attempted.removeIf(slot -> typeOf(slot, before).isPresent());
+        List<Fit.Slot> gained = onlyIn(after, rolledBack, false);
+        gained.removeIf(slot -> typeOf(slot, before).isPresent());
+        for (Fit.Slot lost : attempted) {
+            gained.stream()
+                    .filter(other -> other.type().equals(lost.type())
+                            && typeOf(other, after).equals(typeOf(lost, rolledBack)))
+                    .forEach(other -> link(lost, other));
+        }
+    }
+
+    private static Optional<TypeRef> typeOf(Fit.Slot slot, Section section) {
+        return section.declarations().get(slot.type()) instanceof Declaration.Fields record
+                ? record.field(slot.name()).map(Declaration.Field::type)
+                : Optional.empty();
     }
 
     private static List<Fit.Slot> onlyIn(Section section, Section other, boolean unlessRemoved) {

@@ -95,6 +95,7 @@ record Maintenance(ShardGroup group) implements GenServer<Maintenance.Question, 
             Self.cast(group.database().committer(), new Committer.Notify(sweep));
         } else if (signal instanceof Check) {
             State next = apply(check(state.link()), state.drained());
+            resumeDrain();
             var _ = Self.sendAfter(CHECK_INTERVAL, signal);
             return Step.noReply(next);
         }
@@ -128,9 +129,26 @@ record Maintenance(ShardGroup group) implements GenServer<Maintenance.Question, 
         boolean isActive =
                 !members().drained().contains(group.environment().node().name());
         if (isActive) {
-            drain(reason.get());
+            log.warn("{}, so it hands its shards over", reason.get());
+            drain();
         }
         return new State(link, drained || isActive);
+    }
+
+    /// A drain leaves the shards here while no other node is active, as when all others have yielded to this build.
+    private void resumeDrain() {
+        if (group.leaseholders().leased().stream()
+                .allMatch(peer -> peer.build().equals(group.builds().ownHash()))) {
+            return;
+        }
+        NodeName own = group.environment().node().name();
+        SupervisorMembers members = members();
+        if (members.drained().contains(own)
+                && !members.active().isEmpty()
+                && group.shards().supervisor().children().stream()
+                        .anyMatch(shard -> shard.owner().equals(own))) {
+            drain();
+        }
     }
 
     private Optional<String> unchecked() {
@@ -181,8 +199,7 @@ record Maintenance(ShardGroup group) implements GenServer<Maintenance.Question, 
         return Self.multiCall(peers, new HasDatabase(), PEER_TIMEOUT).replies().containsValue(true);
     }
 
-    private void drain(String reason) {
-        log.warn("{}, so it hands its shards over", reason);
+    private void drain() {
         try {
             var _ = group.shards().supervisor().drain(PEER_TIMEOUT);
         } catch (ExitException e) {

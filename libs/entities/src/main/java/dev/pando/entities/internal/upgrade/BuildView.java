@@ -54,12 +54,11 @@ final class BuildView {
                 .forEach(this::addMembers);
     }
 
-    /// A field of an earlier build was removed, and one of a later build is not known yet.
     private Stream<Change> obstacles(Build writer, Build reader) {
         return log.changes(writer, reader).stream().filter(change -> switch (change.effect()) {
             case FAILS, MISREADS -> true;
-            case SKIPS -> writer.first() > reader.first() && change.scope().isWritten();
-            case REDEFINES, MIGRATES -> false;
+            case SKIPS -> change.scope().isWritten() && !log.hasRemoved(change, writer, reader);
+            case REDEFINES, UNCERTAIN -> false;
         });
     }
 
@@ -146,7 +145,7 @@ final class BuildView {
     /// Whether this build may give its shards to another. Two builds never give them to each other.
     boolean yieldsTo(String build) {
         return log.build(build)
-                .filter(other -> other.first() > own.first()
+                .filter(other -> other.last() > own.last()
                         || obstacles(own, other)
                                 .noneMatch(change -> change.scope().isWritten()))
                 .isPresent();

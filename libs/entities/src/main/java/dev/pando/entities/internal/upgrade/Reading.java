@@ -94,9 +94,9 @@ public final class Reading {
     /// Whether the change has made this reading fail, or return a wrong value.
     boolean isAffectedBy(Change change) {
         boolean fitsEffect = switch (change.effect()) {
-            case FAILS, MIGRATES -> failure != null;
+            case FAILS, UNCERTAIN -> failure != null;
             case MISREADS -> !isExact();
-            case REDEFINES -> !isMigrated();
+            case REDEFINES -> !(isMigrated() && isExact());
             case SKIPS -> false;
         };
         return fitsEffect && matches(change);

@@ -109,9 +109,9 @@ record TypeCheck(Environment environment, EntityStore store, BuildView view) {
         return problems.stream().map(problem -> prefix + problem).toList();
     }
 
-    private static void refuse(List<String> findings) {
+    private void refuse(List<String> findings) {
         if (!findings.isEmpty()) {
-            throw new IncompatibleTypesException(String.join("\n", findings));
+            throw new IncompatibleTypesException(view.own.manifest().withClassNames(String.join("\n", findings)));
         }
     }
 }

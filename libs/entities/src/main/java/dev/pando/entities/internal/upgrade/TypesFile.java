@@ -47,8 +47,9 @@ public record TypesFile(Path file) {
         Manifest former = read();
         List<String> findings = findings(former, today);
         if (!findings.isEmpty()) {
-            throw new AssertionError("The types differ from " + file + ":\n" + String.join("\n", findings)
-                    + "\nTo accept this, delete that file, run the test again, and commit the new file.");
+            throw new AssertionError(
+                    "The types differ from " + file + ":\n" + today.withClassNames(String.join("\n", findings))
+                            + "\nTo accept this, delete that file, run the test again, and commit the new file.");
         }
         // Otherwise a field that is added now could later be renamed unseen.
         if (!former.equals(today)) {

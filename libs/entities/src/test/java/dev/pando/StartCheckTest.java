@@ -1,0 +1,205 @@
+package dev.pando;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.pando.core.Step;
+import dev.pando.core.wire.StateMigration;
+import dev.pando.core.wire.WireDefault;
+import dev.pando.core.wire.WireName;
+import dev.pando.postgres.PostgresServer;
+import dev.pando.testkit.FreePorts;
+import dev.pando.tools.Tools;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/// Successive builds start on one real database. Each interface holds one build.
+@Timeout(120)
+final class StartCheckTest {
+
+    private static final AtomicInteger statesBuilt = new AtomicInteger();
+
+    interface First {
+        record Account(String id) implements Entity<Account.Add, Account.State> {
+            record State(long cents) {
+                State {
+                    statesBuilt.incrementAndGet();
+                }
+            }
+
+            record Add(long n) implements Ask<Account, Long> {}
+
+            @Override
+            public State init() {
+                return new State(0);
+            }
+
+            @Override
+            public Step<State> handle(Add add, State state) {
+                return Step.reply(add, state.cents() + add.n(), new State(state.cents() + add.n()));
+            }
+        }
+    }
+
+    interface Extended {
+        record Account(String id) implements Entity<Account.Add, Account.State> {
+            record State(long cents, @WireDefault("EUR") String currency) {
+                State {
+                    statesBuilt.incrementAndGet();
+                }
+            }
+
+            record Add(long n) implements Ask<Account, Long> {}
+
+            @Override
+            public State init() {
+                return new State(0, "EUR");
+            }
+
+            @Override
+            public Step<State> handle(Add add, State state) {
+                return Step.reply(add, state.cents() + add.n(), new State(state.cents() + add.n(), "EUR"));
+            }
+        }
+    }
+
+    interface Renamed {
+        record Account(String id) implements Entity<Account.Add, Account.State> {
+            record State(long balance) {
+                State {
+                    statesBuilt.incrementAndGet();
+                }
+            }
+
+            record Add(long n) implements Ask<Account, Long> {}
+
+            @Override
+            public State init() {
+                return new State(0);
+            }
+
+            @Override
+            public Step<State> handle(Add add, State state) {
+                return Step.reply(add, state.balance() + add.n(), new State(state.balance() + add.n()));
+            }
+        }
+    }
+
+    interface Broken {
+        record Account(String id) implements Entity<Account.Add, Account.State> {
+            record State(long balance) {
+                State {
+                    statesBuilt.incrementAndGet();
+                }
+            }
+
+            record Add(long n) implements Ask<Account, Long> {}
+
+            @WireName("Account$State")
+            record Former(long cents) {}
+
+            @Override
+            public List<StateMigration<State>> migrations() {
+                return List.of(StateMigration.from(
+                        Former.class, old -> new State(Math.divideExact(1, old.cents() - 500))));
+            }
+
+            @Override
+            public State init() {
+                return new State(0);
+            }
+
+            @Override
+            public Step<State> handle(Add add, State state) {
+                return Step.reply(add, state.balance() + add.n(), new State(state.balance() + add.n()));
+            }
+        }
+    }
+
+    @TempDir
+    Path folder;
+
+    private static Pando.Builder builder(Class<?> kind) {
+        return Pando.builder(kind).shards(4).shutdownHook(false);
+    }
+
+    private static void deposit(Pando started) {
+        try (Pando pando = started) {
+            assertThat(pando.call(new First.Account("ada"), new First.Account.Add(500)))
+                    .isEqualTo(500);
+        }
+    }
+
+    @Test
+    void onlyABreakingChangeOrANewMigrationReadsStates() {
+        deposit(builder(First.Account.class).start(folder));
+        statesBuilt.set(0);
+
+        builder(Extended.Account.class).start(folder).close();
+        builder(First.Account.class).start(folder).close();
+        assertThat(statesBuilt).hasValue(0);
+
+        assertThatThrownBy(() -> builder(Renamed.Account.class).start(folder))
+                .isInstanceOf(IncompatibleTypesException.class)
+                .hasMessage("Account.State has lost `cents` and gained `balance`. Stored states have `cents`, such as"
+                        + " Account/ada. If you have renamed it, write `@WireName(\"cents\")` on `balance`. Otherwise"
+                        + " write `@RemovedFields(\"cents\")` on the record.");
+        assertThat(statesBuilt).hasValue(1);
+        assertThatThrownBy(() -> builder(Renamed.Account.class).check(folder), "a refused build stays unknown")
+                .isInstanceOf(IncompatibleTypesException.class);
+        assertThatThrownBy(() -> builder(Broken.Account.class).check(folder))
+                .hasMessageContainingAll("migration that fails", "Account/ada", "ArithmeticException");
+    }
+
+    @Test
+    void theCheckCreatesNoDatabaseAndSaysThatItHasComparedNothing() {
+        assertThat(builder(First.Account.class).check(folder))
+                .singleElement()
+                .asString()
+                .contains("nothing was compared");
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    @Tag("slow")
+    void theCheckNeedsOnlyTheRightToRead() throws Exception {
+        Tools.need(PostgresServer.programs().isPresent(), PostgresServer.MISSING);
+        try (var server = PostgresServer.create(
+                PostgresServer.programs().orElseThrow(),
+                folder,
+                FreePorts.take(1).getFirst(),
+                "fsync=off")) {
+            server.start();
+            DataSource owner = connect(server, PostgresServer.USER);
+            DataSource pipeline = connect(server, "pipeline");
+            try (Connection connection = owner.getConnection();
+                    var sql = connection.createStatement()) {
+                sql.execute("create schema shop; create user pipeline in role pg_read_all_data;"
+                        + " alter user pipeline set default_transaction_read_only = on");
+            }
+            assertThat(builder(First.Account.class).schema("shop").check(pipeline))
+                    .hasSize(1);
+            deposit(builder(First.Account.class).schema("shop").start(owner));
+
+            assertThat(builder(Extended.Account.class).schema("shop").check(pipeline))
+                    .isEmpty();
+            assertThatThrownBy(
+                            () -> builder(Renamed.Account.class).schema("shop").check(pipeline))
+                    .hasMessageContaining("Account/ada");
+        }
+    }
+
+    private static DataSource connect(PostgresServer server, String user) {
+        var source = new PGSimpleDataSource();
+        source.setUrl(server.url(PostgresServer.USER) + "?user=" + user);
+        return source;
+    }
+}

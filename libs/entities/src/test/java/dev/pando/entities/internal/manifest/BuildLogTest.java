@@ -1,0 +1,101 @@
+package dev.pando.entities.internal.manifest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.core.internal.schema.Form;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/// Which stored states the start of a build objects to, after a series of deploys. Each build is given by the fields of
+/// its state, and after `from` by those of its migration's former record.
+final class BuildLogTest {
+
+    private static BuildLog deploy(String... builds) {
+        var log = new BuildLog();
+        for (String build : builds) {
+            String record = "\nrecord State\nfield ";
+            log = log.followedBy(ManifestText.read("format 1\nentity Account Account\nstate [State]" + record
+                    + build.replace(", ", "\nfield ").replace(" from ", "\nstate-migration [State]" + record)));
+        }
+        return log;
+    }
+
+    /// The remedies of the changes that match a row, which is given by the labels of its fields.
+    private static List<String> objections(BuildLog log, Map<String, String> row) {
+        List<Form> value = List.of(new Form(Form.ROOT, Map.of(Form.ROOT, "State")), new Form("State", row));
+        return log.unverifiedChanges(log.last().orElseThrow()).stream()
+                .filter(change -> change.matches(value))
+                .map(Change::remedy)
+                .toList();
+    }
+
+    @Test
+    void aRemovalAndALaterAdditionAreNoRename() {
+        BuildLog log = deploy("id int, fax long", "id int", "id int, visits long");
+
+        assertThat(log.unverifiedChanges(log.last().orElseThrow())).isEmpty();
+    }
+
+    @Test
+    void aBreakingChangeIsVerifiedOnceUnlessItsWriterRunsAgain() {
+        Map<String, String> row = Map.of("cents", "long");
+
+        assertThat(objections(deploy("cents long", "balance long", "balance long, vip boolean"), row))
+                .isEmpty();
+        assertThat(objections(
+                        deploy("cents long", "balance long", "cents long", "balance long", "balance long, vip boolean"),
+                        row))
+                .hasSize(1);
+    }
+
+    @Test
+    void aFieldThatIsRenamedBetweenARollbackAndTheSecondAttemptIsFound() {
+        Map<String, String> row = Map.of("id", "int", "cents", "long");
+
+        assertThat(objections(deploy("id int", "id int, cents long", "id int", "id int, balance long"), row))
+                .singleElement()
+                .asString()
+                .contains("@WireName(\"cents\")");
+        assertThat(objections(deploy("id int", "id int, cents long", "id int", "id int, vip boolean"), row))
+                .isEmpty();
+    }
+
+    @Test
+    void aHotfixHasNotRemovedTheFieldOfTheBuildThatWasRolledBack() {
+        assertThat(lastHasRemovedFieldOfSecond(deploy("id int", "id int, tip long", "id int", "id long")))
+                .isFalse();
+        assertThat(lastHasRemovedFieldOfSecond(deploy("id int", "id int, tip long", "id long")))
+                .isTrue();
+    }
+
+    private static boolean lastHasRemovedFieldOfSecond(BuildLog log) {
+        BuildLog.Build second = List.copyOf(log.builds()).get(1);
+        BuildLog.Build last = log.last().orElseThrow();
+        return log.hasRemoved(log.changes(second, last).getFirst(), second, last);
+    }
+
+    @Test
+    void aDeletedMigrationIsFoundAlthoughTheReaderCouldConvertTheValue() {
+        BuildLog log = deploy("limit Optional<long> from limit long", "limit Optional<long>");
+
+        assertThat(objections(log, Map.of("limit", "long")))
+                .singleElement()
+                .asString()
+                .contains("pando.migrate");
+        assertThat(objections(log, Map.of("limit", "Optional<long>"))).isEmpty();
+        assertThat(objections(log, Map.of("limit", "Optional"))).isEmpty();
+    }
+
+    @Test
+    void aDefaultMustSurviveAMigrationAndAWidening() {
+        Map<String, String> row = Map.of("id", "int");
+
+        assertThat(objections(deploy("id int, limit int = 100", "key String from id int, limit int"), row))
+                .anyMatch(remedy -> remedy.contains("@WireDefault(\"100\")"));
+        assertThat(objections(deploy("id int, fee long", "id int, fee BigDecimal"), row))
+                .singleElement()
+                .asString()
+                .contains("@WireDefault(\"0\")");
+    }
+}
