@@ -108,6 +108,7 @@ final class SlowDatabaseTest extends RuntimeFixture {
         cluster.runFor(SECOND);
 
         assertThat(calls).allSatisfy(call -> assertThat(call).isCompletedWithValue(1));
+        cluster.runFor(SECOND.multipliedBy(2));
         assertThat(locked).isNotDone();
         assertThat(problems(Problems.Type.FAILING)).singleElement().asString().contains("Journal/7", "locked");
 

@@ -2,52 +2,32 @@ package dev.pando.entities.internal.commit;
 
 import dev.pando.core.Cast;
 import dev.pando.core.Down;
+import dev.pando.core.Exit;
+import dev.pando.core.ExitReason;
 import dev.pando.core.GenServer;
 import dev.pando.core.Notice;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.Signal;
-import dev.pando.core.StateStoreException;
 import dev.pando.core.Step;
-import dev.pando.entities.internal.base.Problems;
+import dev.pando.entities.internal.commit.CommitQueues.Batch;
 import dev.pando.sql.internal.entities.EntityStore;
-import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
-import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/// Runs the operations of a group's shards and turns on this node, one transaction at a time (group commit).
-/// Whatever arrives during a transaction is the next one, so a lone operation never waits for others.
-///
-/// Loads have a queue of their own. The store defers those that would read too much, and commits then overtake
-/// them, so turns that hold memory end before further ones get theirs.
-///
-/// An operation that meets a locked row leaves its transaction, and is retried alone while the others go on.
+/// Schedules all transactions of a group's shards, turns and jobs on this node. Each free lane takes its next one from
+/// the [CommitQueues], which have the design note, and runs it in a [CommitAttempt].
 ///
 /// It also releases each shard whose process has ended on this node.
 public record Committer(GroupDatabase database, Claimant claimant)
         implements GenServer<Committer.Message, Committer.State> {
-
-    private static final Logger log = LoggerFactory.getLogger(Committer.class);
-
-    private static final int BATCH_OPERATIONS_MAX = 1000;
-    private static final int BATCH_BYTES_MAX = 16 << 20;
-
-    /// Each retry holds up the other entities for the store's lock timeout.
-    private static final Duration LOCK_RETRY_INTERVAL = Duration.ofMillis(250);
-
-    private static final Duration LOCK_REPORT_LIFETIME = Duration.ofMinutes(1);
 
     public sealed interface Message extends Cast {}
 
@@ -58,15 +38,7 @@ public record Committer(GroupDatabase database, Claimant claimant)
         Optional<Map.Entry<Operation.Claim, Pid>> claimWith(List<Operation> transaction);
     }
 
-    record Submit(Operation operation, @Nullable Pid replyTo, boolean alone) implements Message {
-        boolean changesRows() {
-            return operation instanceof Operation.Commit
-                    || operation instanceof Operation.Finish
-                    || operation instanceof Operation.Fail;
-        }
-    }
-
-    private record RetryLocked() implements Notice {}
+    record Submit(Submission submission, boolean alone) implements Message {}
 
     private record Flush() implements Message {}
 
@@ -87,7 +59,6 @@ public record Committer(GroupDatabase database, Claimant claimant)
 
     @Override
     public State init() {
-        // A shutdown then waits for the running transaction. An interrupt would break its connection.
         Self.trapExits(true);
         return new State(database, claimant);
     }
@@ -95,10 +66,13 @@ public record Committer(GroupDatabase database, Claimant claimant)
     @Override
     public Step<State> handle(Message message, State state) {
         switch (message) {
-            case Submit submit -> state.add(submit);
+            case Submit(Submission submission, boolean alone) -> state.add(submission, alone);
             case Flush _ -> state.flush();
-            case Renewed(EntityStore.Renewal renewal, long startNanos) -> state.renewed(renewal, startNanos);
-            case Notify(Notice notice) -> state.shards.values().forEach(shard -> Self.send(shard, notice));
+            case Renewed renewed -> {
+                state.renewed = renewed;
+                state.flushLater();
+            }
+            case Notify(Notice notice) -> state.shards.sendToAll(notice);
         }
         return Step.noReply(state);
     }
@@ -106,311 +80,195 @@ public record Committer(GroupDatabase database, Claimant claimant)
     @Override
     public Step<State> handleInfo(Signal signal, State state) {
         if (signal instanceof Down down && down.target() instanceof Pid pid) {
-            state.ended(pid);
-        } else if (signal instanceof RetryLocked) {
-            state.retryLocked();
+            state.shards.ended(pid);
+        } else if (signal instanceof Exit exit && !state.ended(exit)) {
+            return Step.stop(exit.reason(), state);
         }
         return Step.noReply(state);
+    }
+
+    @Override
+    public void terminate(ExitReason reason, State state) {
+        state.stop();
     }
 
     public static final class State {
 
         private final GroupDatabase database;
         private final Claimant claimant;
-        private final ArrayDeque<Submit> queue = new ArrayDeque<>();
-        private final ArrayDeque<Submit> loads = new ArrayDeque<>();
-        private final ArrayDeque<Submit> locked = new ArrayDeque<>();
-        private final Map<Integer, Pid> shards = new TreeMap<>();
-        private final Map<Pid, Integer> monitored = new HashMap<>();
-        private final Map<Integer, Long> acquiredNanos = new TreeMap<>();
+        private final Outcomes outcomes;
+        private final CommitQueues queues = new CommitQueues();
+        private final LocalShards shards = new LocalShards(this::release);
+        private final Map<Pid, CommitAttempt> attempts = new LinkedHashMap<>();
+        private final BitSet busyLanes = new BitSet();
         private boolean flushing;
-        private boolean retryingLocked;
 
-        /// Twice the loads that fitted last time, because the database also works for a load that it defers.
-        private int loadsMax = BATCH_OPERATIONS_MAX;
+        /// The latest renewal, until the main lane is free. Its transaction may acquire shards or notice a restore.
+        private @Nullable Renewed renewed;
 
         private State(GroupDatabase database, Claimant claimant) {
             this.database = database;
             this.claimant = claimant;
+            this.outcomes = new Outcomes(database);
         }
 
-        private void add(Submit submit) {
-            if (submit.operation() instanceof Operation.Acquire(int shard, long _) && submit.replyTo() != null) {
-                shards.put(shard, submit.replyTo());
-                acquiredNanos.remove(shard);
-                if (monitored.put(submit.replyTo(), shard) == null) {
-                    var _ = Self.monitor(submit.replyTo());
-                }
+        private void add(Submission submission, boolean alone) {
+            if (submission.operation instanceof Operation.Acquire acquire && submission.replyTo != null) {
+                shards.acquiring(acquire.shard(), submission.replyTo);
             }
-            (submit.operation() instanceof Operation.Load ? loads : queue).add(submit);
+            queues.add(submission, alone);
             flushLater();
+        }
+
+        private void release(int shard) {
+            add(database.submission(new Operation.Release(shard), null), false);
         }
 
         /// The flush goes to the end of the mailbox, and so takes all operations that wait there.
         private void flushLater() {
-            if (!flushing && queued() > 0) {
+            if (!flushing) {
                 flushing = true;
                 Self.cast(Self.pid(), new Flush());
             }
         }
 
-        private int queued() {
-            return queue.size() + loads.size();
-        }
-
-        private void ended(Pid pid) {
-            Integer shard = monitored.remove(pid);
-            if (shard != null && shards.remove(shard, pid)) {
-                acquiredNanos.remove(shard);
-                release(shard);
-            }
-        }
-
-        private void release(int shard) {
-            add(new Submit(new Operation.Release(shard), null, false));
-        }
-
-        private void renewed(EntityStore.Renewal renewal, long startNanos) {
-            if (database.timeline().rewindTo(renewal.stored(), startNanos)) {
-                forgetShards();
-            } else {
-                reconcile(renewal.shards(), startNanos);
-            }
-            try {
-                database.timeline().join(database);
-            } catch (StateStoreException e) {
-                log.debug("the next renewal or transaction tries again to join: {}", e.getMessage());
-            }
-        }
-
-        /// Under its next token, each shard reads its entities again.
-        private void forgetShards() {
-            acquiredNanos.clear();
-            shards.values().forEach(shard -> Self.send(shard, new ShardLost()));
-        }
-
-        /// Repeats releases that have failed, and notifies shards that another node has taken. A shard with only
-        /// in-memory entities would not notice that.
-        private void reconcile(Set<Integer> held, long afterNanos) {
-            held.stream().filter(shard -> !shards.containsKey(shard)).forEach(this::release);
-            acquiredNanos.entrySet().removeIf(acquired -> {
-                Pid shard = shards.get(acquired.getKey());
-                boolean isLost = acquired.getValue() - afterNanos < 0 && !held.contains(acquired.getKey());
-                if (isLost && shard != null) {
-                    Self.send(shard, new ShardLost());
-                }
-                return isLost;
-            });
-        }
-
         private void flush() {
-            flushing = false;
-            // A circuit breaker: an attempt would probably fail too, and put the outcome of its requests in doubt.
-            Optional<String> outage = database.lease().outage();
-            if (outage.isPresent() && !database.hasCurrentLease()) {
-                failQueued(database.unavailable(outage.get()));
-                return;
+            if (renewed != null && !busyLanes.get(Stage.MAIN_LANE)) {
+                apply(renewed.renewal(), renewed.startNanos());
+                renewed = null;
             }
-            if (!queue.isEmpty() && queue.getFirst().alone()) {
-                run(List.of(queue.remove()), new ArrayList<>());
+            for (int lane = 0; lane < Stage.LANES.size(); lane++) {
+                startIfFree(lane);
+            }
+            flushing = false;
+        }
+
+        private void apply(EntityStore.Renewal renewal, long startNanos) {
+            if (database.restores().rewindTo(renewal.stored(), startNanos)) {
+                shards.loseAll();
             } else {
-                flushBatch();
+                shards.reconcile(renewal.shards(), startNanos);
+            }
+            if (!database.restores().hasJoined()) {
+                // Even an empty transaction joins.
+                start(queues.take(Stage.MAIN_LANE));
+            }
+        }
+
+        private void startIfFree(int lane) {
+            if (!busyLanes.get(lane) && queues.hasWork(Stage.LANES.get(lane))) {
+                start(queues.take(lane));
+            }
+        }
+
+        private void start(Batch batch) {
+            List<Submission> current = new ArrayList<>(batch.submissions().size() + 1);
+            for (Submission submission : batch.submissions()) {
+                if (isObsolete(submission)) {
+                    outcomes.fail(submission, new Abort.Fenced());
+                } else {
+                    current.add(submission);
+                }
+            }
+            if (batch.isOpen()) {
+                claimant.claimWith(batch.operations())
+                        .ifPresent(claim -> current.add(database.submission(claim.getKey(), claim.getValue())));
+            }
+            if (batch.stage() == Stage.MAIN) {
+                database.environment().counters().setQueued(queues.size(Stage.MAIN));
+            }
+            var attempt = new CommitAttempt(database, batch.with(current));
+            busyLanes.set(batch.lane());
+            attempts.put(Self.spawnLink(attempt), attempt);
+        }
+
+        /// The token of a blocked write is checked only once it has its locks, which may be never.
+        private boolean isObsolete(Submission submission) {
+            return (submission.operation instanceof Operation.Guarded guarded
+                            && database.restores().isStale(guarded.token()))
+                    || (!submission.sql.isEmpty()
+                            && submission.replyTo != null
+                            && !Self.node().isAlive(submission.replyTo));
+        }
+
+        /// Returns false if an attempt has crashed.
+        private boolean ended(Exit exit) {
+            CommitAttempt attempt = attempts.remove(exit.from());
+            if (attempt == null) {
+                return true;
+            }
+            if (!exit.reason().equals(ExitReason.normal())) {
+                return false;
+            }
+            busyLanes.clear(attempt.batch.lane());
+            switch (attempt.ending()) {
+                case CommitAttempt.Committed(List<Result> results) -> committed(attempt.batch, results);
+                case CommitAttempt.RolledBack(Result result) -> rolledBack(attempt.batch, result);
+                case CommitAttempt.Unanswered(String cause, boolean inDoubt) -> unanswered(attempt, cause, inDoubt);
             }
             flushLater();
+            return true;
         }
 
-        private void flushBatch() {
-            List<Submit> batch = new ArrayList<>();
-            long bytes = 0;
-            while (!queue.isEmpty()
-                    && !queue.getFirst().alone()
-                    && batch.size() < BATCH_OPERATIONS_MAX
-                    && bytes < BATCH_BYTES_MAX) {
-                batch.add(queue.remove());
-                bytes += batch.getLast().operation().bytes();
-            }
-            claimant.claimWith(batch.stream().map(Submit::operation).toList())
-                    .ifPresent(claim -> batch.add(new Submit(claim.getKey(), claim.getValue(), false)));
-            int loading = Math.min(loads.size(), loadsMax);
-            for (int i = 0; i < loading; i++) {
-                batch.add(loads.remove());
-            }
-            database.environment().counters().setQueued(queued());
-            List<Submit> deferred = new ArrayList<>();
-            run(batch, deferred);
-            deferred.reversed().forEach(loads::addFirst);
-            loadsMax = Math.clamp(
-                    2L * (deferred.isEmpty() ? loadsMax : loading - deferred.size()), 1, BATCH_OPERATIONS_MAX);
-        }
-
-        /// Splits a batch that the database refuses, until the operation at fault fails alone.
-        private void run(List<Submit> submitted, List<Submit> deferred) {
-            List<Submit> batch = fenceStale(submitted);
-            if (batch.isEmpty()) {
-                return;
-            }
-            List<Result> results;
-            long start = database.environment().nanos();
-            try {
-                results = database.timeline()
-                        .execute(database, batch.stream().map(Submit::operation).toList());
-            } catch (StateStoreException e) {
-                if (e.isTemporary()) {
-                    String cause = database.unavailable(String.valueOf(e.getMessage()));
-                    reportFailure(batch, start, e);
-                    failInDoubt(batch, cause);
-                    failQueued(cause);
-                } else if (batch.size() > 1) {
-                    runHalves(batch, deferred);
+        private void committed(Batch batch, List<Result> results) {
+            List<Submission> deferred = new ArrayList<>();
+            for (int i = 0; i < batch.submissions().size(); i++) {
+                Submission submission = batch.submissions().get(i);
+                Result result = results.get(i);
+                if (submission.operation instanceof Operation.Acquire acquire
+                        && result instanceof Result.Acquired
+                        && submission.replyTo != null) {
+                    shards.acquired(
+                            acquire.shard(),
+                            submission.replyTo,
+                            database.environment().nanos());
+                }
+                if (result instanceof Result.Deferred) {
+                    deferred.add(submission);
                 } else {
-                    Operation operation = batch.getFirst().operation();
-                    Object subject = operation instanceof Operation.Commit commit
-                            ? commit.key()
-                            : operation.getClass().getSimpleName();
-                    log.error("the database refuses an operation of {}: {}", subject, e.getMessage());
-                    answer(
-                            batch.getFirst(),
-                            new Failed(new Abort.Refused("the database refuses it: " + e.getMessage())));
-                }
-                return;
-            } catch (OutOfMemoryError e) {
-                // The driver copies a transaction several times. A restart would fail all entities of the node.
-                log.error("a transaction of {} operations does not fit into the heap", batch.size(), e);
-                failInDoubt(batch, "its commit does not fit into the heap");
-                return;
-            }
-            switch (results.getFirst()) {
-                case Result.Rewound _ -> {
-                    forgetShards();
-                    var abort = new Abort.NotRun(database.description() + " has gone back in time");
-                    fenceStale(batch).forEach(submit -> answer(submit, new Failed(abort)));
-                }
-                case Result.Locked _ -> isolateLocked(batch, deferred);
-                default -> {
-                    database.environment()
-                            .counters()
-                            .committed(database.environment().nanos() - start);
-                    database.failures().succeeded(hasCommit(batch));
-                    answerAll(batch, results, deferred);
+                    outcomes.answer(submission, result);
                 }
             }
-        }
-
-        private static boolean hasCommit(List<Submit> batch) {
-            return batch.stream().anyMatch(submit -> submit.operation() instanceof Operation.Commit);
-        }
-
-        /// The lease keeper reports an outage, in which all transactions fail.
-        private void reportFailure(List<Submit> batch, long startNanos, StateStoreException failure) {
-            long now = database.environment().nanos();
-            if (database.lease().outage().isEmpty()
-                    && database.failures()
-                            .failed(startNanos, now, hasCommit(batch), String.valueOf(failure.getMessage()))) {
-                database.commitProblem().ifPresent(log::error);
+            if (batch.stage() == Stage.MAIN) {
+                queues.defer(batch, deferred);
             }
         }
 
-        private void runHalves(List<Submit> batch, List<Submit> deferred) {
-            run(batch.subList(0, batch.size() / 2), deferred);
-            run(batch.subList(batch.size() / 2, batch.size()), deferred);
+        private void rolledBack(Batch batch, Result result) {
+            if (result instanceof Result.Rewound && batch.stage() == Stage.MAIN) {
+                shards.loseAll();
+            } else if (result instanceof Result.Locked && batch.pause().isPositive()) {
+                outcomes.metLock(batch.submissions().getFirst());
+            }
+            if (!queues.retry(batch, result)) {
+                batch.submissions().forEach(submission -> outcomes.answer(submission, result));
+            }
         }
 
-        /// Answers the operations from before the database went back in time, and returns the others.
-        private List<Submit> fenceStale(List<Submit> batch) {
-            List<Submit> current = new ArrayList<>(batch.size());
-            for (Submit submit : batch) {
-                if (submit.operation() instanceof Operation.Guarded guarded
-                        && database.timeline().isStale(guarded.token())) {
-                    answer(submit, new Failed(new Abort.Fenced()));
-                } else {
-                    current.add(submit);
+        private void unanswered(CommitAttempt attempt, String cause, boolean inDoubt) {
+            for (Submission submission : attempt.batch.submissions()) {
+                boolean mayBeStored = inDoubt && submission.operation instanceof Operation.Commit;
+                outcomes.fail(submission, mayBeStored ? new Abort.InDoubt(cause) : new Abort.NotRun(cause));
+            }
+            if (attempt.batch.stage() == Stage.MAIN) {
+                // Otherwise each transaction of a backlog would wait for its own timeout.
+                queues.removeFromMain(attempt.startNanos)
+                        .forEach(submission -> outcomes.fail(submission, new Abort.NotRun(cause)));
+                database.environment().counters().setQueued(queues.size(Stage.MAIN));
+            }
+        }
+
+        /// Finishes the work of the main lane, which has the releases of the shards.
+        private void stop() {
+            attempts.forEach((pid, attempt) -> {
+                if (attempt.batch.stage() != Stage.MAIN) {
+                    Self.exit(pid, ExitReason.killed());
                 }
-            }
-            return current;
-        }
-
-        private void isolateLocked(List<Submit> batch, List<Submit> deferred) {
-            List<Submit> changes = batch.stream().filter(Submit::changesRows).toList();
-            if (changes.size() < batch.size()) {
-                run(changes, deferred);
-                run(batch.stream().filter(submit -> !submit.changesRows()).toList(), deferred);
-            } else if (batch.size() > 1) {
-                runHalves(batch, deferred);
-            } else {
-                locked.add(batch.getFirst());
-                retryLockedAfter(LOCK_RETRY_INTERVAL);
-            }
-        }
-
-        private void retryLockedAfter(Duration delay) {
-            if (!retryingLocked && !locked.isEmpty()) {
-                retryingLocked = true;
-                var _ = Self.sendAfter(delay, new RetryLocked());
-            }
-        }
-
-        /// Retries one operation, so that any number of locked rows costs the other entities the same.
-        private void retryLocked() {
-            retryingLocked = false;
-            Submit submit = locked.poll();
-            if (submit == null) {
-                return;
-            }
-            int others = locked.size();
-            run(List.of(submit), new ArrayList<>());
-            if (submit.operation() instanceof Operation.Commit commit) {
-                reportLock(commit.key(), locked.size() > others);
-            }
-            retryLockedAfter(Duration.ZERO);
-        }
-
-        private void reportLock(Key entity, boolean waits) {
-            Problems problems = database.environment().problems();
-            String detail = "waits for a row that another session of the database has locked";
-            if (!waits) {
-                problems.clear(Problems.Type.FAILING, entity);
-            } else if (problems.report(Problems.Type.FAILING, entity, detail, LOCK_REPORT_LIFETIME)) {
-                log.warn("{} {}. End that session's transaction; pg_stat_activity lists it", entity, detail);
-            }
-        }
-
-        private void answerAll(List<Submit> batch, List<Result> results, List<Submit> deferred) {
-            for (int i = 0; i < batch.size(); i++) {
-                Submit submit = batch.get(i);
-                if (submit.operation() instanceof Operation.Acquire(int shard, long _)
-                        && results.get(i) instanceof Result.Acquired) {
-                    acquiredNanos.put(shard, database.environment().nanos());
-                }
-                if (results.get(i) instanceof Result.Deferred) {
-                    deferred.add(submit);
-                } else {
-                    answer(
-                            submit,
-                            results.get(i) instanceof Result.Fenced
-                                    ? new Failed(new Abort.Fenced())
-                                    : new Succeeded(results.get(i)));
-                }
-            }
-        }
-
-        private static void failInDoubt(List<Submit> batch, String cause) {
-            for (Submit submit : batch) {
-                boolean writes = submit.operation() instanceof Operation.Commit;
-                answer(submit, new Failed(writes ? new Abort.InDoubt(cause) : new Abort.NotRun(cause)));
-            }
-        }
-
-        private void failQueued(String cause) {
-            for (ArrayDeque<Submit> waiting : List.of(queue, loads, locked)) {
-                waiting.forEach(submit -> answer(submit, new Failed(new Abort.NotRun(cause))));
-                waiting.clear();
-            }
-            database.environment().counters().setQueued(0);
-        }
-
-        private static void answer(Submit submit, Outcome outcome) {
-            if (submit.replyTo() != null) {
-                Self.send(submit.replyTo(), outcome);
+            });
+            attempts.values().removeIf(attempt -> attempt.batch.stage() != Stage.MAIN);
+            startIfFree(Stage.MAIN_LANE);
+            while (!attempts.isEmpty() && ended(Self.receive(Exit.class))) {
+                startIfFree(Stage.MAIN_LANE);
             }
         }
     }

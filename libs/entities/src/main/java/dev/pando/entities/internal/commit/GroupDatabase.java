@@ -1,7 +1,7 @@
 package dev.pando.entities.internal.commit;
 
-import dev.pando.core.ChildSpec;
 import dev.pando.core.Name;
+import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.sql.internal.entities.EntityStore;
@@ -10,6 +10,7 @@ import dev.pando.sql.internal.entities.Write;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The database of one shard group, as one node uses it. Thread-safe.
 ///
@@ -18,10 +19,9 @@ public record GroupDatabase(
         Environment environment,
         EntityStore store,
         Lease lease,
-        Timeline timeline,
+        RestoreDetector restores,
         CommitFailures failures,
         Name committer,
-        Name writer,
         String description) {
 
     public boolean hasCurrentLease() {
@@ -47,7 +47,7 @@ public record GroupDatabase(
 
     /// Queues an operation. The calling process gets a [Committer.Outcome].
     public void submit(Operation operation) {
-        Self.cast(committer, new Committer.Submit(operation, Self.pid(), false));
+        Self.cast(committer, new Committer.Submit(submission(operation, Self.pid()), false));
     }
 
     /// Waits without a timeout: the store bounds each transaction, and if the committer fails, the supervisor stops
@@ -59,24 +59,20 @@ public record GroupDatabase(
 
     /// Queues an operation whose outcome nobody needs.
     public void submitAndForget(Operation operation) {
-        Self.cast(committer, new Committer.Submit(operation, null, false));
+        Self.cast(committer, new Committer.Submit(submission(operation, null), false));
     }
 
-    /// As [#execute], in a transaction of its own, so that a failure affects no other entity.
-    public Committer.Outcome executeAlone(Operation operation) {
-        Self.cast(committer, new Committer.Submit(operation, Self.pid(), true));
+    /// As [#execute], after the application's SQL if there is any. It waits for as long as another session holds a
+    /// lock.
+    ///
+    /// @param alone whether it needs a transaction of its own, so that its failure affects no other entity
+    public Committer.Outcome commit(Operation.Commit commit, List<Write> sql, boolean alone) {
+        Self.cast(committer, new Committer.Submit(new Submission(commit, sql, Self.pid(), environment.nanos()), alone));
         return Self.receive(Committer.Outcome.class);
     }
 
-    /// As [#execute], after the application's SQL. It waits for as long as another session holds a lock.
-    public Committer.Outcome executeAfter(List<Write> sql, Operation.Commit commit) {
-        Self.cast(writer, new Writer.Submit(commit, sql, Self.pid(), environment.nanos()));
-        return Self.receive(Committer.Outcome.class);
-    }
-
-    /// The process behind [#executeAfter].
-    public ChildSpec writerSpec(String id) {
-        return ChildSpec.of(id, new Writer(this)).name(writer);
+    Submission submission(Operation operation, @Nullable Pid replyTo) {
+        return new Submission(operation, List.of(), replyTo, environment.nanos());
     }
 
     String unavailable(String cause) {

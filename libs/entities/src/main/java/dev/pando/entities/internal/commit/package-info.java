@@ -1,8 +1,9 @@
 /// One node's use of a shard group's database, the `GroupDatabase`.
 ///
-/// The `Committer` runs the operations of all turns in shared transactions, and explains a failure by an `Abort`.
-/// The `Writer` runs the commits that have SQL of the application, in the order of the `WriteQueues`.
-/// The `Timeline` notices a database that has gone back in time. The `LeaseKeeper` renews the `Lease`.
+/// - The `Committer` schedules all transactions. `CommitQueues` has the design note, and moves each `Submission` from
+///   `Stage` to stage. A `CommitAttempt` runs one transaction, and `Outcomes` explains a failure by an `Abort`.
+/// - The `RestoreDetector` notices a database that has gone back in time.
+/// - The `LeaseKeeper` renews the `Lease`, and `LocalShards` compares each renewal with the running shards.
 @NullMarked
 package dev.pando.entities.internal.commit;
 

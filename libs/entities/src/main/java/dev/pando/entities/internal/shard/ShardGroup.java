@@ -16,7 +16,7 @@ import dev.pando.entities.internal.commit.Committer;
 import dev.pando.entities.internal.commit.GroupDatabase;
 import dev.pando.entities.internal.commit.Lease;
 import dev.pando.entities.internal.commit.LeaseKeeper;
-import dev.pando.entities.internal.commit.Timeline;
+import dev.pando.entities.internal.commit.RestoreDetector;
 import dev.pando.entities.internal.job.Jobs;
 import dev.pando.entities.internal.peers.Admission;
 import dev.pando.entities.internal.peers.PeerContext;
@@ -93,10 +93,9 @@ public final class ShardGroup {
                 environment,
                 store,
                 new Lease(holder, environment.nanos()),
-                new Timeline(),
+                new RestoreDetector(),
                 new CommitFailures(),
                 name("committer"),
-                name("writer"),
                 essential ? "the database of " + Address.describe(region) : "the shared database");
         this.context = new TurnContext(
                 environment,
@@ -132,7 +131,6 @@ public final class ShardGroup {
                         .shutdown(POLLER_SHUTDOWN)));
         if (takesShards()) {
             children.addAll(List.of(
-                    database().writerSpec(id + "writer"),
                     shards.supervisor(),
                     ChildSpec.of(id + "members", new StartGate(() -> shards.awaitMembers(this::peers))),
                     ChildSpec.of(id + "inboxes", new InboxPoller(context)).shutdown(POLLER_SHUTDOWN),

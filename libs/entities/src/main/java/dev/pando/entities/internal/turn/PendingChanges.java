@@ -72,7 +72,11 @@ final class PendingChanges {
 
     /// Whether the commit is part of the node's group commit.
     boolean sharesTransaction() {
-        return writes.isEmpty() && !isLarge() && erasure.isEmpty();
+        return writes.isEmpty() && !needsOwnTransaction();
+    }
+
+    boolean needsOwnTransaction() {
+        return isLarge() || erasure.isPresent();
     }
 
     Stream<Key> receivers() {

@@ -12,7 +12,6 @@ import dev.pando.entities.internal.base.Origin;
 import dev.pando.entities.internal.base.Settings;
 import dev.pando.entities.internal.base.WriteContext;
 import dev.pando.entities.internal.commit.Abort;
-import dev.pando.entities.internal.commit.Committer;
 import dev.pando.entities.internal.transition.Changeset;
 import dev.pando.entities.internal.turn.Handler.Handled;
 import dev.pando.sql.internal.entities.Changes;
@@ -345,7 +344,8 @@ final class WorkingCopy {
         if (row.isPresent() || changes.hasEffects() || !answers.isEmpty()) {
             var commit =
                     new Operation.Commit(activation.key, turn.token(), changes.toChanges(row, answers), peeks(changes));
-            Result result = turn.resultOf(execute(commit, changes));
+            Result result =
+                    turn.resultOf(context.database().commit(commit, changes.writes, changes.needsOwnTransaction()));
             if (changes.isLarge()) {
                 activation.failures().largeCommitEnded(true);
             }
@@ -363,15 +363,6 @@ final class WorkingCopy {
             return List.of();
         }
         return changes.receivers().filter(context.waker()::isHere).toList();
-    }
-
-    private Committer.Outcome execute(Operation.Commit commit, PendingChanges changes) {
-        if (!changes.writes.isEmpty()) {
-            return context.database().executeAfter(changes.writes, commit);
-        }
-        return changes.sharesTransaction()
-                ? context.database().execute(commit)
-                : context.database().executeAlone(commit);
     }
 
     private void failed(PendingChanges changes, Abort abort) {

@@ -6,6 +6,7 @@ import dev.pando.sql.internal.entities.Checkpoint;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -20,29 +21,26 @@ import org.slf4j.LoggerFactory;
  *            requires the number of the last such transaction that was answered. A lost answer leaves the stored
  *            number too high, which does no harm. A node that finds it too low starts a new epoch, which all other
  *            nodes notice in turn. Each then fences its own tokens, and takes higher ones.
- *            Transactions with the application's SQL commit in any order. So each of their lanes stores a number of
+ *            The transactions of different lanes commit in any order. So each lane stores a number of
  *            its own, and every transaction requires those of all lanes.
  * Invariant. A database goes back to a prefix of its commits. So if it has a node's last confirmed numbers, it has
  *            everything that this node has written or read under its current tokens.
  */
 
 /// Runs a node's transactions, and notices when its database has gone back in time. It outlives a restart of the
-/// [Committer]. Other processes use only [#executeInLane].
-public final class Timeline {
+/// [Committer]. Each lane may call it concurrently.
+public final class RestoreDetector {
 
-    private static final Logger log = LoggerFactory.getLogger(Timeline.class);
+    private static final Logger log = LoggerFactory.getLogger(RestoreDetector.class);
 
-    private static final int COMMITTER = 0;
-
-    // Only the committer uses these fields.
+    // The monitor guards changes of all fields. It is never held during a transaction.
     private long confirmedNanos;
     private long highestToken;
 
-    /// The committer's confirmed number, without reads of inboxes. They do not wait for the disk, so a mere crash can
+    /// The main lane's confirmed number, without reads of inboxes. They do not wait for the disk, so a mere crash can
     /// lose them.
     private long synced;
 
-    // The monitor guards changes of these fields. It is never held during a transaction.
     private final SortedMap<Integer, Long> confirmedByLane = new TreeMap<>();
     private long epoch = Checkpoint.NO_EPOCH;
     private boolean joined;
@@ -52,66 +50,45 @@ public final class Timeline {
     /// The tokens up to this one are from before the database went back.
     private long staleToken;
 
-    /// Returns the results of the operations. After a [Result.Rewound] all tokens so far are [#isStale].
-    List<Result> execute(GroupDatabase database, List<Operation> operations) {
-        join(database);
-        Operation.Verify verify = next(COMMITTER);
-        List<Result> results = run(
-                database,
-                verify,
-                operations.stream()
-                        .map(operation -> operation instanceof Operation.Acquire acquire
-                                ? new Operation.Acquire(acquire.shard(), staleToken)
-                                : operation)
-                        .toList());
-        if (results.getFirst() instanceof Result.Rewound) {
-            rewind();
-        } else if (results.getFirst() instanceof Result.Done
-                && operations.stream().anyMatch(Operation::isCounted)) {
-            confirm(verify);
-            confirmedNanos = database.environment().nanos();
-            synced = operations.stream().anyMatch(Operation::writes) ? verify.number() : synced;
-            for (Result result : results) {
-                if (result instanceof Result.Acquired acquired) {
-                    highestToken = Math.max(highestToken, acquired.token());
-                }
-            }
+    /// Returns the results of the operations. After a [Result.Rewound] in the main lane, all tokens so far are
+    /// [#isStale].
+    List<Result> execute(GroupDatabase database, int lane, List<Operation> operations) {
+        if (lane == Stage.MAIN_LANE) {
+            join(database);
         }
-        return results.subList(1, results.size());
-    }
-
-    /// Runs commits with the application's SQL, and returns the result that all of them have. A [Result.Rewound]
-    /// takes effect once the committer meets it too.
-    Result executeInLane(GroupDatabase database, int lane, List<Operation.Commit> commits, Operation.Writes writes) {
+        List<Operation> batch = new ArrayList<>(operations.size() + 1);
         Operation.Verify verify;
         synchronized (this) {
-            if (commits.stream().anyMatch(commit -> isStale(commit.token()))) {
-                return new Result.Fenced();
+            if (!joined
+                    || operations.stream()
+                            .anyMatch(one -> one instanceof Operation.Guarded guarded && isStale(guarded.token()))) {
+                return Collections.nCopies(operations.size(), new Result.Rewound());
             }
             verify = next(lane);
+            batch.add(verify);
+            for (Operation operation : operations) {
+                batch.add(
+                        operation instanceof Operation.Acquire acquire
+                                ? new Operation.Acquire(acquire.shard(), staleToken)
+                                : operation);
+            }
             busyLanes++;
         }
         try {
-            List<Operation> operations = new ArrayList<>(commits);
-            operations.add(writes);
-            Result result = run(database, verify, operations).getFirst();
-            if (result instanceof Result.Done) {
-                confirm(verify);
+            List<Result> results = database.store()
+                    .execute(database.lease().holder(), database.environment().now(), batch);
+            if (results.getFirst() instanceof Result.Rewound && lane == Stage.MAIN_LANE) {
+                rewind();
+            } else if (results.getFirst() instanceof Result.Done
+                    && operations.stream().anyMatch(Operation::isCounted)) {
+                confirm(verify, operations, results, database.environment().nanos());
             }
-            return result;
+            return results.subList(1, results.size());
         } finally {
             synchronized (this) {
                 busyLanes--;
             }
         }
-    }
-
-    private static List<Result> run(GroupDatabase database, Operation.Verify verify, List<Operation> operations) {
-        List<Operation> batch = new ArrayList<>(operations.size() + 1);
-        batch.add(verify);
-        batch.addAll(operations);
-        return database.store()
-                .execute(database.lease().holder(), database.environment().now(), batch);
     }
 
     private synchronized Operation.Verify next(int lane) {
@@ -124,15 +101,25 @@ public final class Timeline {
         return new Checkpoint(epoch, confirmedByLane.getOrDefault(lane, 0L));
     }
 
-    private synchronized void confirm(Operation.Verify verify) {
+    private synchronized void confirm(
+            Operation.Verify verify, List<Operation> operations, List<Result> results, long nowNanos) {
         confirmedByLane.merge(verify.lane(), verify.number(), Math::max);
+        if (verify.lane() == Stage.MAIN_LANE) {
+            confirmedNanos = nowNanos;
+            synced = operations.stream().anyMatch(Operation::writes) ? verify.number() : synced;
+        }
+        for (Result result : results) {
+            if (result instanceof Result.Acquired acquired) {
+                highestToken = Math.max(highestToken, acquired.token());
+            }
+        }
     }
 
     /// Returns whether a checkpoint shows that the database has gone back, and then makes all tokens stale.
     ///
     /// @param afterNanos the checkpoint was read after this time
-    boolean rewindTo(Checkpoint stored, long afterNanos) {
-        boolean wentBack = joined && confirmedNanos - afterNanos < 0 && !stored.includes(confirmed(COMMITTER));
+    synchronized boolean rewindTo(Checkpoint stored, long afterNanos) {
+        boolean wentBack = joined && confirmedNanos - afterNanos < 0 && !stored.includes(confirmed(Stage.MAIN_LANE));
         if (wentBack) {
             rewind();
         }
@@ -144,13 +131,17 @@ public final class Timeline {
         staleToken = highestToken;
     }
 
-    boolean isStale(long token) {
+    synchronized boolean hasJoined() {
+        return joined;
+    }
+
+    synchronized boolean isStale(long token) {
         return token <= staleToken;
     }
 
-    /// Learns the database's epoch, unless it is known.
+    /// Learns the database's epoch, unless it is known. Only the main lane calls this.
     void join(GroupDatabase database) {
-        if (joined) {
+        if (hasJoined()) {
             return;
         }
         Environment environment = database.environment();
@@ -173,27 +164,27 @@ public final class Timeline {
                     database.description());
             database.lease().wentBack(environment.nanos());
         }
-        joined(stored);
-        confirmedNanos = environment.nanos();
+        joined(stored, environment.nanos());
     }
 
-    /// A lane that began before the rewind would pass its check once the committer's number has risen again.
+    /// A lane that began before the rewind would pass its check once the main lane's number has risen again.
     private synchronized SortedMap<Integer, Long> syncedByLane() {
         if (busyLanes > 0) {
             throw new StateStoreException("writes from before its restart are still running", true, null);
         }
         SortedMap<Integer, Long> lanes = new TreeMap<>(confirmedByLane);
-        lanes.put(COMMITTER, synced);
+        lanes.put(Stage.MAIN_LANE, synced);
         return lanes;
     }
 
-    private synchronized void joined(long storedEpoch) {
+    private synchronized void joined(long storedEpoch, long nowNanos) {
+        confirmedNanos = nowNanos;
         if (storedEpoch != epoch) {
             epoch = storedEpoch;
             synced = 0;
             confirmedByLane.clear();
         }
-        confirmedByLane.put(COMMITTER, synced);
+        confirmedByLane.put(Stage.MAIN_LANE, synced);
         joined = true;
     }
 }

@@ -1,0 +1,55 @@
+package dev.pando.entities.internal.commit;
+
+import dev.pando.core.Pid;
+import dev.pando.sql.internal.entities.Key;
+import dev.pando.sql.internal.entities.Operation;
+import dev.pando.sql.internal.entities.Write;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// An operation on its way through the [CommitQueues]. Only the [Committer] changes it.
+final class Submission {
+
+    static final long ANY_GROUP = 0;
+
+    final Operation operation;
+
+    /// The application's SQL, which commits with the operation.
+    final List<Write> sql;
+
+    final @Nullable Pid replyTo;
+    final long sinceNanos;
+
+    /// It shares a transaction only with its neighbours of the same group.
+    long group = ANY_GROUP;
+
+    /// Whether it has been reported as waiting for a lock.
+    boolean blocked;
+
+    Submission(Operation operation, List<Write> sql, @Nullable Pid replyTo, long sinceNanos) {
+        this.operation = operation;
+        this.sql = sql;
+        this.replyTo = replyTo;
+        this.sinceNanos = sinceNanos;
+    }
+
+    /// The entity that commits; empty for other operations.
+    Optional<Key> entity() {
+        return operation instanceof Operation.Commit commit ? Optional.of(commit.key()) : Optional.empty();
+    }
+
+    /// Its share of [Stage#statementsMax].
+    int statements() {
+        return Math.max(sql.size(), 1);
+    }
+
+    boolean hasOnlyPlainStatements() {
+        return sql.stream().allMatch(write -> write instanceof Write.Statement statement && statement.isShareable());
+    }
+
+    @Override
+    public String toString() {
+        return entity().map(Key::toString).orElse(operation.getClass().getSimpleName());
+    }
+}
