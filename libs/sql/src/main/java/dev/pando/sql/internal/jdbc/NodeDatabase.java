@@ -26,9 +26,6 @@ public final class NodeDatabase implements DataSource, AutoCloseable {
     /// Nobody closes it, because a transaction may outlast its node. It runs only daemon threads.
     static final Host HOST = Host.jvm();
 
-    /// Of a data source without a pool.
-    static final int IDLE_SESSIONS_MAX = 11;
-
     private static final Logger log = LoggerFactory.getLogger("dev.pando.sql");
 
     private static final Duration RESERVE_TIMEOUT = Duration.ofSeconds(2);
@@ -51,7 +48,7 @@ public final class NodeDatabase implements DataSource, AutoCloseable {
         this.cluster = cluster;
         this.configuredSchema = schema;
         this.configuredReserve = reserve;
-        this.sessions = new SessionCache(HOST, source, IDLE_SESSIONS_MAX);
+        this.sessions = new SessionCache(HOST, source, ConnectionBudget.UNPOOLED_IDLE_MAX);
     }
 
     Sessions sessions() {

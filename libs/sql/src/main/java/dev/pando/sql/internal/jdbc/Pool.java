@@ -64,13 +64,12 @@ sealed interface Pool {
     /// Any other pool. JDBC cannot ask for its size, so the node borrows a few connections at once when it starts.
     record Probed(int size) implements Pool {
 
-        private static final int PROBES = 4;
         private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
         static Probed of(Host host, DataSource source) {
             List<Session> sessions = new ArrayList<>();
             try {
-                while (sessions.size() < PROBES) {
+                while (sessions.size() < ConnectionBudget.AMPLE_CAPACITY) {
                     sessions.add(Session.open(host, source, PROBE_TIMEOUT));
                 }
                 return new Probed(Integer.MAX_VALUE);

@@ -29,12 +29,10 @@ import org.jspecify.annotations.Nullable;
 /// connection, or a further one that a thread of its own borrows. A reserved connection is exchanged regularly, so
 /// that the pool can retire it and suspects no leak, but only after its successor has arrived.
 ///
-/// **Invariant.** Of a reserve of two or more, ordinary transactions leave one connection to urgent ones. They also
-/// never hold a whole pool of two or more. Those with the application's SQL leave one more, unless there is only one.
+/// **Invariant.** A transaction gets a connection only within the [ConnectionBudget].
 final class PoolReserve implements Sessions {
 
     private static final Duration REFILL_INTERVAL = Duration.ofMillis(250);
-    private static final int DEFAULT_RESERVE = 2;
 
     private static final class Waiter {
         final Use use;
@@ -57,7 +55,6 @@ final class PoolReserve implements Sessions {
     private final Host host;
     private final DataSource source;
     private final Pool pool;
-    private final OptionalInt configured;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
@@ -73,20 +70,16 @@ final class PoolReserve implements Sessions {
     /// The sessions that go back to the pool once the lock is released.
     private final List<Session> surplus = new ArrayList<>();
 
-    /// The most connections that this node could have had at once.
-    private int capacity;
-
+    private ConnectionBudget budget;
     private int borrowing;
-    private boolean runsApplicationSql;
     private boolean closed;
 
-    /// @param configured the size of the reserve. By default it is two, and three once the application's SQL has run,
-    ///     but at most half of the free connections
+    /// @param configured see [ConnectionBudget]
     PoolReserve(Host host, DataSource source, Pool pool, OptionalInt configured) {
         this.host = host;
         this.source = source;
         this.pool = pool;
-        this.configured = configured;
+        this.budget = new ConnectionBudget(0, configured, false);
     }
 
     /// Fills the reserve, and returns its size. If the pool is exhausted, the attempts go on after the timeout.
@@ -95,7 +88,7 @@ final class PoolReserve implements Sessions {
         lock.lock();
         try {
             long left = timeout.toNanos();
-            while (held.size() < reserve() && borrowing > 0 && left > 0) {
+            while (held.size() < budget.reserve() && borrowing > 0 && left > 0) {
                 left = changed.awaitNanos(left);
             }
         } catch (InterruptedException _) {
@@ -103,18 +96,14 @@ final class PoolReserve implements Sessions {
         } finally {
             unlock();
         }
-        return reserve();
-    }
-
-    private int reserve() {
-        return configured.orElse(Math.min(DEFAULT_RESERVE + (runsApplicationSql ? 1 : 0), capacity / 2));
+        return budget.reserve();
     }
 
     private void refill() {
         lock.lock();
         try {
             if (!closed) {
-                capacity = Math.max(capacity, pool.capacity(held.size()));
+                budget = budget.withCapacityOfAtLeast(pool.capacity(held.size()));
                 borrow();
                 Scheduler scheduler = host.scheduler();
                 var _ = scheduler.at(
@@ -130,7 +119,9 @@ final class PoolReserve implements Sessions {
         var waiter = new Waiter(use);
         lock.lock();
         try {
-            runsApplicationSql |= use == Use.APPLICATION;
+            if (use == Use.APPLICATION) {
+                budget = budget.withApplicationSql();
+            }
             waiters.add(waiter);
             serve(waiter.isUrgent());
             if (waiter.session == null) {
@@ -203,30 +194,19 @@ final class PoolReserve implements Sessions {
     }
 
     private boolean admitsOrdinary() {
-        return inOrdinaryUse.size() < ordinaryPlaces();
+        return inOrdinaryUse.size() < budget.ordinaryPlaces(held.size());
     }
 
     private boolean admitsApplication() {
-        return inApplicationUse.size() < Math.max(1, ordinaryPlaces() - 1);
-    }
-
-    private int ordinaryPlaces() {
-        return Math.clamp(held.size() - keptForUrgent(), 1, ordinaryMax());
-    }
-
-    private int keptForUrgent() {
-        return reserve() >= 2 ? 1 : 0;
-    }
-
-    private int ordinaryMax() {
-        return Math.max(1, capacity - 1);
+        return inApplicationUse.size() < budget.applicationPlaces(held.size());
     }
 
     /// Asks the pool for the connections that the reserve and the waiters lack.
     private void borrow() {
         long admissible = waiting(Use.URGENT)
-                + Math.min(waiting(Use.ORDINARY) + waiting(Use.APPLICATION), ordinaryMax() - inOrdinaryUse.size());
-        long lacking = Math.max(admissible, reserve() - countFresh());
+                + Math.min(
+                        waiting(Use.ORDINARY) + waiting(Use.APPLICATION), budget.ordinaryMax() - inOrdinaryUse.size());
+        long lacking = Math.max(admissible, budget.reserve() - countFresh());
         while (!closed && borrowing < lacking) {
             borrowing++;
             var _ = host.scheduler().start("borrow a connection", this::borrowOne);
@@ -294,10 +274,10 @@ final class PoolReserve implements Sessions {
     /// application's SQL counts as part of the reserve.
     private void releaseSurplus() {
         for (Session session : List.copyOf(held.keySet())) {
-            boolean spare = held.size() > reserve() + Math.max(inApplicationUse.size() - 1, 0)
-                    && idle.size() > keptForUrgent()
+            boolean spare = held.size() > budget.reserve() + Math.max(inApplicationUse.size() - 1, 0)
+                    && idle.size() > budget.keptForUrgent()
                     && idle.contains(session);
-            if (spare && (!isFresh(session) || countFresh() > reserve())) {
+            if (spare && (!isFresh(session) || countFresh() > budget.reserve())) {
                 release(session);
             }
         }

@@ -18,7 +18,7 @@ public final class RetryingDatabase implements Database {
     private volatile boolean closed;
 
     public RetryingDatabase(DataSource source) {
-        this.sessions = new SessionCache(NodeDatabase.HOST, source, NodeDatabase.IDLE_SESSIONS_MAX);
+        this.sessions = new SessionCache(NodeDatabase.HOST, source, ConnectionBudget.UNPOOLED_IDLE_MAX);
         this.transactions = new Transactions(source, sessions, true);
         this.identity = new DatabaseIdentity(transactions);
     }

@@ -10,6 +10,7 @@ import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -242,11 +243,25 @@ public final class Session implements AutoCloseable {
         abort();
     }
 
+    /// Bypasses the pool's wrapper, because Agroal never takes back a connection whose wrapper was aborted.
     private void abort() {
         try {
-            connection.abort(Runnable::run);
+            if (!connection.isClosed()) {
+                physicalConnection().abort(Runnable::run);
+            }
         } catch (SQLException | RuntimeException _) {
             // It is closed already, or the driver cannot abort.
+        }
+    }
+
+    private Connection physicalConnection() {
+        try {
+            // Some wrappers return themselves when they are asked for a Connection.
+            return postgres.isPresent() && postgres.get().driver() instanceof Connection driver
+                    ? driver
+                    : Objects.requireNonNullElse(connection.unwrap(Connection.class), connection);
+        } catch (SQLException | RuntimeException _) {
+            return connection;
         }
     }
 

@@ -4,7 +4,7 @@
 /// - `Transactions` runs each transaction in a `Session`, which bounds every wait. A `TransactionControl` begins and
 ///   ends it, and `Fault` classifies its errors. `RetryingDatabase` adapts that to the store of entities.
 /// - A `NodeDatabase` gives all parts of a node one schema and the same `Sessions`: a `PoolReserve`, which has the
-///   design note on sharing the application's `Pool`, or else a `SessionCache`.
+///   design note on sharing the application's `Pool`, or else a `SessionCache`. `ConnectionBudget` has their limits.
 /// - `Migration` has `SearchPath` choose the schema, `Grants` check the privileges, and a `ScriptRun` apply the
 ///   `Scripts`. `ManualMigration` prints them.
 /// - `SqliteLocks` has the design note on sharing a SQLite file.

@@ -17,6 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -144,9 +145,30 @@ final class PoolReserveTest {
 
     @Test
     @Tag("slow")
-    void theSizeOfAnUnknownPoolIsProbed() {
-        pool.setMaximumPoolSize(3);
-        assertThat(Pool.Probed.of(HOST, pool).capacity(0)).isEqualTo(3);
+    void aNodeWithWritesReservesAtMostHalfOfAnUnknownPool() {
+        pool.setMaximumPoolSize(5);
+
+        int capacity = Pool.Probed.of(HOST, pool).capacity(0);
+
+        assertThat(capacity).isEqualTo(5);
+        assertThat(new ConnectionBudget(capacity, OptionalInt.empty(), true).reserve())
+                .isEqualTo(2);
+    }
+
+    /// As in Agroal 3.0.
+    @Test
+    void aDroppedConnectionReturnsToAPoolThatIgnoresCloseAfterAbort() throws SQLException {
+        var aborted = new AtomicBoolean();
+        Connection wrapper = Proxies.of(Connection.class, pool.getConnection(), call -> {
+            aborted.compareAndSet(false, call.name().equals("abort"));
+            return aborted.get() ? null : call.proceed();
+        });
+
+        try (Session session = Session.of(HOST, wrapper)) {
+            session.drop();
+        }
+
+        assertThat(active()).isZero();
     }
 
     private PoolReserve reserveOf(int size) throws SQLException {

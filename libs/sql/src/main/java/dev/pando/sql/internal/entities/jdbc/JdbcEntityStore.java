@@ -15,6 +15,7 @@ import dev.pando.sql.internal.entities.Packet;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.StoredItem;
 import dev.pando.sql.internal.jdbc.ApplicationSql;
+import dev.pando.sql.internal.jdbc.ConnectionBudget;
 import dev.pando.sql.internal.jdbc.Database;
 import dev.pando.sql.internal.jdbc.Database.Mode;
 import dev.pando.sql.internal.jdbc.ImmediateTransactions;
@@ -38,7 +39,6 @@ public final class JdbcEntityStore implements EntityStore {
     /// For each table. It keeps a purge from delaying the commits of SQLite for long.
     private static final int PURGE_ROWS_MAX = 1000;
 
-    private static final int CALLER_CONNECTIONS = 2;
     private static final Duration CALLER_TIMEOUT = Duration.ofSeconds(15);
 
     @FunctionalInterface
@@ -50,7 +50,7 @@ public final class JdbcEntityStore implements EntityStore {
     private final Product product;
     private final String clusterName;
     private final String place;
-    private final Semaphore callers = new Semaphore(CALLER_CONNECTIONS, true);
+    private final Semaphore callers = new Semaphore(ConnectionBudget.QUERIES_MAX, true);
 
     /// The cluster gets another number if its tables are emptied.
     private volatile int cluster;

@@ -1,0 +1,55 @@
+package dev.pando.sql.internal.jdbc;
+
+import java.util.OptionalInt;
+
+/// How many connections a node keeps, and how many it uses for each purpose. Each purpose leaves a connection to the
+/// more urgent ones: leases come first, then Pando's own transactions, and then the application's SQL.
+///
+/// @param capacity the most connections that the node could have had at once
+/// @param configured the size of the reserve, if the application has set it
+/// @param runsApplicationSql whether an entity has written to the application's tables
+public record ConnectionBudget(int capacity, OptionalInt configured, boolean runsApplicationSql) {
+
+    /// One for leases, and one for commits.
+    private static final int DEFAULT_RESERVE = 2;
+
+    /// For the queries of the application's threads, of which there may be any number.
+    public static final int QUERIES_MAX = 2;
+
+    /// The idle connections that a node keeps of a data source without a pool.
+    static final int UNPOOLED_IDLE_MAX = 11;
+
+    /// A larger pool gets the same reserve.
+    static final int AMPLE_CAPACITY = 2 * (DEFAULT_RESERVE + 1);
+
+    ConnectionBudget withCapacityOfAtLeast(int seen) {
+        return new ConnectionBudget(Math.max(capacity, seen), configured, runsApplicationSql);
+    }
+
+    ConnectionBudget withApplicationSql() {
+        return new ConnectionBudget(capacity, configured, true);
+    }
+
+    /// The connections that the node never gives back.
+    int reserve() {
+        return configured.orElse(Math.min(DEFAULT_RESERVE + (runsApplicationSql ? 1 : 0), capacity / 2));
+    }
+
+    int keptForUrgent() {
+        return reserve() >= DEFAULT_RESERVE ? 1 : 0;
+    }
+
+    int ordinaryMax() {
+        return Math.max(1, capacity - 1);
+    }
+
+    /// How many of the held connections may run transactions that are not urgent.
+    int ordinaryPlaces(int held) {
+        return Math.clamp(held - keptForUrgent(), 1, ordinaryMax());
+    }
+
+    /// How many of those may run the application's SQL.
+    int applicationPlaces(int held) {
+        return Math.max(1, ordinaryPlaces(held) - 1);
+    }
+}
