@@ -43,10 +43,11 @@ public record Inspection(
         failedReceivers = List.copyOf(failedReceivers);
     }
 
-    /// A handler, or its `afterCommit` code, that is running.
+    /// A handler, or its `afterCommit` code, that is running, or a request whose commit waits for a lock.
     ///
-    /// @param request the simple name of its class
-    /// @param hung whether it has been running for 10 seconds
+    /// @param request the simple name of its class, followed by `, whose commit waits for a lock` once that wait
+    ///     has lasted 2 seconds. The stack is then empty
+    /// @param hung whether its code has been running for 10 seconds
     /// @param stack one frame on each line
     public record Handler(String request, Duration runningFor, boolean hung, String stack) {}
 

@@ -157,6 +157,35 @@ final class BlockedWritesTest {
         }
     }
 
+    @Test
+    void aBlockedWriteKeepsItsPlaceInTheQueueOfTheLock() throws Exception {
+        try (var shop = new Shop(Product.POSTGRES, folder);
+                Connection locker = lock(shop)) {
+            shop.pando.send(new Customer("ada"), shop.write(COUNT_UP));
+
+            Poll.untilEqual(
+                    "the sessions that wait for longer than a retry", 1L, () -> Jdbc.number(shop::connect, """
+                        select count(*) from pg_stat_activity
+                        where datname = current_database() and wait_event_type = 'Lock' and query_start < now() - interval '1 s'
+                        """));
+            callOthers(shop);
+            locker.rollback();
+
+            assertThat(shop.count("ada")).isOne();
+        }
+    }
+
+    @Test
+    void aSerializationFailureThatNeverPassesFailsItsRequest() throws Exception {
+        try (var shop = new Shop(Product.POSTGRES, folder)) {
+            var stale = shop.write("do 'begin raise serialization_failure; end'");
+
+            assertThat(fails(Reason.FAILED, () -> shop.pando.call(new Customer("ada"), stale, Duration.ofMinutes(1))))
+                    .contains("SQLState 40001");
+            assertThat(shop.call("ada", shop.write(AUDIT, "a"))).isOne();
+        }
+    }
+
     private static Connection lock(Shop shop) throws SQLException {
         shop.execute("insert into customers values ('', '')");
         Connection locker = shop.connect();

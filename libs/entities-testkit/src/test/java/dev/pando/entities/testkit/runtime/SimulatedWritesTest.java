@@ -5,10 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pando.Ask;
 import dev.pando.Entity;
 import dev.pando.InMemoryEntity;
+import dev.pando.Inspection;
+import dev.pando.core.Self;
 import dev.pando.core.Step;
 import dev.pando.entities.testkit.EntityTester;
 import dev.pando.entities.testkit.SqlWrite;
+import dev.pando.entities.testkit.internal.Interceptor;
 import dev.pando.entities.testkit.internal.MemoryEntityStore;
+import dev.pando.sql.internal.entities.Operation;
+import dev.pando.sql.internal.entities.Result;
+import dev.pando.sql.internal.entities.Write;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -114,6 +122,66 @@ final class SimulatedWritesTest extends RuntimeFixture {
 
         assertThat(add("")).isEqualTo("a");
         assertThat(add("b")).isEqualTo("ab");
+    }
+
+    /// The word "stuck" never gets its lock, and all others get theirs after a second in its queue.
+    private void keepLocksBusy() {
+        interceptor = (batch, transaction) -> {
+            Operation.Writes writes = Operation.Writes.among(batch).orElse(null);
+            if (writes != null
+                    && (writes.lockTimeout().compareTo(SECOND) < 0
+                            || writes.sql().contains(Write.Statement.of(INSERT, "stuck")))) {
+                Self.sleep(writes.lockTimeout());
+                return Collections.nCopies(batch.size(), new Result.Locked());
+            }
+            Self.sleep(writes == null ? Duration.ZERO : SECOND);
+            return transaction.apply(batch);
+        };
+    }
+
+    @Test
+    void noWriteStarvesAtABusyLockOrBehindOneThatIsNeverFreed() {
+        keepLocksBusy();
+        cluster.runOn("n1", pando -> pando.send(WORDS, new Words.Add("stuck")));
+        cluster.runFor(SECOND.multipliedBy(5));
+
+        cluster.runOn("n1", pando -> numbers(20).forEach(word -> pando.send(new Words(word), new Words.Add(word))));
+        cluster.runFor(SECOND.multipliedBy(40));
+
+        assertThat(cluster.writes()).hasSize(20).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void inspectShowsAWaitForALockWhileItLasts() {
+        Supplier<Inspection> inspection = () -> cluster.callOn("n1", pando -> pando.inspect(WORDS));
+        keepLocksBusy();
+        cluster.runOn("n1", pando -> pando.send(WORDS, new Words.Add("stuck")));
+        cluster.runFor(SECOND.multipliedBy(12));
+
+        assertThat(inspection.get().handler()).hasValueSatisfying(handler -> {
+            assertThat(handler.request()).isEqualTo("Add, whose commit waits for a lock");
+            assertThat(handler.runningFor()).isGreaterThan(SECOND.multipliedBy(10));
+            assertThat(handler.hung()).isFalse();
+        });
+        interceptor = Interceptor.NONE;
+        assertThat(add("")).isEqualTo("stuck");
+        assertThat(inspection.get().handler()).isEmpty();
+    }
+
+    @Test
+    void aRefusedWriteCountsAsAnErrorOfItsRequest() {
+        cluster.refuseWrites(_ -> true);
+        cluster.runOn("n1", pando -> pando.send(WORDS, new Words.Add("a")));
+        cluster.runFor(SECOND);
+
+        var owner = cluster.nodes().member(cluster.nodeOf(WORDS).orElseThrow());
+        assertThat(owner.app()
+                        .runtime()
+                        .counters()
+                        .recent()
+                        .figures(owner.node().host().clock().nanos()))
+                .singleElement()
+                .satisfies(figures -> assertThat(figures.failures()).isOne());
     }
 
     @Test

@@ -52,7 +52,9 @@ final class CommitAttempt implements ProcessBody {
             return;
         }
         ending = transact();
-        if (ending instanceof RolledBack(Result.Locked _) && batch.pause().isPositive()) {
+        if (ending instanceof RolledBack(Result result)
+                && CommitQueues.isContention(result)
+                && batch.pause().isPositive()) {
             Self.sleep(batch.pause());
         } else if (ending instanceof RolledBack(Result.Rewound _)
                 && batch.stage() != Stage.MAIN

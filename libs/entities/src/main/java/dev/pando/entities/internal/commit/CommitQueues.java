@@ -7,12 +7,15 @@ import dev.pando.sql.internal.entities.Write;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
 
 /*
  * Problem.   A transaction for each operation is slow, and a node has few connections. But any operation may be refused
@@ -23,9 +26,11 @@ import java.util.SequencedMap;
  *            operation at fault is alone. That one is refused, or moves on if it was slow or has met a lock:
  *
  *                without the application's SQL   MAIN -> MAIN_RETRY
- *                with it                         SHARED -> ALONE -> RETRY
+ *                with it                         SHARED -> ALONE -> RETRY <-> LOCK_WAIT
  *
- *            Blocked operations take turns with short attempts, and hold no connection in between.
+ *            Blocked operations take turns with short attempts, and hold no connection in between. A short attempt
+ *            never reaches the head of a busy lock's queue, so the write that has waited longest stays in that queue,
+ *            if the pool can spare a connection. Then it is the next one's turn, because a lock may never be freed.
  *            Loads have a queue of their own. The store defers those that would read too much, and commits then
  *            overtake them, so turns that hold memory end before further ones get theirs.
  * Invariant. An operation is refused only for a failure that it had alone. The main lane never runs the application's
@@ -42,6 +47,12 @@ final class CommitQueues {
     /// The blocked writes share this lock timeout, so that each is retried soon however many there are.
     private static final Duration RETRY_ROUND = Duration.ofMillis(500);
 
+    /// It ends before the write's own timeout, which would cancel the statement or kill the code.
+    private static final Duration LOCK_WAIT_TIMEOUT = Write.TIMEOUT_MAX.minus(RETRY_ROUND.multipliedBy(2));
+
+    /// A trigger for optimistic locking reports a stale version as a serialization failure, which no retry fixes.
+    private static final int CONFLICT_ATTEMPTS = 10;
+
     /// Quarters find one bad commit in as many transactions as halves, and many bad ones in a third fewer.
     private static final int PARTS = 4;
 
@@ -51,6 +62,12 @@ final class CommitQueues {
     /// @param split the number of that transaction, or 0
     record QueueId(String kind, long split) {
         static final QueueId WITHOUT_SQL = new QueueId("", 0);
+
+        static QueueId of(Submission submission) {
+            return submission.sql.isEmpty()
+                    ? WITHOUT_SQL
+                    : new QueueId(submission.entity().orElseThrow().kind(), 0);
+        }
     }
 
     /// The contents of one transaction.
@@ -82,8 +99,14 @@ final class CommitQueues {
                         .toList();
                 operations.add(
                         stage() == Stage.SHARED
-                                ? new Operation.Writes(sql, lockTimeout, SHARED_STATEMENT_TIMEOUT, SHARED_TIMEOUT)
-                                : new Operation.Writes(sql, lockTimeout, Write.TIMEOUT_MAX, Write.TIMEOUT_MAX));
+                                ? new Operation.Writes(
+                                        sql, lockTimeout, SHARED_STATEMENT_TIMEOUT, SHARED_TIMEOUT, false)
+                                : new Operation.Writes(
+                                        sql,
+                                        lockTimeout,
+                                        Write.TIMEOUT_MAX,
+                                        Write.TIMEOUT_MAX,
+                                        stage() == Stage.LOCK_WAIT));
             }
             return operations;
         }
@@ -92,7 +115,7 @@ final class CommitQueues {
         /// and an attempt without writes holds the lock of its shard, which a failover needs.
         Duration pause() {
             return switch (stage()) {
-                case MAIN, SHARED, ALONE -> Duration.ZERO;
+                case MAIN, SHARED, ALONE, LOCK_WAIT -> Duration.ZERO;
                 case MAIN_RETRY -> RETRY_ROUND.dividedBy(2);
                 case RETRY -> lockTimeout;
             };
@@ -101,6 +124,9 @@ final class CommitQueues {
 
     /// No queue in it is empty.
     private final Map<Stage, SequencedMap<QueueId, Deque<Submission>>> waiting = new EnumMap<>(Stage.class);
+
+    /// The writes in the queues of [Stage#RETRY] that may get a turn in [Stage#LOCK_WAIT].
+    private final Set<Submission> starving = new LinkedHashSet<>();
 
     private final Deque<Submission> loads = new ArrayDeque<>();
     private long lastGroup;
@@ -125,10 +151,7 @@ final class CommitQueues {
     }
 
     private void add(Stage stage, Submission submission) {
-        QueueId id = stage.runsApplicationSql()
-                ? new QueueId(submission.entity().orElseThrow().kind(), 0)
-                : QueueId.WITHOUT_SQL;
-        queue(stage, id).add(submission);
+        queue(stage, QueueId.of(submission)).add(submission);
     }
 
     private SequencedMap<QueueId, Deque<Submission>> queues(Stage stage) {
@@ -149,16 +172,21 @@ final class CommitQueues {
 
     /// Whether a free lane of the stage has work.
     boolean hasWork(Stage stage) {
-        return size(stage) > 0;
+        return stage == Stage.LOCK_WAIT ? !starving.isEmpty() : size(stage) > 0;
     }
 
     /// Removes the next transaction of a lane from the queues.
     Batch take(int lane) {
         Stage stage = Stage.LANES.get(lane);
+        if (stage == Stage.LOCK_WAIT) {
+            Submission oldest = takeOldest();
+            return new Batch(lane, QueueId.of(oldest), List.of(oldest), lockTimeout(stage));
+        }
         List<Submission> taken = new ArrayList<>();
         var next = queues(stage).pollFirstEntry();
         if (next != null) {
             takeGroup(stage, next.getValue(), taken);
+            starving.remove(taken.getFirst());
             if (!next.getValue().isEmpty()) {
                 queues(stage).putLast(next.getKey(), next.getValue());
             }
@@ -169,6 +197,15 @@ final class CommitQueues {
             }
         }
         return new Batch(lane, next == null ? QueueId.WITHOUT_SQL : next.getKey(), taken, lockTimeout(stage));
+    }
+
+    private Submission takeOldest() {
+        Submission oldest =
+                Collections.min(starving, (a, b) -> Long.signum(a.starvingSinceNanos - b.starvingSinceNanos));
+        starving.remove(oldest);
+        queue(Stage.RETRY, QueueId.of(oldest)).remove(oldest);
+        queues(Stage.RETRY).values().removeIf(Deque::isEmpty);
+        return oldest;
     }
 
     private static void takeGroup(Stage stage, Deque<Submission> queue, List<Submission> taken) {
@@ -191,6 +228,7 @@ final class CommitQueues {
             case SHARED -> shareOfRound(SHARED_LOCK_TIMEOUT);
             case ALONE -> shareOfRound(ALONE_LOCK_TIMEOUT);
             case RETRY -> shareOfRound(RETRY_ROUND);
+            case LOCK_WAIT -> LOCK_WAIT_TIMEOUT;
         };
     }
 
@@ -200,26 +238,49 @@ final class CommitQueues {
     }
 
     /// Queues the operations of a transaction that was rolled back, and returns true, unless its result is final.
-    boolean retry(Batch batch, Result result) {
-        boolean locked = result instanceof Result.Locked;
+    boolean retry(Batch batch, Result result, long nowNanos) {
+        boolean contended = isContention(result);
         boolean slow = failedAs(WriteFailed.Reason.TIMED_OUT, result);
         boolean refused = result instanceof Result.Fenced || failedAs(WriteFailed.Reason.REFUSED, result);
         int size = batch.submissions().size();
-        if (size > 1 && (locked || slow || refused)) {
+        if (size > 1 && (contended || slow || refused)) {
             // Larger parts would wait for a slow statement again at each step.
             split(batch, slow ? 1 : Math.ceilDiv(size, PARTS));
             return true;
         }
         Submission single = batch.submissions().getFirst();
-        boolean waitsLongerAlone = lockTimeout(Stage.ALONE).compareTo(SHARED_LOCK_TIMEOUT) > 0;
-        if (batch.stage() == Stage.SHARED && (slow || (locked && waitsLongerAlone))) {
-            add(Stage.ALONE, single);
-        } else if (locked) {
-            add(batch.stage().runsApplicationSql() ? Stage.RETRY : Stage.MAIN_RETRY, single);
-        } else {
+        if (failedAs(WriteFailed.Reason.CONFLICT, result) && ++single.conflicts == CONFLICT_ATTEMPTS) {
             return false;
         }
-        return true;
+        boolean retries = switch (batch.stage()) {
+            case MAIN, MAIN_RETRY, ALONE, RETRY -> contended;
+            case SHARED -> contended || slow;
+            // The wait may have used up its time, or the pool had no connection to spare.
+            case LOCK_WAIT -> contended || slow || failedAs(WriteFailed.Reason.UNAVAILABLE, result);
+        };
+        if (retries) {
+            add(stageAfter(batch.stage(), slow), single);
+            if (batch.stage() == Stage.LOCK_WAIT) {
+                single.starvingSinceNanos = nowNanos;
+            } else if (batch.stage() == Stage.RETRY && single.blocked) {
+                starving.add(single);
+            }
+        }
+        return retries;
+    }
+
+    private Stage stageAfter(Stage stage, boolean slow) {
+        return switch (stage) {
+            case MAIN, MAIN_RETRY -> Stage.MAIN_RETRY;
+            case SHARED ->
+                slow || lockTimeout(Stage.ALONE).compareTo(SHARED_LOCK_TIMEOUT) > 0 ? Stage.ALONE : Stage.RETRY;
+            case ALONE, RETRY, LOCK_WAIT -> Stage.RETRY;
+        };
+    }
+
+    /// Whether another transaction may have been in the way.
+    static boolean isContention(Result result) {
+        return result instanceof Result.Locked || failedAs(WriteFailed.Reason.CONFLICT, result);
     }
 
     private static boolean failedAs(WriteFailed.Reason reason, Result result) {

@@ -240,7 +240,7 @@ public record Committer(GroupDatabase database, Claimant claimant)
             } else if (result instanceof Result.Locked && batch.pause().isPositive()) {
                 outcomes.metLock(batch.submissions().getFirst());
             }
-            if (!queues.retry(batch, result)) {
+            if (!queues.retry(batch, result, database.environment().nanos())) {
                 batch.submissions().forEach(submission -> outcomes.answer(submission, result));
             }
         }

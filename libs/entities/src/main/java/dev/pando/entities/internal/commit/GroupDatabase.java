@@ -66,13 +66,16 @@ public record GroupDatabase(
     /// lock.
     ///
     /// @param alone whether it needs a transaction of its own, so that its failure affects no other entity
-    public Committer.Outcome commit(Operation.Commit commit, List<Write> sql, boolean alone) {
-        Self.cast(committer, new Committer.Submit(new Submission(commit, sql, Self.pid(), environment.nanos()), alone));
+    /// @param onBlocked runs in another process if it has to wait long for a lock
+    public Committer.Outcome commit(Operation.Commit commit, List<Write> sql, boolean alone, Runnable onBlocked) {
+        Self.cast(
+                committer,
+                new Committer.Submit(new Submission(commit, sql, Self.pid(), environment.nanos(), onBlocked), alone));
         return Self.receive(Committer.Outcome.class);
     }
 
     Submission submission(Operation operation, @Nullable Pid replyTo) {
-        return new Submission(operation, List.of(), replyTo, environment.nanos());
+        return new Submission(operation, List.of(), replyTo, environment.nanos(), () -> {});
     }
 
     String unavailable(String cause) {

@@ -43,7 +43,7 @@ record Outcomes(GroupDatabase database) {
     private Abort abortOf(WriteFailed failed) {
         String error = failed.error();
         return switch (failed.reason()) {
-            case REFUSED -> new Abort.WriteRefused(error);
+            case REFUSED, CONFLICT -> new Abort.WriteRefused(error);
             case TIMED_OUT ->
                 new Abort.WriteRefused("it was cancelled, and may take at most " + Write.TIMEOUT_MAX.toSeconds() + " s"
                         + (error.isEmpty() ? "" : ": " + error));
@@ -65,7 +65,10 @@ record Outcomes(GroupDatabase database) {
     /// Notes that an operation has met a lock in a transaction of its own.
     void metLock(Submission submission) {
         if (database.environment().nanos() - submission.sinceNanos > LOCK_TOLERANCE.toNanos()) {
-            submission.blocked = true;
+            if (!submission.blocked) {
+                submission.blocked = true;
+                submission.onBlocked.run();
+            }
             String detail = submission.sql.isEmpty()
                     ? "waits for a row that another session of the database has locked"
                     : "has a write that waits for a lock of another session of the database";

@@ -13,12 +13,14 @@ enum Stage {
     /// One commit with code or with a slow statement.
     ALONE(1, 0),
     /// One commit whose SQL has met a lock.
-    RETRY(1, 0);
+    RETRY(1, 0),
+    /// The blocked write that has waited longest. It keeps its place in the queue of the lock.
+    LOCK_WAIT(1, 0);
 
     static final int MAIN_LANE = 0;
 
-    /// The stage of each lane. A lane runs one transaction at a time.
-    static final List<Stage> LANES = List.of(MAIN, SHARED, ALONE, ALONE, ALONE, RETRY, MAIN_RETRY);
+    /// The stage of each lane. A lane runs one transaction at a time. Free lanes take their work in this order.
+    static final List<Stage> LANES = List.of(MAIN, SHARED, ALONE, ALONE, ALONE, LOCK_WAIT, RETRY, MAIN_RETRY);
 
     // The limits of a transaction with several operations.
     final int statementsMax;

@@ -21,17 +21,28 @@ final class Submission {
     final @Nullable Pid replyTo;
     final long sinceNanos;
 
+    /// Runs in the committer, once the operation is [#blocked].
+    final Runnable onBlocked;
+
     /// It shares a transaction only with its neighbours of the same group.
     long group = ANY_GROUP;
 
     /// Whether it has been reported as waiting for a lock.
     boolean blocked;
 
-    Submission(Operation operation, List<Write> sql, @Nullable Pid replyTo, long sinceNanos) {
+    /// Since when it has had no turn in [Stage#LOCK_WAIT].
+    long starvingSinceNanos;
+
+    /// The serialization failures that it has had alone.
+    int conflicts;
+
+    Submission(Operation operation, List<Write> sql, @Nullable Pid replyTo, long sinceNanos, Runnable onBlocked) {
         this.operation = operation;
         this.sql = sql;
         this.replyTo = replyTo;
         this.sinceNanos = sinceNanos;
+        this.starvingSinceNanos = sinceNanos;
+        this.onBlocked = onBlocked;
     }
 
     /// The entity that commits; empty for other operations.

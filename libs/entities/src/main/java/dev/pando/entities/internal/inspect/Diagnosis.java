@@ -5,6 +5,7 @@ import dev.pando.Inspection.Status;
 import dev.pando.entities.internal.base.ShardProtocol.RunningHandler;
 import dev.pando.entities.internal.base.StoredValues;
 import dev.pando.entities.internal.transition.Changeset;
+import dev.pando.entities.internal.turn.RunningCode;
 import dev.pando.sql.internal.entities.EntitySnapshot.Entry;
 import dev.pando.sql.internal.entities.Item;
 import java.time.Instant;
@@ -64,8 +65,11 @@ record Diagnosis(
             return new Finding(Status.DEAD, "is a dead letter. Fix the cause, then retry or discard it");
         }
         if (running.filter(handler -> handler.item() == item.number()).isPresent()) {
-            return new Finding(
-                    Status.RUNNING, running.get().handler().hung() ? "hangs in its handler" : "is being handled");
+            Inspection.Handler handler = running.get().handler();
+            if (handler.request().endsWith(RunningCode.WAITS_FOR_LOCK)) {
+                return new Finding(Status.RUNNING, "waits for a lock of another session of the database");
+            }
+            return new Finding(Status.RUNNING, handler.hung() ? "hangs in its handler" : "is being handled");
         }
         if (entry.runner().isPresent()) {
             String node = entry.runner().get();

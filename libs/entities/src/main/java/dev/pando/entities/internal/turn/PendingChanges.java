@@ -62,6 +62,10 @@ final class PendingChanges {
 
     long bytes;
 
+    // The last request that was handled, for an inspection.
+    String request = "a request";
+    long item;
+
     static boolean isLarge(Changeset changes) {
         return changes.items() >= LARGE_ITEMS || changes.bytes() >= LARGE_BYTES;
     }

@@ -6,28 +6,40 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/// The user's code that a turn waits for, as its shard shows it to an operator. Thread-safe.
+/// The user's code or the blocked commit that a turn waits for, as its shard shows it to an operator. Thread-safe.
 public final class RunningCode {
+
+    /// Ends the activity of a blocked commit. Nodes of release 0.4 show it as part of the request's name.
+    public static final String WAITS_FOR_LOCK = ", whose commit waits for a lock";
 
     private static final int STACK_FRAMES_MAX = 200;
 
-    private final UserProcess<?> process;
+    /// Null for a commit.
+    private final @Nullable UserProcess<?> process;
     private final Supplier<String> activity;
     private final long item;
     private final long startNanos;
     private volatile boolean endRequested;
 
-    RunningCode(UserProcess<?> process, Supplier<String> activity, long item, long startNanos) {
+    RunningCode(@Nullable UserProcess<?> process, Supplier<String> activity, long item, long startNanos) {
         this.process = process;
         this.activity = activity;
         this.item = item;
         this.startNanos = startNanos;
     }
 
+    static RunningCode blockedCommit(String request, long item, long startNanos) {
+        return new RunningCode(null, () -> request + WAITS_FOR_LOCK, item, startNanos);
+    }
+
     /// With `endsIfHung`, the [Watchdog] then ends code that has been running for long enough.
     public RunningHandler describe(long nowNanos, boolean endsIfHung) {
         Duration time = Duration.ofNanos(nowNanos - startNanos);
+        if (process == null) {
+            return new RunningHandler(new Inspection.Handler(activity.get(), time, false, ""), item);
+        }
         boolean hung = time.compareTo(Watchdog.HUNG_THRESHOLD) >= 0;
         if (hung && endsIfHung) {
             endRequested = true;

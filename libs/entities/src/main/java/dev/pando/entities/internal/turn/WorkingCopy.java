@@ -12,6 +12,7 @@ import dev.pando.entities.internal.base.Origin;
 import dev.pando.entities.internal.base.Settings;
 import dev.pando.entities.internal.base.WriteContext;
 import dev.pando.entities.internal.commit.Abort;
+import dev.pando.entities.internal.commit.Committer;
 import dev.pando.entities.internal.transition.Changeset;
 import dev.pando.entities.internal.turn.Handler.Handled;
 import dev.pando.sql.internal.entities.Changes;
@@ -56,6 +57,7 @@ final class WorkingCopy {
     private Header header;
     private PendingChanges pending = new PendingChanges();
     private long committedNanos;
+    private long handlerStartNanos;
     private boolean cancelledAllTimers;
     private boolean stopped;
 
@@ -123,45 +125,45 @@ final class WorkingCopy {
         }
         Runnable ifSlow =
                 pending.afterCommit.isEmpty() && !pending.hasEffects() && !pending.rowChanged ? null : this::commit;
-        long start = environment.nanos();
-        Origin origin = handler.origin();
-        UserProcess.Ending<Handled> ending =
-                watchdog.run(handler, handler::requestName, origin.item(), callers, ifSlow);
+        handlerStartNanos = environment.nanos();
+        return watchdog.run(handler, handler::requestName, handler.origin().item(), callers, ifSlow);
+    }
+
+    /// Runs a handler. Either all its changes are applied, or it returns why none are.
+    Optional<Fault> run(Handler handler, List<String> callers, Success success) {
+        UserProcess.Ending<Handled> ending = evaluate(handler, callers);
+        long end = environment.nanos();
+        Optional<Fault> failure = switch (ending) {
+            case UserProcess.Threw<Handled>(Fault fault) -> Optional.of(fault);
+            case UserProcess.Returned<Handled>(Handled handled) -> {
+                if (PendingChanges.isLarge(handled.changes())
+                        || !handled.changes().writes().isEmpty()
+                        || activation.failures().isIsolated()) {
+                    yield applyAlone(handler, handled, callers, success);
+                }
+                success.record(handled, apply(handler, handled, callers));
+                yield Optional.empty();
+            }
+        };
         // A caller counts its call itself, with the wait for the commit.
-        if (origin.way() != Origin.Way.CALL) {
-            boolean failed = ending instanceof UserProcess.Threw;
+        Origin.Way way = handler.origin().way();
+        if (way != Origin.Way.CALL) {
             environment
                     .counters()
                     .recent()
                     .add(
                             activation.key.kind(),
                             handler.requestName(),
-                            origin.way(),
-                            start,
-                            environment.nanos(),
-                            failed);
+                            way,
+                            handlerStartNanos,
+                            end,
+                            failure.isPresent());
         }
-        return ending;
-    }
-
-    /// Runs a handler. Either all its changes are applied, or it returns why none are.
-    Optional<Fault> run(Handler handler, List<String> callers, Success success) {
-        return switch (evaluate(handler, callers)) {
-            case UserProcess.Threw<Handled>(Fault fault) -> Optional.of(fault);
-            case UserProcess.Returned<Handled>(Handled handled) -> {
-                if (PendingChanges.isLarge(handled.changes())
-                        || !handled.changes().writes().isEmpty()
-                        || activation.failures().isIsolated()) {
-                    yield applyAlone(handled, callers, success);
-                }
-                success.record(handled, apply(handled, callers));
-                yield Optional.empty();
-            }
-        };
+        return failure;
     }
 
     /// Gives a handler a commit of its own, so that a commit that cannot succeed fails only its request.
-    private Optional<Fault> applyAlone(Handled handled, List<String> callers, Success success) {
+    private Optional<Fault> applyAlone(Handler handler, Handled handled, List<String> callers, Success success) {
         commit();
         activation.failures().isolatedRunEnded();
         if (PendingChanges.isLarge(handled.changes()) && activation.failures().giveUpLargeCommit()) {
@@ -179,7 +181,7 @@ final class WorkingCopy {
                 .forEach(code -> runAfterCommit(code, callers, handled.trace())));
         List<String> formerTimers = List.copyOf(changedTimers);
         boolean formerCancelledAll = cancelledAllTimers;
-        success.record(handled, apply(handled, callers));
+        success.record(handled, apply(handler, handled, callers));
         List<Changes.Answer> answers = pending.answers;
         try {
             commit();
@@ -212,7 +214,7 @@ final class WorkingCopy {
 
     /// Returns [#isChangedBy].
     @SuppressWarnings("ReferenceEquality")
-    private boolean apply(Handled handled, List<String> callers) {
+    private boolean apply(Handler handler, Handled handled, List<String> callers) {
         Changeset changes = handled.changes();
         boolean changed = isChangedBy(changes);
         if (changes.state() != state || activation.kind.inMemory) {
@@ -222,6 +224,8 @@ final class WorkingCopy {
             var _ = delete();
         }
         pending.rowChanged |= changes.state() != state;
+        pending.request = handler.requestName();
+        pending.item = handler.origin().item();
         pending.bytes += changes.bytes();
         state = changes.state();
         stopped = changes.stopped();
@@ -344,8 +348,7 @@ final class WorkingCopy {
         if (row.isPresent() || changes.hasEffects() || !answers.isEmpty()) {
             var commit =
                     new Operation.Commit(activation.key, turn.token(), changes.toChanges(row, answers), peeks(changes));
-            Result result =
-                    turn.resultOf(context.database().commit(commit, changes.writes, changes.needsOwnTransaction()));
+            Result result = turn.resultOf(awaitCommit(commit, changes));
             if (changes.isLarge()) {
                 activation.failures().largeCommitEnded(true);
             }
@@ -363,6 +366,18 @@ final class WorkingCopy {
             return List.of();
         }
         return changes.receivers().filter(context.waker()::isHere).toList();
+    }
+
+    private Committer.Outcome awaitCommit(Operation.Commit commit, PendingChanges changes) {
+        long start = environment.nanos();
+        RunningCode slowHandler = turn.runningCode.get();
+        try {
+            return context.database().commit(commit, changes.writes, changes.needsOwnTransaction(), () -> {
+                turn.runningCode.set(RunningCode.blockedCommit(changes.request, changes.item, start));
+            });
+        } finally {
+            turn.runningCode.set(slowHandler);
+        }
     }
 
     private void failed(PendingChanges changes, Abort abort) {

@@ -129,7 +129,9 @@ public sealed interface Operation {
     /// If the SQL fails, they give [Result.WriteFailed].
     ///
     /// @param timeout for all of the SQL; at most [Write#TIMEOUT_MAX]
-    record Writes(List<Write> sql, Duration lockTimeout, Duration statementTimeout, Duration timeout)
+    /// @param queuesForLock whether it probably waits for seconds, and so runs only on a spare connection
+    record Writes(
+            List<Write> sql, Duration lockTimeout, Duration statementTimeout, Duration timeout, boolean queuesForLock)
             implements Operation {
 
         /// A transaction has at most one, as its last operation.

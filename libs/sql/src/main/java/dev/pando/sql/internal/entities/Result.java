@@ -26,13 +26,15 @@ public sealed interface Result {
     /// Another session has locked a row that one of the transaction's operations changes. None of them has run.
     record Locked() implements Result {}
 
-    /// The application's SQL has failed, and nothing of the transaction is committed. A conflict gives [Locked].
+    /// The application's SQL has failed, and nothing of the transaction is committed. A lock gives [Locked].
     ///
     /// @param error that of the database; empty if only the application's code has thrown
     record WriteFailed(Reason reason, String error) implements Result {
 
         public enum Reason {
             REFUSED,
+            /// A serialization failure, which another attempt may or may not have.
+            CONFLICT,
             TIMED_OUT,
             UNAVAILABLE
         }

@@ -9,8 +9,15 @@ import java.time.Duration;
 /// @param statementTimeout for each statement on PostgreSQL
 /// @param timeout for the whole part; at most [#TIMEOUT_MAX]
 /// @param runsCode whether the application's code gets the connection, and may pause between statements
+/// @param queuesForLock whether it probably waits for seconds. It is then [Reason#UNAVAILABLE] unless the
+///     [ConnectionBudget] has a connection to spare
 public record ApplicationSql(
-        Body body, Duration lockTimeout, Duration statementTimeout, Duration timeout, boolean runsCode) {
+        Body body,
+        Duration lockTimeout,
+        Duration statementTimeout,
+        Duration timeout,
+        boolean runsCode,
+        boolean queuesForLock) {
 
     public static final Duration TIMEOUT_MAX = Session.STATEMENT_TIMEOUT;
 
@@ -24,6 +31,8 @@ public record ApplicationSql(
         REFUSED,
         /// Another transaction was in the way.
         LOCKED,
+        /// A serialization failure on PostgreSQL. At READ COMMITTED it often comes from a trigger, and may never pass.
+        CONFLICT,
         TIMED_OUT,
         UNAVAILABLE
     }

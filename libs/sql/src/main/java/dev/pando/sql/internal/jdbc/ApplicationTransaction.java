@@ -33,6 +33,7 @@ final class ApplicationTransaction {
 
     private static final String ABORTED = "25P02";
     private static final String IDLE_TOO_LONG = "25P03";
+    private static final String SERIALIZATION_FAILURE = "40001";
     private static final String DISK_FULL = "53100";
     private static final String SYSTEM_ERRORS = "58";
 
@@ -48,7 +49,9 @@ final class ApplicationTransaction {
     <T> T run(Transactions transactions, Database.Work<T> last) throws Failure, Transactions.Failure {
         try {
             return transactions
-                    .inSession(Sessions.Use.APPLICATION, session -> transact(session, last))
+                    .inSession(
+                            sql.queuesForLock() ? Sessions.Use.LOCK_WAIT : Sessions.Use.APPLICATION,
+                            session -> transact(session, last))
                     .orElseThrow(() -> Objects.requireNonNull(failure));
         } catch (Transactions.Failure e) {
             if (failure != null) {
@@ -74,7 +77,7 @@ final class ApplicationTransaction {
             runBody(session, lent);
             handOver(session, lent);
         } catch (Exception e) {
-            failure = classify(e, lent);
+            failure = classify(e, lent, session.product());
             rollBack(session, lent, failure);
             return Optional.empty();
         }
@@ -91,7 +94,7 @@ final class ApplicationTransaction {
             var _ = Sql.texts(
                     session.connection(),
                     BEGIN,
-                    PostgresControl.millis(sql.lockTimeout()),
+                    PostgresControl.millis(session.withinNetworkTimeout(sql.lockTimeout())),
                     PostgresControl.millis(sql.statementTimeout()),
                     PostgresControl.millis(idle));
         }
@@ -137,17 +140,17 @@ final class ApplicationTransaction {
         }
     }
 
-    private Failure classify(Exception thrown, LentConnection lent) {
+    private Failure classify(Exception thrown, LentConnection lent, Product product) {
         Optional<SQLException> error = SqlFailures.first(thrown) instanceof SQLException own && !isAborted(own)
                 ? Optional.of(own)
                 : lent.lastError();
         Reason reason = timedOut
                 ? Reason.TIMED_OUT
-                : error.map(ApplicationTransaction::reasonOf).orElse(Reason.REFUSED);
+                : error.map(found -> reasonOf(found, product)).orElse(Reason.REFUSED);
         return new Failure(reason, error.map(ApplicationTransaction::describe).orElse(""), thrown);
     }
 
-    private static Reason reasonOf(SQLException error) {
+    private static Reason reasonOf(SQLException error, Product product) {
         String state = SqlErrors.state(error);
         if (SqlFailures.isLostServer(error)
                 || Stream.of(IDLE_TOO_LONG, DISK_FULL, SYSTEM_ERRORS).anyMatch(state::startsWith)) {
@@ -155,6 +158,9 @@ final class ApplicationTransaction {
         }
         if (state.equals(Session.QUERY_CANCELED)) {
             return Reason.TIMED_OUT;
+        }
+        if (product == Product.POSTGRES && state.equals(SERIALIZATION_FAILURE)) {
+            return Reason.CONFLICT;
         }
         return SqlErrors.isConflict(error) ? Reason.LOCKED : Reason.REFUSED;
     }

@@ -52,4 +52,14 @@ public record ConnectionBudget(int capacity, OptionalInt configured, boolean run
     int applicationPlaces(int held) {
         return Math.max(1, ordinaryPlaces(held) - 1);
     }
+
+    /// Whether a write may wait for a lock on a further connection. That must leave one to the application, and must
+    /// not be the last one for leases or for other writes.
+    ///
+    /// @param free the connections that the pool could lend now
+    boolean admitsLockWait(int held, int free) {
+        return reserve() >= DEFAULT_RESERVE
+                ? held >= DEFAULT_RESERVE && capacity - reserve() >= 2
+                : free >= AMPLE_CAPACITY;
+    }
 }

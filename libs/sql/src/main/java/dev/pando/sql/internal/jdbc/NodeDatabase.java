@@ -5,7 +5,6 @@ import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,8 +26,6 @@ public final class NodeDatabase implements DataSource, AutoCloseable {
     static final Host HOST = Host.jvm();
 
     private static final Logger log = LoggerFactory.getLogger("dev.pando.sql");
-
-    private static final Duration RESERVE_TIMEOUT = Duration.ofSeconds(2);
 
     private final DataSource source;
     private final String cluster;
@@ -87,7 +84,7 @@ public final class NodeDatabase implements DataSource, AutoCloseable {
 
     private int reserve() {
         var reserve = new PoolReserve(HOST, source, Pool.of(HOST, source), configuredReserve);
-        int size = reserve.start(RESERVE_TIMEOUT);
+        int size = reserve.start(Pool.SPARE_TIMEOUT);
         synchronized (this) {
             if (closed) {
                 reserve.close();

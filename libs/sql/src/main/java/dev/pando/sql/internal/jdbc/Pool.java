@@ -15,6 +15,9 @@ sealed interface Pool {
     /// Below the time after which common pools reclaim a connection as abandoned.
     Duration HOLD_TIME = Duration.ofSeconds(10);
 
+    /// A pool that lends no connection within this time has none to spare.
+    Duration SPARE_TIMEOUT = Duration.ofSeconds(2);
+
     /// How many connections a node could have now.
     ///
     /// @param held how many it has
@@ -64,13 +67,11 @@ sealed interface Pool {
     /// Any other pool. JDBC cannot ask for its size, so the node borrows a few connections at once when it starts.
     record Probed(int size) implements Pool {
 
-        private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
-
         static Probed of(Host host, DataSource source) {
             List<Session> sessions = new ArrayList<>();
             try {
                 while (sessions.size() < ConnectionBudget.AMPLE_CAPACITY) {
-                    sessions.add(Session.open(host, source, PROBE_TIMEOUT));
+                    sessions.add(Session.open(host, source, SPARE_TIMEOUT));
                 }
                 return new Probed(Integer.MAX_VALUE);
             } catch (SQLException _) {

@@ -116,6 +116,22 @@ final class PoolReserve implements Sessions {
 
     @Override
     public Session take(Use use) throws SQLException {
+        return use == Use.LOCK_WAIT ? borrowBesideReserve() : await(use);
+    }
+
+    private Session borrowBesideReserve() throws SQLException {
+        lock.lock();
+        try {
+            if (closed || !budget.admitsLockWait(held.size(), pool.capacity(0))) {
+                throw new SQLTransientConnectionException("the pool has no connection to spare");
+            }
+        } finally {
+            unlock();
+        }
+        return Session.open(host, source, Pool.SPARE_TIMEOUT);
+    }
+
+    private Session await(Use use) throws SQLException {
         var waiter = new Waiter(use);
         lock.lock();
         try {
@@ -156,7 +172,7 @@ final class PoolReserve implements Sessions {
         try {
             inOrdinaryUse.remove(session);
             inApplicationUse.remove(session);
-            if (reusable && !closed) {
+            if (reusable && !closed && held.containsKey(session)) {
                 idle.add(session);
             } else {
                 release(session);

@@ -192,6 +192,11 @@ public final class Session implements AutoCloseable {
         return committing;
     }
 
+    /// Shortens a wait on the server, so that it ends before the driver gives up the connection.
+    Duration withinNetworkTimeout(Duration wait) {
+        return wait.compareTo(commitTimeout()) < 0 ? wait : commitTimeout();
+    }
+
     /// The application may have set a shorter network timeout than ours.
     private Duration commitTimeout() {
         return formerNetworkTimeout > 0 && formerNetworkTimeout < NETWORK_TIMEOUT.toMillis()

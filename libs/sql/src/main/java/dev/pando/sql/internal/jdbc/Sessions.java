@@ -10,7 +10,9 @@ sealed interface Sessions extends AutoCloseable permits SessionCache, PoolReserv
         URGENT,
         ORDINARY,
         /// The application's SQL, which may be slow.
-        APPLICATION
+        APPLICATION,
+        /// The application's SQL that waits long for a lock. It never gets a reserved connection.
+        LOCK_WAIT
     }
 
     /// Waits for [Session#NETWORK_TIMEOUT] at most.

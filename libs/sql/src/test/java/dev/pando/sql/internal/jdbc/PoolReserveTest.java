@@ -155,6 +155,26 @@ final class PoolReserveTest {
                 .isEqualTo(2);
     }
 
+    @Test
+    void aLockWaitLeavesTheReserveToOtherWrites() throws SQLException {
+        PoolReserve reserve = reserveOf(4);
+        try (var _ = pool.getConnection()) {
+            Session waiting = reserve.take(Sessions.Use.LOCK_WAIT);
+
+            assertThat(List.of(waiting, reserve.take(Sessions.Use.APPLICATION), reserve.take(Sessions.Use.URGENT)))
+                    .doesNotHaveDuplicates();
+            reserve.giveBack(waiting, true);
+            assertThat(waiting.connection().isClosed()).isTrue();
+        }
+    }
+
+    @Test
+    void aSmallPoolHasNoConnectionForALockWait() throws SQLException {
+        PoolReserve reserve = reserveOf(3);
+
+        assertThatThrownBy(() -> reserve.take(Sessions.Use.LOCK_WAIT)).hasMessageContaining("no connection to spare");
+    }
+
     /// As in Agroal 3.0.
     @Test
     void aDroppedConnectionReturnsToAPoolThatIgnoresCloseAfterAbort() throws SQLException {

@@ -42,7 +42,8 @@ final class WriteStatements implements ApplicationSql.Body {
                 writes.lockTimeout(),
                 writes.statementTimeout(),
                 writes.timeout(),
-                writes.sql().stream().anyMatch(Write.Code.class::isInstance));
+                writes.sql().stream().anyMatch(Write.Code.class::isInstance),
+                writes.queuesForLock());
     }
 
     Result resultOf(ApplicationSql.Failure failure) {
@@ -50,6 +51,7 @@ final class WriteStatements implements ApplicationSql.Body {
                 + (running == null ? "" : " in: " + running.strip().replaceAll("\\s+", " "));
         return switch (failure.reason()) {
             case LOCKED -> new Result.Locked();
+            case CONFLICT -> new WriteFailed(WriteFailed.Reason.CONFLICT, error);
             case REFUSED -> new WriteFailed(WriteFailed.Reason.REFUSED, error);
             case TIMED_OUT -> new WriteFailed(WriteFailed.Reason.TIMED_OUT, error);
             case UNAVAILABLE -> new WriteFailed(WriteFailed.Reason.UNAVAILABLE, error);
