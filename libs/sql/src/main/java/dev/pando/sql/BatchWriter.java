@@ -8,6 +8,7 @@ import dev.pando.sql.internal.jdbc.Product;
 import dev.pando.sql.internal.jdbc.Session;
 import dev.pando.sql.internal.jdbc.SingleTripTable;
 import dev.pando.sql.internal.jdbc.SqlFailures;
+import dev.pando.sql.internal.jdbc.StalledSessions;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -108,6 +109,7 @@ public final class BatchWriter<W, R> implements AutoCloseable {
     private final Set<String> reportedErrors = new TreeSet<>();
     private boolean durabilityChecked;
     private boolean commitAbandoned;
+    private long stallCheckNanos;
 
     private BatchWriter(Host host, String name, DataSource source, FencedTable<W, R> table, BatchConfig config) {
         this.host = host;
@@ -115,6 +117,7 @@ public final class BatchWriter<W, R> implements AutoCloseable {
         this.source = source;
         this.table = table;
         this.queue = new WriteQueue<>(config, host.clock());
+        this.stallCheckNanos = host.clock().nanos();
     }
 
     /// Starts a writer with a thread of its own.
@@ -216,7 +219,7 @@ public final class BatchWriter<W, R> implements AutoCloseable {
                 // New writes, halves of failed batches and retries take turns, so that none starves the others.
                 busy = tryToCommitNew(session, Batch.of(queue.take(backlog.keys())));
                 busy |= tryToCommit(session, backlog.pollReady());
-                busy |= tryToCommit(session, backlog.pollDelayed(now()));
+                busy |= retryDelayed(session);
                 if (!busy && linger >= LINGER_MIN.toNanos() && now() - asked < LINGER_PERIOD.toNanos()) {
                     busy = queue.awaitWrite(backlog.keys(), linger);
                 }
@@ -227,6 +230,18 @@ public final class BatchWriter<W, R> implements AutoCloseable {
                 log.warn("{} cannot be reached, and writes wait for it: {}", name, SqlFailures.line(e));
             }
         }
+    }
+
+    /// The lock that has delayed a batch may be that of a stalled session.
+    ///
+    /// @return whether there was anything to try
+    private boolean retryDelayed(Session session) throws SQLException {
+        boolean retried = tryToCommit(session, backlog.pollDelayed(now()));
+        if (retried && now() - stallCheckNanos > StalledSessions.TOLERANCE.toNanos()) {
+            stallCheckNanos = now();
+            StalledSessions.end(session);
+        }
+        return retried;
     }
 
     /// A commit that was abandoned may be visible before the synchronous standby has it. Its writes must not be

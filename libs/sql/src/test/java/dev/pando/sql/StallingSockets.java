@@ -14,6 +14,9 @@ import javax.net.SocketFactory;
 /// Sockets for PostgreSQL's driver that can freeze once, between a batch of the store and its `commit`.
 public final class StallingSockets extends SocketFactory {
 
+    /// A socket that sends this text is partitioned. The server gets nothing further, and no reset either.
+    static final String LOST_FROM_HERE = "lost from here";
+
     static final AtomicBoolean ARMED = new AtomicBoolean();
     static final Semaphore THAWED = new Semaphore(0);
 
@@ -22,23 +25,43 @@ public final class StallingSockets extends SocketFactory {
 
     @Override
     public Socket createSocket() {
+        var partitioned = new AtomicBoolean();
         return new Socket() {
             @Override
             public OutputStream getOutputStream() throws IOException {
-                return new Stalling(super.getOutputStream());
+                return new Stalling(super.getOutputStream(), partitioned);
+            }
+
+            @Override
+            public void close() throws IOException {
+                if (!partitioned.get()) {
+                    super.close();
+                }
             }
         };
     }
 
     private static final class Stalling extends FilterOutputStream {
 
-        Stalling(OutputStream out) {
+        private final AtomicBoolean partitioned;
+
+        Stalling(OutputStream out, AtomicBoolean partitioned) {
             super(out);
+            this.partitioned = partitioned;
         }
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
-            int commit = new String(bytes, offset, length, ISO_8859_1).lastIndexOf(" commit\0");
+            if (partitioned.get()) {
+                return;
+            }
+            String text = new String(bytes, offset, length, ISO_8859_1);
+            if (text.contains(LOST_FROM_HERE)) {
+                partitioned.set(true);
+                out.write(bytes, offset, text.indexOf(LOST_FROM_HERE));
+                return;
+            }
+            int commit = text.lastIndexOf(" commit\0");
             int sent = 0;
             if (commit >= 0 && ARMED.getAndSet(false)) {
                 sent = commit;

@@ -22,8 +22,8 @@ final class ApplicationTransaction {
         set transaction isolation level read committed;
         select set_config('lock_timeout', ?, true), set_config('statement_timeout', ?, true),
             set_config('idle_in_transaction_session_timeout', ?, true),
-            set_config('pando.role', current_setting('role'), true)
-        """;
+            set_config('pando.role', current_setting('role'), true),
+        """ + StalledSessions.MARK;
 
     /// The application may have set a role for row-level security, which has no rights to Pando's tables.
     private static final String HAND_OVER = """

@@ -26,8 +26,8 @@ record PostgresControl() implements TransactionControl {
             set_config('statement_timeout', ?, true),
             set_config('idle_in_transaction_session_timeout', ?, true),
             set_config('enable_seqscan', 'off', true),
-            set_config('jit', 'off', true)
-        """;
+            set_config('jit', 'off', true),
+        """ + StalledSessions.MARK;
 
     private static final String INDEX_ORDER_ONLY =
             ", set_config('enable_bitmapscan', 'off', true), set_config('enable_sort', 'off', true)";
@@ -47,7 +47,8 @@ record PostgresControl() implements TransactionControl {
         return begin(Optional.empty())
                 + "; set local lock_timeout = " + millis(lockTimeout)
                 + "; set local statement_timeout = " + millis(Session.STATEMENT_TIMEOUT)
-                + "; set local enable_seqscan = off; set local jit = off";
+                + "; set local enable_seqscan = off; set local jit = off"
+                + "; do 'begin perform " + StalledSessions.MARK + "; end'";
     }
 
     @Override

@@ -165,9 +165,22 @@ public final class Transactions {
             if (!reusable && SqlFailures.isLostServer(e)) {
                 sessions.dropIdle();
             }
+            // The retries of the application's SQL are frequent, and the renewal of their node's lease does this.
+            if (fault == Fault.CONFLICT && (use == Sessions.Use.URGENT || use == Sessions.Use.ORDINARY)) {
+                reusable = tryToEndStalled(session);
+            }
             throw new Failure(cause, fault, committing && fault == Fault.UNAVAILABLE);
         } finally {
             sessions.giveBack(session, reusable);
+        }
+    }
+
+    private static boolean tryToEndStalled(Session session) {
+        try {
+            StalledSessions.end(session);
+            return true;
+        } catch (SQLException _) {
+            return false;
         }
     }
 }

@@ -7,6 +7,7 @@
 ///   design note on sharing the application's `Pool`, or else a `SessionCache`. `ConnectionBudget` has their limits.
 /// - `Migration` has `SearchPath` choose the schema, `Grants` check the privileges, and a `ScriptRun` apply the
 ///   `Scripts`. `ManualMigration` prints them.
+/// - `StalledSessions` frees the locks of a node that has stalled where no timeout applies.
 /// - `SqliteLocks` has the design note on sharing a SQLite file.
 @NullMarked
 package dev.pando.sql.internal.jdbc;

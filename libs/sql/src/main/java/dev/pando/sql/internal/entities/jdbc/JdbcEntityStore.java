@@ -31,6 +31,7 @@ import java.util.SequencedMap;
 import java.util.SortedSet;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 
 /// The store of entities in a SQL database.
@@ -38,6 +39,9 @@ public final class JdbcEntityStore implements EntityStore {
 
     /// For each table. It keeps a purge from delaying the commits of SQLite for long.
     private static final int PURGE_ROWS_MAX = 1000;
+
+    /// Under 2 seconds. It is odd, so that it does not always fall into the pause between two retries of a write.
+    private static final int RENEWALS_PER_STALL_CHECK = 7;
 
     private static final Duration CALLER_TIMEOUT = Duration.ofSeconds(15);
 
@@ -50,6 +54,7 @@ public final class JdbcEntityStore implements EntityStore {
     private final Product product;
     private final String clusterName;
     private final String place;
+    private final AtomicLong renewals = new AtomicLong();
     private final Semaphore callers = new Semaphore(ConnectionBudget.QUERIES_MAX, true);
 
     /// The cluster gets another number if its tables are emptied.
@@ -139,7 +144,8 @@ public final class JdbcEntityStore implements EntityStore {
     @Override
     public Renewal renew(Holder holder, Duration lease) {
         if (product == Product.POSTGRES) {
-            var renewal = new PostgresRenewal(cluster, holder, lease);
+            var renewal = new PostgresRenewal(
+                    cluster, holder, lease, renewals.incrementAndGet() % RENEWALS_PER_STALL_CHECK == 0);
             return database.run(Mode.SELF_CONTAINED_RENEWAL, connection -> renewal.run(connection, database.begin()));
         }
         return run(Mode.UNSYNCED_WRITE, sql -> {

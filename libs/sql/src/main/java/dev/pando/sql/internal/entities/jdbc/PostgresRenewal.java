@@ -5,21 +5,26 @@ import dev.pando.sql.internal.entities.EntityStore.Holder;
 import dev.pando.sql.internal.entities.EntityStore.Leased;
 import dev.pando.sql.internal.entities.EntityStore.Renewal;
 import dev.pando.sql.internal.jdbc.Sql;
+import dev.pando.sql.internal.jdbc.StalledSessions;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /// Renews a lease on PostgreSQL in one round trip.
-record PostgresRenewal(int cluster, Holder holder, Duration lease) {
+///
+/// @param endsStalled whether it also ends [StalledSessions]
+record PostgresRenewal(int cluster, Holder holder, Duration lease, boolean endsStalled) {
 
     /// @param connection not in auto-commit mode, so the driver sends `begin` in the same round trip
     Renewal run(Connection connection, String begin) throws SQLException {
-        String script = begin + "; select * from pando_entity_renew(?, ?, ?, ?), pando_entity_peers(?, ?); commit";
+        String script = begin + "; select * from pando_entity_renew(?, ?, ?, ?), pando_entity_peers(?, ?)"
+                + (endsStalled ? "; " + endStalled() : "") + "; commit";
         try (PreparedStatement statement = connection.prepareStatement(script)) {
             statement.setInt(1, cluster);
             statement.setLong(2, holder.id());
@@ -37,6 +42,12 @@ record PostgresRenewal(int cluster, Holder holder, Duration lease) {
                         row.getBoolean("has_packets"));
             }
         }
+    }
+
+    /// `pando_entity_begin` marks a session by its holder, in release 0.4 too.
+    private String endStalled() {
+        return StalledSessions.endStatement(Optional.of(
+                "select holder # (cluster::bigint << 32) from pando_entity_lease where cluster = " + cluster));
     }
 
     private static List<Leased> leases(ResultSet row) throws SQLException {
