@@ -83,6 +83,38 @@ final class TransactionPitfallsTest {
     }
 
     @Test
+    void statementsOfOneRoundTripKeepTheirOrderAndMayEndInAComment() throws Exception {
+        List<String> endings = List.of(" -- why?", ";", "; -- done", " /* ; */", "");
+        shop.call("ada", shop.change(effects -> endings.forEach(ending -> effects.write(AUDIT + ending, ending))));
+
+        assertThat(shop.audit()).isEqualTo(endings);
+    }
+
+    @Test
+    void aStatementNeverGetsTheParametersOfAnother() throws Exception {
+        Customer.Change change = shop.change(effects -> {
+            effects.write(AUDIT, "a", "ada");
+            effects.write(REGISTER, "ada@example.com");
+        });
+
+        assertThat(fails(Reason.FAILED, () -> shop.call("ada", change))).contains(AUDIT);
+        assertThat(shop.audit()).isEmpty();
+    }
+
+    @Test
+    void anErrorNamesOnlyTheRefusedStatement() {
+        Customer.Change change = shop.change(effects -> {
+            effects.write(AUDIT, "before");
+            effects.write(REGISTER, null, "ada@example.com");
+            effects.write(AUDIT, "after");
+        });
+
+        assertThat(fails(Reason.FAILED, () -> shop.call("ada", change)))
+                .contains("SQLState 23502", REGISTER)
+                .doesNotContain(AUDIT);
+    }
+
+    @Test
     void aSwallowedErrorFailsTheRequestUnlessASavepointHasUndoneIt() throws Exception {
         SqlWork swallow =
                 lent -> assertThatThrownBy(() -> run(lent, "select 1 / 0")).isInstanceOf(SQLException.class);

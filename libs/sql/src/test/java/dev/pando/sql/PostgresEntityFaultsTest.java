@@ -19,7 +19,9 @@ import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Row;
 import dev.pando.sql.internal.entities.Settlement;
+import dev.pando.sql.internal.entities.Write;
 import dev.pando.sql.internal.jdbc.Sql;
+import dev.pando.tools.Jdbc;
 import dev.pando.tools.Poll;
 import dev.pando.tools.Tools;
 import java.nio.file.Path;
@@ -226,6 +228,28 @@ final class PostgresEntityFaultsTest {
                 "the other sessions end",
                 Duration.ofMinutes(1),
                 () -> Sql.text(observer, others).equals("0"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 100})
+    @ResourceLock("StallingSockets")
+    void aCommitWithPlainWritesTakesTwoRoundTrips(int statements) throws Exception {
+        source.setSslMode("disable");
+        source.setSocketFactory(StallingSockets.class.getName());
+        run("create table audit (a int, b int)");
+        EntityStore store = open();
+        long token = acquire(store, ANN);
+        List<Write> sql = IntStream.range(0, statements)
+                .<Write>mapToObj(i -> Write.Statement.of("insert into audit values (?, " + i + ")", i))
+                .toList();
+        var writes = new Operation.Writes(sql, LEASE, Write.TIMEOUT_MAX, Write.TIMEOUT_MAX, false);
+        StallingSockets.ROUND_TRIPS.remove();
+
+        assertThat(store.execute(ANN, NOW, List.of(write(KEY, token), writes))).containsOnly(new Result.Done());
+
+        assertThat(StallingSockets.ROUND_TRIPS.get()).hasValue(2);
+        assertThat(Jdbc.number(source::getConnection, "select count(*) from audit where a = b"))
+                .isEqualTo(statements);
     }
 
     @Test

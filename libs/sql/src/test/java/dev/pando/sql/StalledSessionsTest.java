@@ -32,6 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -39,6 +41,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /// No stalled session of Pando keeps a lock, whichever path has opened it.
 @Tag("slow")
 @Timeout(120)
+@ResourceLock(value = "StallingSockets", mode = ResourceAccessMode.READ)
 @Execution(ExecutionMode.CONCURRENT)
 final class StalledSessionsTest {
 

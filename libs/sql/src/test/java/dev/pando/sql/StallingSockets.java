@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.SocketFactory;
 
 /// Sockets for PostgreSQL's driver that can freeze once, between a batch of the store and its `commit`.
@@ -17,8 +18,13 @@ public final class StallingSockets extends SocketFactory {
     /// A socket that sends this text is partitioned. The server gets nothing further, and no reset either.
     static final String LOST_FROM_HERE = "lost from here";
 
+    /// How often each thread has sent a request and waited for its answer.
+    static final ThreadLocal<AtomicInteger> ROUND_TRIPS = ThreadLocal.withInitial(AtomicInteger::new);
+
     static final AtomicBoolean ARMED = new AtomicBoolean();
     static final Semaphore THAWED = new Semaphore(0);
+
+    private static final String SYNC = "S\0\0\0\4";
 
     /// The driver calls it.
     public StallingSockets() {}
@@ -56,6 +62,9 @@ public final class StallingSockets extends SocketFactory {
                 return;
             }
             String text = new String(bytes, offset, length, ISO_8859_1);
+            if (text.endsWith(SYNC)) {
+                ROUND_TRIPS.get().incrementAndGet();
+            }
             if (text.contains(LOST_FROM_HERE)) {
                 partitioned.set(true);
                 out.write(bytes, offset, text.indexOf(LOST_FROM_HERE));

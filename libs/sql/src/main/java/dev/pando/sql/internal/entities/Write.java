@@ -19,7 +19,9 @@ public sealed interface Write {
     /// One statement.
     ///
     /// @param isShareable whether other entities' statements may run in its transaction and its JDBC batch
-    record Statement(String sql, List<@Nullable Object> parameters, boolean isShareable) implements Write {
+    /// @param fitsIntoScript whether it may be part of an [ApplicationSql.Script]
+    record Statement(String sql, List<@Nullable Object> parameters, boolean isShareable, boolean fitsIntoScript)
+            implements Write {
 
         /// Checks a statement, and copies its parameters.
         public static Statement of(String sql, @Nullable Object... parameters) {
@@ -32,7 +34,8 @@ public sealed interface Write {
             return new Statement(
                     sql,
                     Collections.<@Nullable Object>unmodifiableList(Arrays.<@Nullable Object>asList(parameters.clone())),
-                    text.onlyChangesRows());
+                    text.onlyChangesRows(),
+                    text.onlyChangesRows() && SqlText.isSelfDelimiting(sql, parameters.length));
         }
     }
 

@@ -1,7 +1,10 @@
 package dev.pando.sql.internal.jdbc;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 
 /// The application's part of a transaction of Pando. See [Database#runAfter].
 ///
@@ -21,9 +24,22 @@ public record ApplicationSql(
 
     public static final Duration TIMEOUT_MAX = Session.STATEMENT_TIMEOUT;
 
+    public sealed interface Body {}
+
+    /// Runs its statements itself, on a [LentConnection].
     @FunctionalInterface
-    public interface Body {
+    public non-sealed interface Steps extends Body {
         void run(Connection connection) throws Exception;
+    }
+
+    /// Statements for PostgreSQL that [only change rows][SqlText#onlyChangesRows] and are
+    /// [self-delimiting][SqlText#isSelfDelimiting]. They share one round trip with the start of the transaction.
+    public record Script(List<String> statements, Parameters parameters) implements Body {}
+
+    /// Binds the parameters of all statements of a [Script].
+    @FunctionalInterface
+    public interface Parameters {
+        void bind(PreparedStatement script) throws SQLException;
     }
 
     public enum Reason {

@@ -4,7 +4,9 @@ import dev.pando.core.spi.Scheduler;
 import dev.pando.sql.SqlErrors;
 import dev.pando.sql.internal.jdbc.ApplicationSql.Failure;
 import dev.pando.sql.internal.jdbc.ApplicationSql.Reason;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.SQLNonTransientException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.Objects;
@@ -20,8 +22,8 @@ final class ApplicationTransaction {
 
     private static final String BEGIN = """
         set transaction isolation level read committed;
-        select set_config('lock_timeout', ?, true), set_config('statement_timeout', ?, true),
-            set_config('idle_in_transaction_session_timeout', ?, true),
+        select set_config('lock_timeout', '%s', true), set_config('statement_timeout', '%s', true),
+            set_config('idle_in_transaction_session_timeout', '%s', true),
             set_config('pando.role', current_setting('role'), true),
         """ + StalledSessions.MARK;
 
@@ -30,6 +32,9 @@ final class ApplicationTransaction {
         set constraints all immediate;
         select set_config('statement_timeout', '0', true), set_config('role', current_setting('pando.role'), true)
         """;
+
+    /// A statement may end in a comment.
+    private static final String SEPARATOR = "\n;";
 
     private static final String ABORTED = "25P02";
     private static final String IDLE_TOO_LONG = "25P03";
@@ -77,6 +82,11 @@ final class ApplicationTransaction {
             runBody(session, lent);
             handOver(session, lent);
         } catch (Exception e) {
+            if (isScript()
+                    && e instanceof SQLException error
+                    && Transactions.SESSION_EXPIRED.equals(error.getSQLState())) {
+                throw error;
+            }
             failure = classify(e, lent, session.product());
             rollBack(session, lent, failure);
             return Optional.empty();
@@ -89,14 +99,8 @@ final class ApplicationTransaction {
     private void begin(Session session) throws SQLException {
         session.begin(new TransactionControl.Options(
                 Database.Mode.SELF_CONTAINED, Session.STATEMENT_TIMEOUT, Optional.empty(), false));
-        if (session.product() == Product.POSTGRES) {
-            Duration idle = sql.runsCode() ? Session.NETWORK_TIMEOUT : PostgresControl.IDLE_IN_TRANSACTION_TIMEOUT;
-            var _ = Sql.texts(
-                    session.connection(),
-                    BEGIN,
-                    PostgresControl.millis(session.withinNetworkTimeout(sql.lockTimeout())),
-                    PostgresControl.millis(sql.statementTimeout()),
-                    PostgresControl.millis(idle));
+        if (session.product() == Product.POSTGRES && !isScript()) {
+            Sql.execute(session.connection(), settings(session));
         }
         if (sql.runsCode()) {
             // Its release fails if the code has reached the driver's connection, and has ended the transaction there.
@@ -104,15 +108,43 @@ final class ApplicationTransaction {
         }
     }
 
+    private boolean isScript() {
+        return sql.body() instanceof ApplicationSql.Script;
+    }
+
+    private String settings(Session session) {
+        Duration idle = sql.runsCode() ? Session.NETWORK_TIMEOUT : PostgresControl.IDLE_IN_TRANSACTION_TIMEOUT;
+        return BEGIN.formatted(
+                PostgresControl.millis(session.withinNetworkTimeout(sql.lockTimeout())),
+                PostgresControl.millis(sql.statementTimeout()),
+                PostgresControl.millis(idle));
+    }
+
     private void runBody(Session session, LentConnection lent) throws Exception {
         Scheduler.Timer deadline = session.after(sql.timeout(), "cancel a write", lent::cancel);
         try {
-            sql.body().run(lent.connection());
+            switch (sql.body()) {
+                case ApplicationSql.Steps steps -> steps.run(lent.connection());
+                case ApplicationSql.Script script -> runScript(session, lent, script);
+            }
         } finally {
             timedOut = !deadline.cancel();
         }
         if (timedOut) {
             throw new SQLTimeoutException("the write has returned too late");
+        }
+    }
+
+    private void runScript(Session session, LentConnection lent, ApplicationSql.Script script) throws SQLException {
+        String text = String.join(SEPARATOR, settings(session), String.join(SEPARATOR, script.statements()), HAND_OVER);
+        try (PreparedStatement statement = session.connection().prepareStatement(text)) {
+            lent.watch(statement);
+            script.parameters().bind(statement);
+            // With a fetch size, the driver would keep a cursor for each query.
+            statement.setFetchSize(0);
+            statement.execute();
+        } catch (RuntimeException e) {
+            throw new SQLNonTransientException("the driver has thrown " + e);
         }
     }
 
@@ -122,7 +154,7 @@ final class ApplicationTransaction {
         if (sql.runsCode()) {
             Sql.execute(session.connection(), "release savepoint pando_write");
         }
-        if (session.product() == Product.POSTGRES) {
+        if (session.product() == Product.POSTGRES && !isScript()) {
             Sql.execute(session.connection(), HAND_OVER);
         }
     }

@@ -44,6 +44,11 @@ final class LentConnection {
         return proxy;
     }
 
+    /// Lets [#cancel] and [#takeBack] end a statement that was prepared on the underlying connection.
+    void watch(Statement statement) {
+        open.add(statement);
+    }
+
     Optional<SQLException> lastError() {
         return Optional.ofNullable(lastError);
     }

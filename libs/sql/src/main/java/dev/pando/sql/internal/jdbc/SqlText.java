@@ -27,6 +27,26 @@ public record SqlText(String code) {
     private static final Pattern SECOND_STATEMENT = Pattern.compile(";\\s*+[^;]");
     private static final Pattern NUMBERED_PARAMETER = Pattern.compile("(?<!\\w)\\$\\d");
 
+    /// What is left of an open quote or comment, the escapes of JDBC, and dollar signs.
+    private static final Pattern AMBIGUOUS = Pattern.compile("['\"${}]|/\\*|\\*/|\\?\\?");
+
+    /// PostgreSQL nests comments, and a setting decides what a backslash in a literal means.
+    private static final Pattern READ_DIFFERENTLY = Pattern.compile("\\\\|/\\*(?:[^*/]++|\\*(?!/)|/(?!\\*))*+/\\*");
+
+    /// Whether a statement certainly ends with its line and has so many parameters. Otherwise it could swallow the
+    /// text or the parameters of the next statement of a script.
+    public static boolean isSelfDelimiting(String sql, int parameters) {
+        String code = of(sql).code();
+        return !READ_DIFFERENTLY.matcher(sql).find()
+                && !AMBIGUOUS.matcher(code).find()
+                && count(code, '?') == parameters
+                && count(code, '(') == count(code, ')');
+    }
+
+    private static long count(String code, char wanted) {
+        return code.chars().filter(found -> found == wanted).count();
+    }
+
     public static SqlText of(String sql) {
         return new SqlText(
                 QUOTED_OR_COMMENT.matcher(sql).replaceAll(found -> found.group("comment") == null ? " _ " : " "));

@@ -18,7 +18,7 @@ public final class Transactions {
     private static final Duration ROW_LOCK_TIMEOUT = Duration.ofSeconds(2);
 
     /// PostgreSQL's `idle_session_timeout`. It ends a session only between transactions, so no statement has run.
-    private static final String SESSION_EXPIRED = "57P05";
+    static final String SESSION_EXPIRED = "57P05";
 
     /// A pool lends a connection without a check if the node has just given it back, so the next may have expired too.
     private static final int EXPIRED_SESSION_ATTEMPTS = 5;

@@ -11,6 +11,7 @@ import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class SqlTextTest {
 
@@ -65,6 +66,19 @@ final class SqlTextTest {
             })
     void localSettingsAndUpdatesDoNotChangeTheSession(String sql, boolean changes) {
         assertThat(SqlText.of(sql).changesSession()).isEqualTo(changes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"?", "?;", "? -- why?", "(?, '?;(', \"?\") /* a */ /* b? */", "$$ ? $$, ?"})
+    void literalsAndCommentsHaveNoParameters(String sql) {
+        assertThat(SqlText.isSelfDelimiting(sql, 1)).isTrue();
+        assertThat(SqlText.isSelfDelimiting(sql, 2)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'a", "\"a", "$$ a", "(a", "/* a", "/* /* a */", "/* a /*/", "'a\\'", "{d", "?", "$1"})
+    void aStatementThatCouldSwallowTheNextIsNotSelfDelimiting(String sql) {
+        assertThat(SqlText.isSelfDelimiting(sql, 0)).isFalse();
     }
 
     @Test

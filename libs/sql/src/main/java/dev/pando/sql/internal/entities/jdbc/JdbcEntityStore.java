@@ -121,7 +121,7 @@ public final class JdbcEntityStore implements EntityStore {
 
     private List<Result> executeAfter(WriteStatements writes, Holder holder, long now, List<Operation> operations) {
         try {
-            return database.runAfter(writes.asSql(), connection -> {
+            return writes.runBefore(database, connection -> {
                 if (product == Product.POSTGRES) {
                     return new PostgresBatch(cluster, holder, now, operations).run(connection, database.begin());
                 }

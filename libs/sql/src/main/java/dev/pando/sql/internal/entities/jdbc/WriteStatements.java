@@ -5,6 +5,7 @@ import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Result.WriteFailed;
 import dev.pando.sql.internal.entities.Write;
 import dev.pando.sql.internal.jdbc.ApplicationSql;
+import dev.pando.sql.internal.jdbc.Database;
 import dev.pando.sql.internal.jdbc.Product;
 import dev.pando.sql.internal.jdbc.SqlText;
 import java.sql.Connection;
@@ -16,12 +17,21 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the [Write]s of one transaction in their order.
-final class WriteStatements implements ApplicationSql.Body {
+///
+/// On PostgreSQL plain statements take one round trip, as a script. The driver does not say which statement of a
+/// script was refused, so the statements of a single request then run once more, one by one.
+final class WriteStatements {
 
     private static final String WRONG_PARAMETER_COUNT = "07001";
+
+    /// The driver splits a round trip at about 250 statements, and a JDBC batch is then as fast.
+    private static final int SCRIPT_STATEMENTS_MAX = 200;
+
+    private static final int SCRIPT_PARAMETERS_MAX = Short.MAX_VALUE;
 
     private final Operation.Writes writes;
     private final Product product;
@@ -36,9 +46,47 @@ final class WriteStatements implements ApplicationSql.Body {
                 operations.stream().filter(Operation.Commit.class::isInstance).count() > 1;
     }
 
-    ApplicationSql asSql() {
+    /// Runs the writes and then the work in one transaction, see [Database#runAfter].
+    <T> T runBefore(Database database, Database.Work<T> work) throws ApplicationSql.Failure {
+        Optional<ApplicationSql.Script> script = asScript();
+        if (script.isPresent()) {
+            try {
+                return database.runAfter(withBody(script.get()), work);
+            } catch (ApplicationSql.Failure failure) {
+                List<String> suspects =
+                        script.get().statements().stream().distinct().toList();
+                if (isShared || suspects.size() == 1 || failure.reason() != ApplicationSql.Reason.REFUSED) {
+                    running = failure.reason() == ApplicationSql.Reason.UNAVAILABLE
+                            ? null
+                            : String.join(" or in: ", suspects);
+                    throw failure;
+                }
+            }
+        }
+        return database.runAfter(withBody((ApplicationSql.Steps) this::runInSteps), work);
+    }
+
+    private Optional<ApplicationSql.Script> asScript() {
+        if (product != Product.POSTGRES || writes.sql().size() > SCRIPT_STATEMENTS_MAX) {
+            return Optional.empty();
+        }
+        List<String> statements = new ArrayList<>();
+        List<@Nullable Object> parameters = new ArrayList<>();
+        for (Write write : writes.sql()) {
+            if (!(write instanceof Write.Statement statement) || !statement.fitsIntoScript()) {
+                return Optional.empty();
+            }
+            statements.add(statement.sql());
+            parameters.addAll(statement.parameters());
+        }
+        return parameters.size() > SCRIPT_PARAMETERS_MAX
+                ? Optional.empty()
+                : Optional.of(new ApplicationSql.Script(statements, script -> bind(script, parameters)));
+    }
+
+    private ApplicationSql withBody(ApplicationSql.Body body) {
         return new ApplicationSql(
-                this,
+                body,
                 writes.lockTimeout(),
                 writes.statementTimeout(),
                 writes.timeout(),
@@ -58,8 +106,7 @@ final class WriteStatements implements ApplicationSql.Body {
         };
     }
 
-    @Override
-    public void run(Connection connection) throws SQLException {
+    private void runInSteps(Connection connection) throws SQLException {
         Deque<Write> rest = new ArrayDeque<>(writes.sql());
         while (!rest.isEmpty()) {
             switch (rest.remove()) {
