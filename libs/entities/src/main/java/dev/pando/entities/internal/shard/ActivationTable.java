@@ -34,6 +34,11 @@ final class ActivationTable {
         this.environment = environment;
     }
 
+    boolean isBusy(Key key) {
+        Activation activation = pinned.get(key);
+        return activation != null && (activation.running || activation.hasWork());
+    }
+
     /// Finds or creates an activation, and keeps it until [#checkIn].
     Activation checkOut(Kind kind, Key key) {
         Activation activation = pinned.get(key);

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Where the [InboxPoller] reads its next page.
+/// Where the [DueScanner] continues its pass over all due items.
 ///
 /// While another session keeps an old snapshot, as a backup does, PostgreSQL keeps the index entries of all handled
 /// items, and a scan from the start steps over each of them. So a pass starts at the first item that the last pass
@@ -15,10 +15,10 @@ import java.util.Optional;
 final class ScanCursor {
 
     /// Covers the time between a commit's timestamp and its visibility.
-    private static final Duration OVERLAP = Duration.ofSeconds(5);
+    static final Duration OVERLAP = Duration.ofSeconds(5);
 
     private static final Duration FULL_PASS_INTERVAL_MIN = Duration.ofSeconds(5);
-    private static final Duration FULL_PASS_INTERVAL_MAX = Duration.ofSeconds(30);
+    static final Duration FULL_PASS_INTERVAL_MAX = Duration.ofSeconds(30);
 
     /// Between those bounds, the interval is this many times the duration of a full pass's first page.
     private static final int FULL_PASS_SPACING = 100;

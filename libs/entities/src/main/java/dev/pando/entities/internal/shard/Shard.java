@@ -12,6 +12,7 @@ import dev.pando.entities.internal.base.ShardProtocol;
 import dev.pando.entities.internal.base.ShardProtocol.Invoke;
 import dev.pando.entities.internal.base.ShardProtocol.Wake;
 import dev.pando.entities.internal.commit.Committer;
+import dev.pando.entities.internal.turn.BackgroundTurns;
 import dev.pando.entities.internal.turn.CarriedMessage;
 
 /// The process of one shard: a child of the distributed supervisor. It never blocks, and hands over no state.
@@ -48,6 +49,7 @@ record Shard(String region, int number) implements GenServer<ShardProtocol, Shar
             case Committer.Outcome outcome -> shard.acquisitionEnded(outcome);
             case Committer.ShardLost _ -> shard.lost();
             case CarriedMessage carried -> shard.wake(carried.receiver(), carried);
+            case BackgroundTurns.Ticket ticket -> shard.admitted(ticket);
             case HeldReads.Timeout timeout -> shard.release(timeout);
             case Expiry _ -> shard.expire();
             case Sweep _ -> shard.sweep();

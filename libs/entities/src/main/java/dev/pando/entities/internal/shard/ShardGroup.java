@@ -28,6 +28,7 @@ import dev.pando.entities.internal.peers.Relay;
 import dev.pando.entities.internal.turn.Activation;
 import dev.pando.entities.internal.turn.AnswerSweeper;
 import dev.pando.entities.internal.turn.Attempts;
+import dev.pando.entities.internal.turn.BackgroundTurns;
 import dev.pando.entities.internal.turn.FencedTurn;
 import dev.pando.entities.internal.turn.Hold;
 import dev.pando.entities.internal.turn.Quarantine;
@@ -41,7 +42,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /// A set of shards with its database, as one node runs it. The *global* group has the entities without a region,
 /// and spans the cluster. A *regional* group has the entities of one region, and spans only the nodes there.
@@ -111,7 +111,7 @@ public final class ShardGroup {
                 name("jobs"),
                 new Attempts(environment, region, shared.quarantine()),
                 new StoredReader(environment, builds),
-                new AtomicInteger());
+                new BackgroundTurns(environment.node()));
         this.peerContext =
                 new PeerContext(cluster, shared.topics(), shared.census(), database, isRegional(), new Peers(), builds);
         this.admission = new Admission(peerContext);
@@ -140,7 +140,8 @@ public final class ShardGroup {
             children.addAll(List.of(
                     shards.supervisor(),
                     ChildSpec.of(id + "members", new StartGate(() -> shards.awaitMembers(this::peers))),
-                    ChildSpec.of(id + "inboxes", new InboxPoller(context)).shutdown(POLLER_SHUTDOWN),
+                    ChildSpec.of(id + "inboxes", new InboxPoller(context, shards))
+                            .shutdown(POLLER_SHUTDOWN),
                     ChildSpec.of(id + "answers", new AnswerSweeper(database())).shutdown(POLLER_SHUTDOWN),
                     ChildSpec.of(id + "maintenance", new Maintenance(this)).name(maintenance()),
                     // It stops first, so that the entities work while its jobs finish.
@@ -251,6 +252,10 @@ public final class ShardGroup {
 
     public Shards shards() {
         return shards;
+    }
+
+    BackgroundTurns background() {
+        return context.background();
     }
 
     FencedTurn newTurn(Activation activation, Hold hold, boolean woken, Optional<Item> carried) {

@@ -18,6 +18,7 @@ import dev.pando.entities.internal.base.ShardProtocol.Value;
 import dev.pando.entities.internal.commit.Abort;
 import dev.pando.entities.internal.commit.Committer;
 import dev.pando.entities.internal.turn.Activation;
+import dev.pando.entities.internal.turn.BackgroundTurns;
 import dev.pando.entities.internal.turn.CarriedMessage;
 import dev.pando.entities.internal.turn.FencedTurn;
 import dev.pando.entities.internal.turn.Hold;
@@ -55,6 +56,7 @@ final class ShardState {
     private final Environment environment;
     private final int number;
     private final ActivationTable table;
+    private final ShardTickets tickets;
     private final HeldReads heldReads = new HeldReads();
     private final Map<Pid, FencedTurn> turns = new LinkedHashMap<>();
 
@@ -82,9 +84,13 @@ final class ShardState {
         this.environment = group.environment();
         this.number = number;
         this.table = new ActivationTable(environment);
+        this.tickets = new ShardTickets(group.background());
         Node node = Self.node();
         // Unlike terminate, this also runs after a kill.
-        var _ = node.grant(Self.pid(), table, node.nextToken(), table::release);
+        var _ = node.grant(Self.pid(), table, node.nextToken(), () -> {
+            tickets.releaseAll();
+            table.release();
+        });
     }
 
     void invoke(Invoke invoke, From<Answer> from) {
@@ -155,10 +161,40 @@ final class ShardState {
         Kind kind = environment.kinds().named(key.kind());
         if (kind == null) {
             environment.kinds().noteRequested(key.kind());
-        } else if (!group.relay().isHeldElsewhere(number)) {
+        } else if (!group.relay().isHeldElsewhere(number)
+                && (table.isBusy(key) || !needsTicket(key) || tickets.tryAdmit(key))) {
             Activation activation = table.checkOut(kind, key);
             activation.wake(carried);
             schedule(activation);
+        }
+    }
+
+    void admitted(BackgroundTurns.Ticket ticket) {
+        if (tickets.arrived(ticket)) {
+            Activation activation =
+                    table.checkOut(requireNonNull(environment.kinds().named(ticket.key.kind())), ticket.key);
+            activation.wake(null);
+            schedule(activation);
+        }
+    }
+
+    /// A shard has only a few entities of the runtime's own kinds, and those may wait for another region.
+    private boolean needsTicket(Key key) {
+        return !environment.kinds().isInternal(key.kind());
+    }
+
+    /// Puts a wake-up off until it is admitted. The turn of a request takes it along at once.
+    private void admit(Activation activation) {
+        if (activation.hasRequests()) {
+            if (tickets.withdraw(activation.key)) {
+                activation.wake(null);
+            }
+        } else if (activation.woken && needsTicket(activation.key)) {
+            activation.admitted = tickets.tryAdmit(activation.key);
+            if (!activation.admitted) {
+                activation.woken = false;
+                activation.carried = null;
+            }
         }
     }
 
@@ -166,7 +202,9 @@ final class ShardState {
         if (activation.running) {
             return;
         }
+        admit(activation);
         if (!activation.hasWork()) {
+            tickets.release(activation);
             parked.remove(activation);
             table.checkIn(activation);
             return;
@@ -236,6 +274,7 @@ final class ShardState {
         group.relay().forget(number);
         if (acquired.since() > lastToken) {
             table.dropInactive();
+            group.shards().noteTakeover();
             // If the token is a later one, the answer to the first acquisition was lost.
             boolean mayBeAbandoned = acquired.abandoned() || acquired.token() > acquired.since();
             takeover = mayBeAbandoned ? Optional.of(environment.now()) : Optional.empty();
@@ -262,6 +301,7 @@ final class ShardState {
     private void finish(FencedTurn turn, ExitReason reason) {
         Activation activation = turn.activation();
         activation.running = false;
+        tickets.release(activation);
         highestItem = Math.max(highestItem, turn.highestItem());
         if (turn.hasErased()) {
             carriesSinceNanos = environment.nanos();

@@ -24,6 +24,7 @@ import dev.pando.sql.internal.entities.Result;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -42,6 +43,7 @@ public final class Shards implements TurnContext.Waker {
     private final Node node;
     private final DistributedSupervisor supervisor;
     private final List<ChildSpec> specs;
+    private final AtomicBoolean tookOver = new AtomicBoolean();
 
     Shards(Cluster cluster, String name, String region, int count) {
         this.node = cluster.node();
@@ -84,6 +86,15 @@ public final class Shards implements TurnContext.Waker {
         return supervisor
                 .lookup(spec.id())
                 .orElseGet(() -> supervisor.startOrGet(spec, timeout).pid());
+    }
+
+    void noteTakeover() {
+        tookOver.set(true);
+    }
+
+    /// Whether this node has got a further shard since the last call.
+    boolean pollTakeover() {
+        return tookOver.getAndSet(false);
     }
 
     /// The process of a shard, if it runs on this node.

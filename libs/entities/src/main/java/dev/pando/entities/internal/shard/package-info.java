@@ -2,8 +2,9 @@
 ///
 /// - `Shards` finds the process of a `Shard` in the cluster. Its `ShardState` queues each request at the entity's
 ///   activation, which an `ActivationTable` keeps in memory, and starts the turns. `HeldReads` wait for a change.
-/// - `InboxPoller` wakes entities that have messages or timers. `Maintenance` passivates idle entities, and
-///   drains a node that has no database.
+/// - `InboxPoller` wakes entities that have messages or timers, at the pace of the `DueScanner`. Such an entity then
+///   waits for one of the `ShardTickets`.
+/// - `Maintenance` passivates idle entities, and drains a node that has no database.
 @NullMarked
 package dev.pando.entities.internal.shard;
 

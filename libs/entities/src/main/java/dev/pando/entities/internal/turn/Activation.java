@@ -45,6 +45,10 @@ public final class Activation {
     public @Nullable CarriedMessage carried;
 
     public boolean running;
+
+    /// Whether it has a ticket of the [BackgroundTurns]. Its turn reads this too.
+    public boolean admitted;
+
     public long lastUsedNanos;
 
     public Activation(Kind kind, Key key) {

@@ -92,14 +92,11 @@ public abstract class FencedTurn implements ProcessBody {
 
     @Override
     public final void run() {
-        context.runningTurns().incrementAndGet();
         try {
             work();
             complete = true;
         } catch (Aborted e) {
             abort = e.abort;
-        } finally {
-            context.runningTurns().decrementAndGet();
         }
     }
 

@@ -44,6 +44,11 @@ public final class Turn extends FencedTurn {
                 ? loaded
                 : carried.map(message -> new Result.Loaded(Optional.empty(), List.of(message), Collections.emptyMap()));
         inbox.ifPresent(found -> found.inbox().forEach(this::noteSeen));
+        context.background()
+                .measure(
+                        activation,
+                        activation.storedBytes()
+                                + inbox.map(Result.Loaded::inboxBytes).orElse(0L));
         Header header;
         try {
             header = Header.read(activation.header);

@@ -9,11 +9,8 @@ import dev.pando.entities.internal.upgrade.StoredReader;
 import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Result;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /// What the turns of one shard group share on a node. Thread-safe.
-///
-/// @param runningTurns without those that hang
 public record TurnContext(
         Environment environment,
         String region,
@@ -23,7 +20,7 @@ public record TurnContext(
         Name jobRunner,
         Attempts attempts,
         StoredReader reader,
-        AtomicInteger runningTurns) {
+        BackgroundTurns background) {
 
     /// Makes the runner of jobs claim from a queue, without waiting for its next survey.
     public record JobsAvailable(String queue) implements Cast {}

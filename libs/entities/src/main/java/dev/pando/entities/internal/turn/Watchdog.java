@@ -72,7 +72,7 @@ record Watchdog(TurnContext context, Key key, RequestQueue queue, AtomicReferenc
                 process.snapshot("the stack of the handler"));
         Problems problems = context.environment().problems();
         queue.setHung(true);
-        context.runningTurns().decrementAndGet();
+        context.background().stalled(key);
         try {
             var _ = problems.report(Problems.Type.HUNG, key, detail, Node.FOREVER);
             while (!running.isEndRequested() && !queue.promoteDeletion()) {
@@ -86,7 +86,6 @@ record Watchdog(TurnContext context, Key key, RequestQueue queue, AtomicReferenc
             return new UserProcess.Threw<>(Fault.of(process.snapshot("it hung, and " + who + " has ended it"))
                     .asEnded());
         } finally {
-            context.runningTurns().incrementAndGet();
             queue.setHung(false);
             problems.clear(Problems.Type.HUNG, key);
         }

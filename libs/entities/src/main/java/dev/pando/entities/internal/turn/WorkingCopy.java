@@ -370,10 +370,14 @@ final class WorkingCopy {
 
     private Committer.Outcome awaitCommit(Operation.Commit commit, PendingChanges changes) {
         long start = environment.nanos();
+        if (activation.admitted) {
+            context.background().measure(activation, commit.bytes());
+        }
         RunningCode slowHandler = turn.runningCode.get();
         try {
             return context.database().commit(commit, changes.writes, changes.needsOwnTransaction(), () -> {
                 turn.runningCode.set(RunningCode.blockedCommit(changes.request, changes.item, start));
+                context.background().stalled(activation.key);
             });
         } finally {
             turn.runningCode.set(slowHandler);
@@ -399,7 +403,10 @@ final class WorkingCopy {
 
     private void wakeReceivers(PendingChanges changes, Result result, long startNanos) {
         if (!changes.messages.isEmpty()) {
-            changes.receivers().forEach(receiver -> context.waker().wake(receiver, result, startNanos));
+            // The poller finds the rest of a wide fan-out.
+            changes.receivers()
+                    .limit(BackgroundTurns.TURNS_MAX)
+                    .forEach(receiver -> context.waker().wake(receiver, result, startNanos));
         }
         // A shared transaction has claimed its jobs already.
         if (!changes.sharesTransaction()) {

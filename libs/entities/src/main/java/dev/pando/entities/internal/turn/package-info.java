@@ -1,5 +1,5 @@
 /// The work of one entity. `Turn` has the design note, `Header` the one on retries, `Attempts` the one on poison
-/// messages, and `RequestQueue` the one on overload.
+/// messages, `RequestQueue` the one on overload, and `BackgroundTurns` the one on bursts.
 ///
 /// - A `Turn` is the process of an `Activation` from a load to a commit. `InboxDelivery` gives it the items in their
 ///   `InboxOrder`, and `RequestHandling` the requests of its `RequestQueue`.

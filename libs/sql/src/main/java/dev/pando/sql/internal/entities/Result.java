@@ -84,5 +84,9 @@ public sealed interface Result {
         public Loaded(Optional<Row> row, List<Item> inbox, Map<String, byte[]> answers) {
             this(row, inbox, answers, Set.of());
         }
+
+        public long inboxBytes() {
+            return inbox.stream().mapToLong(item -> item.payload().length).sum();
+        }
     }
 }

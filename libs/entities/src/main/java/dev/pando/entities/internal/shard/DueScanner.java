@@ -1,0 +1,126 @@
+package dev.pando.entities.internal.shard;
+
+import dev.pando.core.TimerStore.Position;
+import dev.pando.sql.internal.entities.EntityStore.DuePage;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/*
+ * Problem.   A pass over all due items reads a backlog again and again, although its entities continue by themselves.
+ *            It also finds the timers of all other entities only at its end.
+ * Approach.  Once a pass needs more than one page, a second cursor reads only what has become due lately. The pass
+ *            slows down while enough entities are queued, and then rests in proportion to the pages on which it found
+ *            hardly any idle entity. Meanwhile it reads only its first page, which shows when the backlog is gone.
+ * Invariant. Every due item is found by a complete pass, which never stands still and rests for a bounded time.
+ */
+/// Decides which pages of due items the [InboxPoller] reads.
+final class DueScanner {
+
+    static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+    /// Between pages that are of little use.
+    private static final Duration SLOW_PAGE_INTERVAL = POLL_INTERVAL.multipliedBy(4);
+
+    private static final int USEFUL_PAGE_ENTITIES_MIN = 10;
+
+    /// @param idleEntities those of the page that were neither running nor queued
+    record Scanned(DuePage page, int idleEntities) {}
+
+    /// Reads a page, and wakes its entities.
+    @FunctionalInterface
+    interface Pages {
+        Scanned scan(Optional<Position> after, Instant now);
+    }
+
+    private final Pages pages;
+    private final LongSupplier nanos;
+    private final ScanCursor cursor;
+
+    private long lastPageNanos;
+    private long restEndNanos;
+
+    /// The useless pages of this pass, minus the useful ones.
+    private int wastedPages;
+
+    /// Where the second cursor starts its next pass; null without a backlog.
+    private @Nullable Instant recentStart;
+
+    private Optional<Position> recentNext = Optional.empty();
+    private long recentPassNanos;
+
+    DueScanner(Pages pages, LongSupplier nanos) {
+        this.pages = pages;
+        this.nanos = nanos;
+        this.restEndNanos = nanos.getAsLong();
+        this.cursor = new ScanCursor(restEndNanos);
+    }
+
+    /// Reads at most one page with each cursor, and returns whether another is wanted at once.
+    ///
+    /// @param crowded whether enough entities are queued
+    boolean poll(Instant now, boolean crowded) {
+        long start = nanos.getAsLong();
+        boolean isSlow = recentStart != null && (crowded || isResting());
+        if (!isSlow || start - lastPageNanos >= SLOW_PAGE_INTERVAL.toNanos()) {
+            scanOldest(now, start);
+        }
+        if (recentStart != null && (recentNext.isPresent() || start - recentPassNanos >= POLL_INTERVAL.toNanos())) {
+            scanRecent(recentStart, now);
+        }
+        return recentNext.isPresent() || (cursor.isInPass() && !crowded);
+    }
+
+    boolean isResting() {
+        return nanos.getAsLong() - restEndNanos < 0;
+    }
+
+    private void scanOldest(Instant now, long startNanos) {
+        boolean isFirstPage = !cursor.isInPass();
+        Scanned scanned = pages.scan(cursor.position(startNanos), now);
+        lastPageNanos = nanos.getAsLong();
+        cursor.advance(scanned.page(), now, startNanos, lastPageNanos);
+        if (isFirstPage && !cursor.isInPass()) {
+            restart();
+        } else if (isResting()) {
+            cursor.abandonPass();
+        } else if (cursor.isInPass()) {
+            wastedPages += scanned.idleEntities() < USEFUL_PAGE_ENTITIES_MIN ? 1 : -1;
+            if (recentStart == null) {
+                recentStart = now.minus(ScanCursor.OVERLAP);
+                recentPassNanos = lastPageNanos;
+            }
+        } else {
+            restEndNanos = lastPageNanos
+                    + Math.clamp(
+                            wastedPages * SLOW_PAGE_INTERVAL.toNanos(), 0, ScanCursor.FULL_PASS_INTERVAL_MAX.toNanos());
+            wastedPages = 0;
+        }
+    }
+
+    /// Passes overlap as those of the [ScanCursor] do, except after one that has needed several pages.
+    private void scanRecent(Instant start, Instant now) {
+        boolean isFirstPage = recentNext.isEmpty();
+        Instant overlap = now.minus(ScanCursor.OVERLAP);
+        // The clock may have been set back.
+        Instant from = start.isAfter(now) ? overlap : start;
+        recentNext = pages.scan(isFirstPage ? Optional.of(new Position(from, 0)) : recentNext, now)
+                .page()
+                .next();
+        recentPassNanos = nanos.getAsLong();
+        if (isFirstPage) {
+            recentStart = recentNext.isPresent() ? now : from.isAfter(overlap) ? from : overlap;
+        }
+    }
+
+    /// Makes the next poll begin a complete pass.
+    void restart() {
+        cursor.abandonPass();
+        restEndNanos = nanos.getAsLong();
+        wastedPages = 0;
+        recentStart = null;
+        recentNext = Optional.empty();
+    }
+}
