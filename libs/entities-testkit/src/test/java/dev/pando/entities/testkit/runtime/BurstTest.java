@@ -13,6 +13,7 @@ import dev.pando.testkit.Simulation;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,6 +117,17 @@ final class BurstTest extends RuntimeFixture {
         drain();
         assertThat(gauge.committed).isEqualTo(followers);
         assertThat(gauge.peak).as(shape).isLessThanOrEqualTo(peak);
+    }
+
+    @Test
+    @Tag("thorough")
+    void thePollerFindsTheEntitiesThatAFullQueueHasLeftInTheDatabase() {
+        post(15_000, new Follower.Work(HANDLER_TIME));
+
+        await(() -> gauge.committed == 15_000);
+
+        assertThat(cluster.tables().items()).isEmpty();
+        assertThat(gauge.peak).isLessThanOrEqualTo(1000);
     }
 
     @Test
