@@ -35,7 +35,7 @@ final class PeerLink {
 
     private final Engine.Member member;
     private final Sessions sessions;
-    private final Outbox outbox;
+    private final SignalQueue outbox;
     private Handshake state = new Handshake.Absent();
     private Optional<Peer> identity = Optional.empty();
     private volatile SortedMap<String, String> labels = Collections.emptySortedMap();
@@ -52,7 +52,7 @@ final class PeerLink {
     /// How many hellos have been scheduled for repetition since the last session began.
     private int unansweredHellos;
 
-    private record Way(Outbox outbox, Outbox.Session session, Clock clock, Set<Feature> features)
+    private record Way(SignalQueue outbox, SignalQueue.Session session, Clock clock, Set<Feature> features)
             implements Transport.Session {
 
         @Override
@@ -69,14 +69,14 @@ final class PeerLink {
     PeerLink(Engine.Member member, Sessions sessions, Scheduler scheduler) {
         this.member = member;
         this.sessions = sessions;
-        this.outbox = new Outbox(scheduler);
+        this.outbox = new SignalQueue(scheduler);
     }
 
     Engine.Member member() {
         return member;
     }
 
-    Outbox outbox() {
+    SignalQueue outbox() {
         return outbox;
     }
 
@@ -292,7 +292,7 @@ final class PeerLink {
                 bytesReceived = 0;
                 broken = false;
                 unansweredHellos = 0;
-                Outbox.Session session = outbox.begin(mine, theirs);
+                SignalQueue.Session session = outbox.begin(mine, theirs);
                 receiver = sessions.begun(this, peer, new Way(outbox, session, sessions.clock(), features));
                 if (features.contains(Feature.LINK_TIMING)) {
                     roundTrips = sessions.measure(outbox::replace);

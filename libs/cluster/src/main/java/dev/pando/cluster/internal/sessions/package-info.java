@@ -5,7 +5,7 @@
 ///
 /// - **All sessions**: `CurrentEngine` joins and leaves the group, and `LinkTable` lists its members and sessions.
 /// - **One session**: `Handshake` is the state machine of one side, without side effects. `PeerLink` performs its
-///   effects, and `Outbox` queues what is to be sent, with back-pressure.
+///   effects, and `SignalQueue` queues what is to be sent, with back-pressure.
 /// - **Timing**: `RoundTrips` measures the latency of a session, and `FailureTimeouts` derives its failure timeout.
 ///   `HelloSchedule` paces the handshakes of a large cluster.
 /// - **On the wire**: `SessionFrame` are the messages, `SignalBlock` packs many signals into one.

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record GroupDatabase(
         Environment environment,
         EntityStore store,
-        Lease lease,
+        NodeLease lease,
         RestoreDetector restores,
         CommitFailures failures,
         Name committer,

@@ -24,7 +24,7 @@ public record LeaseKeeper(GroupDatabase database, Consumer<EntityStore.Renewal> 
         Self.trapExits(true);
         do {
             renew(database.lease());
-        } while (Self.receive(Exit.class, Lease.RENEWAL_INTERVAL).isEmpty());
+        } while (Self.receive(Exit.class, NodeLease.RENEWAL_INTERVAL).isEmpty());
         try {
             database.store().leave(database.lease().holder());
         } catch (StateStoreException e) {
@@ -32,7 +32,7 @@ public record LeaseKeeper(GroupDatabase database, Consumer<EntityStore.Renewal> 
         }
     }
 
-    private void renew(Lease lease) {
+    private void renew(NodeLease lease) {
         boolean wasUnavailable = lease.outage().isPresent();
         long start = database.environment().nanos();
         try {

@@ -3,7 +3,7 @@
 /// - The `Committer` schedules all transactions. `CommitQueues` has the design note, and moves each `Submission` from
 ///   `Stage` to stage. A `CommitAttempt` runs one transaction, and `Outcomes` explains a failure by an `Abort`.
 /// - The `RestoreDetector` notices a database that has gone back in time.
-/// - The `LeaseKeeper` renews the `Lease`, and `LocalShards` compares each renewal with the running shards.
+/// - The `LeaseKeeper` renews the `NodeLease`, and `LocalShards` compares each renewal with the running shards.
 @NullMarked
 package dev.pando.entities.internal.commit;
 

@@ -19,12 +19,12 @@ final class ForwardedCalls {
 
     private record Call(Holder holder, int shard, From<Answer> from, long startNanos, long timeoutNanos) {}
 
-    private final Relay relay;
+    private final DatabaseRelay relay;
     private final Map<Long, Call> calls = new LinkedHashMap<>();
     private long nextNumber;
 
     /// @param firstNumber random, so that no reply to an earlier instance matches a call of this one
-    ForwardedCalls(Relay relay, long firstNumber) {
+    ForwardedCalls(DatabaseRelay relay, long firstNumber) {
         this.relay = relay;
         this.nextNumber = firstNumber;
     }

@@ -29,12 +29,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The process of a [Relay]. One exchange with the database writes all packets that wait, and fetches those for this
-/// node.
+/// The process of a [DatabaseRelay]. One exchange with the database writes all packets that wait, and fetches those for
+/// this node.
 ///
 /// It polls only while it has had packets lately, and ever less often. Otherwise the renewal of the lease wakes it.
 /// If it fails, the supervisor stops the shards, and so their callers retry.
-record RelayServer(PeerContext context, Relay relay) implements GenServer<RelayServer.Message, RelayServer.State> {
+record RelayServer(PeerContext context, DatabaseRelay relay)
+        implements GenServer<RelayServer.Message, RelayServer.State> {
 
     private static final Logger log = LoggerFactory.getLogger(RelayServer.class);
 
@@ -109,7 +110,7 @@ record RelayServer(PeerContext context, Relay relay) implements GenServer<RelayS
 
         private final PeerContext context;
         private final Environment environment;
-        private final Relay relay;
+        private final DatabaseRelay relay;
         private final ForwardedCalls calls;
         private final OutgoingPackets outgoing;
         private final Set<Origin> serving = new HashSet<>();
@@ -121,7 +122,7 @@ record RelayServer(PeerContext context, Relay relay) implements GenServer<RelayS
         /// Whether the table may hold packets that nobody will fetch.
         private boolean needsPurge;
 
-        private State(PeerContext context, Relay relay) {
+        private State(PeerContext context, DatabaseRelay relay) {
             this.context = context;
             this.environment = context.environment();
             this.relay = relay;

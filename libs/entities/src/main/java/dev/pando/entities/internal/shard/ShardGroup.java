@@ -16,15 +16,15 @@ import dev.pando.entities.internal.base.StartGate;
 import dev.pando.entities.internal.commit.CommitFailures;
 import dev.pando.entities.internal.commit.Committer;
 import dev.pando.entities.internal.commit.GroupDatabase;
-import dev.pando.entities.internal.commit.Lease;
 import dev.pando.entities.internal.commit.LeaseKeeper;
+import dev.pando.entities.internal.commit.NodeLease;
 import dev.pando.entities.internal.commit.RestoreDetector;
 import dev.pando.entities.internal.job.Jobs;
 import dev.pando.entities.internal.peers.Admission;
+import dev.pando.entities.internal.peers.DatabaseRelay;
 import dev.pando.entities.internal.peers.PeerContext;
 import dev.pando.entities.internal.peers.PeerWatch;
 import dev.pando.entities.internal.peers.Peers;
-import dev.pando.entities.internal.peers.Relay;
 import dev.pando.entities.internal.turn.Activation;
 import dev.pando.entities.internal.turn.AnswerSweeper;
 import dev.pando.entities.internal.turn.Attempts;
@@ -76,7 +76,7 @@ public final class ShardGroup {
     private final TurnContext context;
     private final PeerContext peerContext;
     private final Admission admission;
-    private final Relay relay;
+    private final DatabaseRelay relay;
     private final Jobs jobs;
     private volatile boolean drainedByOperator;
 
@@ -96,7 +96,7 @@ public final class ShardGroup {
         var database = new GroupDatabase(
                 environment,
                 store,
-                new Lease(holder, environment.nanos()),
+                new NodeLease(holder, environment.nanos()),
                 new RestoreDetector(),
                 new CommitFailures(),
                 name("committer"),
@@ -115,7 +115,7 @@ public final class ShardGroup {
         this.peerContext =
                 new PeerContext(cluster, shared.topics(), shared.census(), database, isRegional(), new Peers(), builds);
         this.admission = new Admission(peerContext);
-        this.relay = new Relay(peerContext, name("relay"), shards::findHere);
+        this.relay = new DatabaseRelay(peerContext, name("relay"), shards::findHere);
         this.jobs = new Jobs(context, peerContext.peers()::knowsQueue);
     }
 
@@ -206,7 +206,7 @@ public final class ShardGroup {
         return jobs;
     }
 
-    public Relay relay() {
+    public DatabaseRelay relay() {
         return relay;
     }
 

@@ -39,9 +39,9 @@ final class JobFinder {
     }
 
     /// @throws IllegalStateException that names an invalid method
-    static List<Job> find(ConfigurableListableBeanFactory beans) {
+    static List<ScheduledJob> find(ConfigurableListableBeanFactory beans) {
         JobFinder finder = new JobFinder(beans);
-        List<Job> jobs = new ArrayList<>();
+        List<ScheduledJob> jobs = new ArrayList<>();
         for (String bean : beans.getBeanNamesForType(Object.class)) {
             Class<?> type =
                     ScopedProxyUtils.isScopedTarget(bean) ? null : AutoProxyUtils.determineTargetClass(beans, bean);
@@ -69,7 +69,7 @@ final class JobFinder {
         }
     }
 
-    private Optional<Job> job(String bean, Class<?> type, Method method, ClusterScheduled annotation) {
+    private Optional<ScheduledJob> job(String bean, Class<?> type, Method method, ClusterScheduled annotation) {
         String place = bean + "." + method.getName();
         try {
             String name = resolve(annotation.name());
@@ -81,7 +81,8 @@ final class JobFinder {
                 throw new IllegalArgumentException(other + " has the name '" + name + "' too; give each its own");
             }
             String typeName = ClassUtils.getUserClass(type).getName();
-            return timetable(annotation).map(timetable -> new Job(name, typeName, timetable, work(bean, method)));
+            return timetable(annotation)
+                    .map(timetable -> new ScheduledJob(name, typeName, timetable, work(bean, method)));
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new IllegalStateException("@ClusterScheduled on " + place + ": " + e.getMessage(), e);
         }

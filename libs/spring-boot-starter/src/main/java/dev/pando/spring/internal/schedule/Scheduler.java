@@ -15,7 +15,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.Environment;
 
-/// Keeps a [JobRunner] going for each scheduled method.
+/// Keeps a [ScheduleRunner] going for each scheduled method.
 public final class Scheduler implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
 
     /// That of the web server's graceful shutdown, so that requests and jobs drain at the same time.
@@ -24,8 +24,8 @@ public final class Scheduler implements SmartInitializingSingleton, SmartLifecyc
     private final Pando pando;
     private final ConfigurableListableBeanFactory beans;
     private final Environment environment;
-    private volatile List<Job> jobs = List.of();
-    private volatile SortedMap<String, JobRunner> runners = new TreeMap<>();
+    private volatile List<ScheduledJob> jobs = List.of();
+    private volatile SortedMap<String, ScheduleRunner> runners = new TreeMap<>();
     private volatile List<Thread> threads = List.of();
     private volatile boolean running;
 
@@ -42,10 +42,11 @@ public final class Scheduler implements SmartInitializingSingleton, SmartLifecyc
 
     @Override
     public void start() {
-        SortedMap<String, JobRunner> started = new TreeMap<>();
+        SortedMap<String, ScheduleRunner> started = new TreeMap<>();
         Application application = Application.of(beans, environment);
-        jobs.forEach(job -> started.put(job.name(), new JobRunner(pando, job, application, InstantSource.system())));
-        for (JobRunner runner : started.values()) {
+        jobs.forEach(
+                job -> started.put(job.name(), new ScheduleRunner(pando, job, application, InstantSource.system())));
+        for (ScheduleRunner runner : started.values()) {
             if (!runner.checkName()) {
                 // Each further check would delay the start by another timeout.
                 break;
@@ -66,7 +67,7 @@ public final class Scheduler implements SmartInitializingSingleton, SmartLifecyc
     @Override
     public void stop(Runnable stopped) {
         running = false;
-        runners.values().forEach(JobRunner::stop);
+        runners.values().forEach(ScheduleRunner::stop);
         List<Thread> stopping = threads;
         Thread.startVirtualThread(() -> {
             try {

@@ -117,7 +117,7 @@ final class JobFinderTest {
         assertThat(find(FinalMethod.class)).hasSize(1);
     }
 
-    private static List<Job> find(Class<?> type) {
+    private static List<ScheduledJob> find(Class<?> type) {
         DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
         RootBeanDefinition definition = new RootBeanDefinition(type);
         definition.setLazyInit(true);

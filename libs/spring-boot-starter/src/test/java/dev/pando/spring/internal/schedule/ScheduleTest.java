@@ -48,7 +48,7 @@ final class ScheduleTest {
     private final Pando pando =
             InMemoryPando.start(Pando.builder(PandoSchedule.class).shards(2));
     private final List<Instant> runs = new CopyOnWriteArrayList<>();
-    private final List<JobRunner> runners = new ArrayList<>();
+    private final List<ScheduleRunner> runners = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
 
     @AfterEach
@@ -98,8 +98,8 @@ final class ScheduleTest {
 
     @Test
     void theConsoleGetsTheNextRunOfAScheduleWhoseRecordIsUnavailable() {
-        var job = new Job(SCHEDULE.name(), "Jobs", HOURLY, runs::add);
-        var runner = new JobRunner(pando, job, SHOP, at(Duration.ZERO));
+        var job = new ScheduledJob(SCHEDULE.name(), "Jobs", HOURLY, runs::add);
+        var runner = new ScheduleRunner(pando, job, SHOP, at(Duration.ZERO));
         pando.close();
 
         Schedules.Schedule schedule = runner.describe();
@@ -135,7 +135,7 @@ final class ScheduleTest {
     void aFailedRunIsReportedAndNotRepeated(CapturedOutput log) throws InterruptedException {
         pando.call(SCHEDULE, register(HOURLY.text(), NOON));
 
-        JobRunner runner = start(HOURLY, at(Duration.ofHours(1)), due -> {
+        ScheduleRunner runner = start(HOURLY, at(Duration.ofHours(1)), due -> {
             runs.add(due);
             throw new IllegalStateException("no paper");
         });
@@ -172,13 +172,13 @@ final class ScheduleTest {
         var now = new AtomicReference<>(NOON.plus(Duration.ofHours(1)));
         Semaphore gate = new Semaphore(0);
         Consumer<Instant> hang = _ -> gate.acquireUninterruptibly();
-        List<JobRunner> both = List.of(start(HOURLY, now::get, hang), start(HOURLY, now::get, hang));
+        List<ScheduleRunner> both = List.of(start(HOURLY, now::get, hang), start(HOURLY, now::get, hang));
         Poll.until(gate::hasQueuedThreads);
 
         now.set(NOON.plus(Duration.ofMinutes(121)));
         assertThat(both).allMatch(runner -> runner.problem().isEmpty());
         now.set(NOON.plus(Duration.ofMinutes(122)));
-        for (JobRunner runner : both) {
+        for (ScheduleRunner runner : both) {
             assertThat(runner.problem().orElseThrow())
                     .contains("the run of 2026-03-01T14:00:00Z is overdue", "2026-03-01T13:00:00Z on test");
         }
@@ -221,7 +221,7 @@ final class ScheduleTest {
 
     @Test
     void aRivalThatCouldNotSeeThisInstanceIsAProblem() {
-        JobRunner runner = start(HOURLY, at(Duration.ZERO), runs::add);
+        ScheduleRunner runner = start(HOURLY, at(Duration.ZERO), runs::add);
         Poll.until(() -> !pando.call(SCHEDULE, new Look()).owners().isEmpty());
 
         var rival = new Instance("far", new Owner(new Application("billing", List.of()), "Tasks"), List.of());
@@ -242,7 +242,7 @@ final class ScheduleTest {
     void stoppingWaitsForTheRun() throws InterruptedException {
         pando.call(SCHEDULE, register(HOURLY.text(), NOON));
         Semaphore gate = new Semaphore(0);
-        JobRunner runner = start(HOURLY, at(Duration.ofHours(1)), _ -> gate.acquireUninterruptibly());
+        ScheduleRunner runner = start(HOURLY, at(Duration.ofHours(1)), _ -> gate.acquireUninterruptibly());
         Poll.until(gate::hasQueuedThreads);
 
         runner.stop();
@@ -299,15 +299,16 @@ final class ScheduleTest {
         return InstantSource.fixed(NOON.plus(afterNoon));
     }
 
-    private JobRunner start(Timetable timetable, InstantSource clock, Consumer<Instant> work) {
-        JobRunner runner = new JobRunner(pando, new Job(SCHEDULE.name(), "Jobs", timetable, work), SHOP, clock);
+    private ScheduleRunner start(Timetable timetable, InstantSource clock, Consumer<Instant> work) {
+        ScheduleRunner runner =
+                new ScheduleRunner(pando, new ScheduledJob(SCHEDULE.name(), "Jobs", timetable, work), SHOP, clock);
         runners.add(runner);
         threads.add(Thread.startVirtualThread(runner));
         return runner;
     }
 
     private void stopRunners() throws InterruptedException {
-        runners.forEach(JobRunner::stop);
+        runners.forEach(ScheduleRunner::stop);
         for (Thread thread : threads) {
             assertThat(thread.join(Duration.ofSeconds(30))).isTrue();
         }

@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// One instance's loop for one job: waits for a due time, claims it, and runs the job if the claim is granted.
-final class JobRunner implements Runnable {
+final class ScheduleRunner implements Runnable {
 
     private static final Logger log = LoggerFactory.getLogger(ClusterScheduled.class);
 
@@ -46,7 +46,7 @@ final class JobRunner implements Runnable {
     private static final int ERROR_LENGTH_MAX = 1_000;
 
     private final Pando pando;
-    private final Job job;
+    private final ScheduledJob job;
     private final Owner owner;
     private final InstantSource clock;
     private final PandoSchedule schedule;
@@ -54,7 +54,7 @@ final class JobRunner implements Runnable {
     private final CountDownLatch stopping = new CountDownLatch(1);
     private boolean unreachable;
 
-    JobRunner(Pando pando, Job job, Application application, InstantSource clock) {
+    ScheduleRunner(Pando pando, ScheduledJob job, Application application, InstantSource clock) {
         this.pando = pando;
         this.job = job;
         this.owner = new Owner(application, job.type());

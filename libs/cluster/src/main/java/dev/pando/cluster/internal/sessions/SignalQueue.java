@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// The queue is bounded, for back-pressure. Blocking senders wait in FIFO order until there is room or the session
 /// ends. The thread that takes signals out admits the waiting ones in batches. A signal is sent in the session for
 /// which it was added, or not at all.
-final class Outbox {
+final class SignalQueue {
 
     private static final int SIGNALS_MAX = 4096;
     private static final int BYTES_MAX = 4 << 20;
@@ -67,7 +67,7 @@ final class Outbox {
         }
     }
 
-    Outbox(Scheduler scheduler) {
+    SignalQueue(Scheduler scheduler) {
         this.scheduler = scheduler;
     }
 

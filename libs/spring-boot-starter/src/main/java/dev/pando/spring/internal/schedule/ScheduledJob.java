@@ -7,4 +7,4 @@ import java.util.function.Consumer;
 ///
 /// @param type the class of its bean
 /// @param work gets the due time
-record Job(String name, String type, Timetable timetable, Consumer<Instant> work) {}
+record ScheduledJob(String name, String type, Timetable timetable, Consumer<Instant> work) {}

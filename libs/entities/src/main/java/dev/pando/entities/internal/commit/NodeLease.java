@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// The lease lasts 1 second while renewals are fast, which is the time of a failover. It grows with the second
 /// slowest of the recent renewals, so that a slow database does not look unavailable, and one pause does not delay
 /// a failover.
-public final class Lease {
+public final class NodeLease {
 
     static final Duration RENEWAL_INTERVAL = Duration.ofMillis(250);
 
@@ -37,7 +37,7 @@ public final class Lease {
     private volatile Optional<String> outage = Optional.empty();
     private volatile @Nullable Long wentBackNanos;
 
-    public Lease(Holder holder, long nowNanos) {
+    public NodeLease(Holder holder, long nowNanos) {
         this.holder = holder;
         this.renewed = new Renewed(nowNanos, null);
         this.unsteadyNanos = nowNanos;

@@ -27,7 +27,7 @@ import java.util.function.IntFunction;
  */
 
 /// Carries calls through the database to shards whose holder is alive, but not connected to this node. Thread-safe.
-public final class Relay {
+public final class DatabaseRelay {
 
     /// After this time a wake-up asks the database for the shard again.
     private static final Duration ROUTE_TRUST = Duration.ofSeconds(1);
@@ -40,7 +40,7 @@ public final class Relay {
     private final Map<Integer, Route> routes = new ConcurrentHashMap<>();
 
     /// @param localShards finds the process of a shard, if that runs on this node
-    public Relay(PeerContext context, Name server, IntFunction<Optional<Pid>> localShards) {
+    public DatabaseRelay(PeerContext context, Name server, IntFunction<Optional<Pid>> localShards) {
         this.context = context;
         this.server = server;
         this.localShards = localShards;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class OutboxTest {
+class SignalQueueTest {
 
     private static final SessionFrame HELLO = new SessionFrame.Hello(1, 1, "a@host", 1, false, Map.of(), Set.of());
     private static final SessionFrame ACK = new SessionFrame.Ack(2, 1, "a@host", 1, Map.of(), Set.of());
@@ -39,9 +39,9 @@ class OutboxTest {
 
     private final Queue<Thread> parked = new ConcurrentLinkedQueue<>();
     private final HookedScheduler scheduler = HookedScheduler.jvm().parking(parked::add);
-    private final Outbox outbox = new Outbox(scheduler);
+    private final SignalQueue outbox = new SignalQueue(scheduler);
     /// The last one that began.
-    private Outbox.Session session = new Outbox(scheduler).begin(0, 0);
+    private SignalQueue.Session session = new SignalQueue(scheduler).begin(0, 0);
 
     /// What became of something done on a thread of its own: a value, or the exception.
     private record Attempt(Thread thread, BlockingQueue<Object> outcome) {
@@ -153,7 +153,7 @@ class OutboxTest {
 
         SessionFrame.Data frame = takeData();
 
-        assertThat(Signals.of(frame).stream().map(OutboxTest::number))
+        assertThat(Signals.of(frame).stream().map(SignalQueueTest::number))
                 .containsExactlyElementsOf(IntStream.range(0, 100).boxed().toList());
     }
 
@@ -211,7 +211,7 @@ class OutboxTest {
         assertThat(outbox.take()).contains(HELLO);
         SessionFrame.Data frame = takeData();
         assertThat(frame.mine()).isEqualTo(3);
-        assertThat(Signals.of(frame).stream().map(OutboxTest::number)).containsExactly(3);
+        assertThat(Signals.of(frame).stream().map(SignalQueueTest::number)).containsExactly(3);
     }
 
     // ---- the bound
@@ -293,7 +293,7 @@ class OutboxTest {
 
         takeData();
 
-        assertThat(Signals.of(takeData()).stream().map(OutboxTest::number))
+        assertThat(Signals.of(takeData()).stream().map(SignalQueueTest::number))
                 .containsExactlyElementsOf(
                         IntStream.range(0, 20).map(i -> -i).boxed().toList());
     }
