@@ -1,0 +1,915 @@
+-- The schema of entities on PostgreSQL after all migrations; see docs/internals/entities-schema.md.
+-- SchemaSnapshotTest generates this file. Do not edit or apply it.
+
+CREATE TABLE pando_entity (
+    cluster integer NOT NULL,
+    kind text COLLATE "C" NOT NULL,
+    id text COLLATE "C" NOT NULL,
+    state bytea,
+    header bytea NOT NULL,
+    empty_since bigint,
+    PRIMARY KEY (cluster, kind, id)
+) WITH (fillfactor=85);
+CREATE INDEX pando_entity_empty ON pando_entity USING btree (cluster, empty_since) WHERE empty_since IS NOT NULL;
+
+CREATE TABLE pando_entity_answer (
+    cluster integer NOT NULL,
+    expires_at bigint NOT NULL,
+    owner bytea NOT NULL,
+    idempotency_key text COLLATE "C" NOT NULL,
+    content bytea NOT NULL,
+    PRIMARY KEY (owner, idempotency_key)
+);
+CREATE INDEX pando_entity_answer_expiry ON pando_entity_answer USING btree (cluster, expires_at);
+
+CREATE TABLE pando_entity_build (
+    cluster integer NOT NULL,
+    nr integer NOT NULL,
+    build text NOT NULL,
+    manifest bytea,
+    PRIMARY KEY (cluster, nr)
+);
+
+CREATE TABLE pando_entity_cluster (
+    cluster integer NOT NULL GENERATED ALWAYS AS IDENTITY,
+    name text NOT NULL,
+    shards integer,
+    epoch bigint NOT NULL DEFAULT 0,
+    PRIMARY KEY (cluster),
+    UNIQUE (name)
+);
+
+CREATE TABLE pando_entity_counter (
+    cluster integer NOT NULL,
+    holder bigint NOT NULL,
+    counter bigint NOT NULL,
+    PRIMARY KEY (cluster, holder, counter)
+) WITH (autovacuum_vacuum_scale_factor=0, autovacuum_vacuum_threshold=10000);
+
+CREATE TABLE pando_entity_item (
+    nr bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+    due_at bigint NOT NULL,
+    wake_at bigint,
+    dead_since bigint,
+    cluster integer NOT NULL,
+    shard integer NOT NULL,
+    type integer NOT NULL,
+    status integer NOT NULL,
+    attempts integer NOT NULL,
+    kind text COLLATE "C" NOT NULL,
+    id text NOT NULL,
+    owner bytea NOT NULL,
+    name text NOT NULL,
+    name_digest bytea NOT NULL,
+    payload bytea NOT NULL,
+    error bytea,
+    queue text COLLATE "C" DEFAULT ''::text,
+    holder bigint,
+    claim bigint,
+    was_job boolean,
+    trace bytea,
+    PRIMARY KEY (nr)
+) WITH (autovacuum_vacuum_scale_factor=0.01, autovacuum_vacuum_threshold=10000);
+CREATE INDEX pando_entity_item_inbox ON pando_entity_item USING btree (owner, status, type, wake_at, nr) WHERE owner IS NOT NULL;
+CREATE INDEX pando_entity_item_ready ON pando_entity_item USING btree (cluster, due_at, nr) WHERE cluster IS NOT NULL AND status = 0;
+CREATE INDEX pando_entity_item_waiting ON pando_entity_item USING btree (cluster, wake_at, nr) WHERE cluster IS NOT NULL AND status = 1;
+CREATE INDEX pando_entity_item_dead ON pando_entity_item USING btree (cluster, nr) WHERE cluster IS NOT NULL AND status = 3;
+CREATE INDEX pando_entity_item_blocker ON pando_entity_item USING btree (name_digest, nr) WHERE name_digest IS NOT NULL AND type = 0 AND status > 0;
+CREATE INDEX pando_entity_item_age ON pando_entity_item USING btree (cluster, kind, type, dead_since, due_at) WHERE kind IS NOT NULL;
+CREATE UNIQUE INDEX pando_entity_item_timer ON pando_entity_item USING btree (name_digest) WHERE name_digest IS NOT NULL AND type = 1;
+CREATE INDEX pando_entity_item_queued ON pando_entity_item USING btree (cluster, queue, wake_at, nr) WHERE queue IS NOT NULL AND type = 2 AND holder IS NULL AND dead_since IS NULL;
+CREATE INDEX pando_entity_item_claimed ON pando_entity_item USING btree (cluster, queue, nr) WHERE queue IS NOT NULL AND holder IS NOT NULL AND dead_since IS NULL;
+
+CREATE TABLE pando_entity_lease (
+    cluster integer NOT NULL,
+    holder bigint NOT NULL,
+    node text NOT NULL,
+    ends_at bigint NOT NULL,
+    duration bigint NOT NULL DEFAULT 1000000,
+    address text,
+    kinds text,
+    queues text,
+    build text,
+    PRIMARY KEY (cluster, holder)
+) WITH (fillfactor=50);
+
+CREATE UNLOGGED TABLE pando_entity_packet (
+    cluster integer NOT NULL,
+    receiver bigint NOT NULL,
+    expires_at bigint NOT NULL,
+    sender bigint NOT NULL,
+    content bytea NOT NULL
+) WITH (autovacuum_vacuum_scale_factor=0, autovacuum_vacuum_threshold=10000);
+CREATE INDEX pando_entity_packet_receiver ON pando_entity_packet USING btree (cluster, receiver, expires_at);
+
+CREATE TABLE pando_entity_shard (
+    cluster integer NOT NULL,
+    shard integer NOT NULL,
+    holder bigint NOT NULL,
+    token bigint NOT NULL,
+    since bigint NOT NULL,
+    PRIMARY KEY (cluster, shard)
+) WITH (fillfactor=50);
+
+CREATE TABLE pando_entity_sweep (
+    cluster integer NOT NULL,
+    kind text NOT NULL,
+    id text NOT NULL,
+    ended_at bigint,
+    PRIMARY KEY (cluster)
+);
+
+CREATE TYPE pando_entity_result AS (
+    part text,
+    n bigint,
+    nr bigint,
+    at bigint,
+    type integer,
+    attempts integer,
+    name text,
+    content bytea,
+    header bytea
+);
+
+CREATE OR REPLACE FUNCTION pando_entity_add_items(in_cluster integer, item_guard integer[], item_shard integer[], item_kind text[], item_id text[], item_owner bytea[], item_type integer[], item_status integer[], item_name text[], item_digest bytea[], item_queue text[], item_due bigint[], item_payload bytea[], item_trace bytea[])
+ RETURNS SETOF pando_entity_result
+ LANGUAGE plpgsql
+ SET lock_timeout TO '20ms'
+AS $function$
+declare
+    fenced boolean[] := current_setting('pando.fenced');
+begin
+    insert into pando_entity_item
+        (due_at, wake_at, cluster, shard, type, status, attempts, kind, id, owner, name, name_digest, queue, payload,
+            trace)
+    select i.due, case when i.type = 1 /* timer */ then i.due end, in_cluster, i.shard, i.type, i.status, 0, i.kind,
+        i.id, i.owner, i.name, i.digest, i.queue, i.payload, i.trace
+    from unnest(
+            item_guard, item_shard, item_kind, item_id, item_owner, item_type, item_status, item_name, item_digest,
+            item_queue, item_due, item_payload, item_trace)
+        with ordinality i (guard, shard, kind, id, owner, type, status, name, digest, queue, due, payload, trace, n)
+    where not fenced[i.guard]
+    order by i.n;
+end
+$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_begin(in_cluster integer, in_holder bigint, in_synced boolean)
+ RETURNS SETOF pando_entity_result
+ LANGUAGE plpgsql
+AS $function$
+begin
+    perform set_config('plan_cache_mode', 'force_generic_plan', true), set_config('enable_seqscan', 'off', true),
+        set_config('enable_bitmapscan', 'off', true), set_config('enable_sort', 'off', true),
+        set_config('jit', 'off', true), set_config('lock_timeout', '2s', true),
+        set_config('idle_in_transaction_session_timeout', '2s', true),
+        pg_try_advisory_xact_lock_shared(in_holder # (in_cluster::bigint << 32));
+    if not in_synced then
+        perform set_config('synchronous_commit', 'off', true);
+    end if;
+end
+$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_claim_jobs(in_cluster integer, in_holder bigint, in_claim bigint, in_now bigint, in_bytes_max integer, demand_queue text[], demand_places integer[], demand_concurrency integer[], demand_until bigint[])
+ RETURNS SETOF pando_entity_result
+ LANGUAGE plpgsql
+AS $function$
+declare
+    demand record;
+    places integer;
+    -- Release 0.3 runs the actions of its shards without a claim.
+    former_shards integer[] := array(
+        select unnest(array(select s.shard from pando_entity_shard s where s.cluster = in_cluster and s.holder = l.holder))
+        from pando_entity_lease l
+        where l.cluster = in_cluster and l.holder <> in_holder and l.queues is null
+            and l.ends_at - pando_entity_clock() between 1 and l.duration + 1000000);
+begin
+    for demand in
+        select * from unnest(demand_queue, demand_places, demand_concurrency, demand_until)
+            with ordinality d (queue, places, concurrency, until, n)
+    loop
+        places := demand.places;
+        if demand.concurrency is not null then
+            continue when not pg_try_advisory_xact_lock(
+                hashtext(current_schema() || in_cluster), hashtext(demand.queue));
+            places := least(places, demand.concurrency - (
+                select count(*) from pando_entity_item i
+                where i.cluster = in_cluster and i.queue = demand.queue and i.holder is not null
+                    and i.dead_since is null));
+            continue when places <= 0;
+        end if;
+
+        return query
+        with retried as (
+            select i.nr, octet_length(i.payload) as bytes from pando_entity_item i
+            where i.cluster = in_cluster and i.queue = demand.queue and i.wake_at <= in_now
+                and i.type = 2 /* action */ and i.holder is null and i.dead_since is null
+                and (i.status = 4 /* job */ or i.shard <> all(former_shards))
+            order by i.wake_at, i.nr for update skip locked),
+        fresh as (
+            select i.nr, octet_length(i.payload) as bytes from pando_entity_item i
+            where i.cluster = in_cluster and i.queue = demand.queue and i.wake_at is null
+                and i.type = 2 /* action */ and i.holder is null and i.dead_since is null
+                and (i.status = 4 /* job */ or i.shard <> all(former_shards))
+            order by i.wake_at, i.nr for update skip locked),
+        chosen as (
+            select c.nr, sum(c.bytes) over (rows unbounded preceding) - c.bytes as bytes_before
+            from (table retried union all table fresh limit places) c)
+        update pando_entity_item
+        set holder = in_holder, claim = in_claim, wake_at = demand.until, status = greatest(status, 1 /* waiting */)
+        where nr = any(array(select c.nr from chosen c where c.bytes_before < in_bytes_max))
+        returning 'claimed', demand.n, nr, due_at, shard, attempts,
+            concat_ws(e'\t', kind, id, name, coalesce(encode(trace, 'hex'), '')) collate "default", payload, error;
+    end loop;
+end
+$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_clock()
+ RETURNS bigint
+ LANGUAGE sql
+AS $function$select cast(extract(epoch from clock_timestamp()) * 1000000 as bigint)$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_end_stalled(in_cluster integer, in_holder bigint, in_locker xid)
+ RETURNS void
+ LANGUAGE plpgsql
+ SET role TO 'none'
+AS $function$
+begin
+    perform pg_terminate_backend(a.pid) from pg_stat_activity a
+    where a.usename = current_user and a.datname = current_database()
+        and a.state = 'active' and a.wait_event_type = 'Client'
+        and a.xact_start not between clock_timestamp() - interval '2 seconds' and clock_timestamp()
+        and (a.backend_xid = in_locker or a.pid = any(array(
+            select l.pid from pg_locks l
+            where l.locktype = 'advisory' and l.objsubid = 1
+                and (l.classid::bigint << 32 | l.objid::bigint) = in_holder # (in_cluster::bigint << 32))));
+exception when insufficient_privilege then
+    raise warning 'Pando cannot end its stalled sessions; grant execute on pg_terminate_backend to %', current_user;
+end
+$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_erase(erase_guard integer[], erase_owner bytea[], erase_blank bytea[], outcome_sender text[] DEFAULT NULL::text[], answer_key text[] DEFAULT NULL::text[])
+ RETURNS SETOF pando_entity_result
+ LANGUAGE plpgsql
+ SET lock_timeout TO '20ms'
+AS $function$
+declare
+    fenced  boolean[] := current_setting('pando.fenced');
+    erasure record;
+    key     text;
+begin
+    for erasure in
+        select * from unnest(erase_guard, erase_owner, erase_blank) e (guard, owner, blank) where not fenced[e.guard]
+    loop
+        delete from pando_entity_item
+        where owner = erasure.owner and type = 0 /* message */ and name = any(outcome_sender);
+        -- A single statement may get a plan that reads all keys of the entity.
+        foreach key in array coalesce(answer_key, '{}') loop
+            update pando_entity_answer set content = erasure.blank
+            where owner = erasure.owner and idempotency_key = key collate "C" and content <> erasure.blank;
+        end loop;
+    end loop;
+end
+$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_exchange(in_cluster integer, in_holder bigint, in_packets_max integer, in_bytes_max integer, out_receiver bigint[], out_content bytea[], out_lifetime bigint[])
+ RETURNS TABLE(sender bigint, content bytea, lifetime bigint)
+ LANGUAGE plpgsql
+AS $function$
+declare
+    clock bigint := pando_entity_clock();
+begin
+    perform pando_entity_begin(in_cluster, in_holder, false);
+    insert into pando_entity_packet (cluster, receiver, expires_at, sender, content)
+    select in_cluster, o.receiver, clock + o.lifetime, in_holder, o.content
+    from unnest(out_receiver, out_content, out_lifetime) o (receiver, content, lifetime);
+
+    return query
+    delete from pando_entity_packet p
+    where p.ctid = any(array(
+        select counted.id
+        from (
+            select waiting.id, sum(waiting.bytes) over (rows unbounded preceding) - waiting.bytes as bytes_before
+            from (
+                select w.ctid as id, length(w.content) as bytes from pando_entity_packet w
+                where w.cluster = in_cluster and w.receiver = in_holder and w.expires_at > clock
+                order by w.expires_at limit in_packets_max for update skip locked) waiting) counted
+        where counted.bytes_before < in_bytes_max))
+    returning p.sender, p.content, p.expires_at - clock;
+end
+$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_fail_jobs(in_now bigint, failure_nr bigint[], failure_claim bigint[], failure_attempts integer[], failure_until bigint[], failure_error bytea[], failure_keeps_claim boolean[])
+ RETURNS SETOF pando_entity_result
+ LANGUAGE plpgsql
+ SET lock_timeout TO '20ms'
+AS $function$
+declare
+    failure record;
+begin
+    for failure in
+        select *
+        from unnest(failure_nr, failure_claim, failure_attempts, failure_until, failure_error, failure_keeps_claim)
+            f (nr, claim, attempts, until, error, keeps_claim)
+    loop
+        update pando_entity_item
+        set status = case when failure.until is null then 3 /* dead */ else status end,
+            was_job = was_job or status = 4 /* job */,
+            dead_since = case when failure.until is null then in_now end,
+            wake_at = failure.until, attempts = failure.attempts, error = failure.error,
+            holder = case when failure.keeps_claim then holder end,
+            claim = case when failure.keeps_claim then claim end
+        where nr = failure.nr and claim = failure.claim and status <> 3 /* dead */;
+    end loop;
+end
+$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_fence(in_cluster integer, guard_shard integer[] DEFAULT NULL::integer[], guard_token bigint[] DEFAULT NULL::bigint[])
+ RETURNS SETOF pando_entity_result
+ LANGUAGE plpgsql
+ SET lock_timeout TO '20ms'
+AS $function$
+declare
+    fenced boolean[] := array(
+        select (select true from pando_entity_shard s
+            where s.cluster = in_cluster and s.shard = g.shard and s.token = g.token for share) is null
+        from unnest(guard_shard, guard_token) g (shard, token));
+begin
+    perform set_config('pando.fenced', fenced::text, true);
+    if true = any(fenced) then
+        return query
+        select 'write fenced', g.n, null::bigint, null::bigint, 0, 0, null, null::bytea, null::bytea
+        from unnest(fenced) with ordinality g (is_fenced, n) where g.is_fenced;
+    end if;
+end
+$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_finish_jobs(in_now bigint, job_nr bigint[], job_id text[], job_sender text[], job_digest bytea[], job_outcome bytea[])
+ RETURNS SETOF pando_entity_result
+ LANGUAGE plpgsql
+ SET lock_timeout TO '20ms'
+AS $function$
+begin
+    with finished as (
+        delete from pando_entity_item
+        where nr = any(job_nr) and array_position(job_id, name) > 0
+        returning array_position(job_id, name) as n, cluster, shard, kind, id, owner, trace)
+    insert into pando_entity_item
+        (due_at, cluster, shard, type, status, attempts, kind, id, owner, name, name_digest, payload, trace)
+    select in_now, f.cluster, f.shard, 0 /* message */, 0 /* ready */, 0, f.kind, f.id, f.owner, job_sender[f.n],
+        job_digest[f.n], job_outcome[f.n], f.trace
+    from finished f
+    where job_outcome[f.n] is not null;
+end
+$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_move(in_cluster integer, in_holder bigint, move_shard integer[], move_acquires boolean[], move_above bigint[])
+ RETURNS SETOF pando_entity_result
+ LANGUAGE plpgsql
+AS $function$
+declare
+    change    record;
+    seen      record;
+    new_token bigint;
+begin
+    for change in
+        select * from unnest(move_shard, move_acquires, move_above) with ordinality m (shard, acquires, above, n)
+    loop
+        select s.holder, s.token, s.since, s.xmax as locker, l.node,
+            l.ends_at - pando_entity_clock() between 1 and l.duration + 1000000 as leased
+        into seen
+        from pando_entity_shard s left join lateral (
+            select * from pando_entity_lease l where l.cluster = in_cluster and l.holder = s.holder limit 1) l on true
+        where s.cluster = in_cluster and s.shard = change.shard;
+        if change.acquires and not found then
+            raise 'there is no such shard' using errcode = 'numeric_value_out_of_range';
+        end if;
+
+        if seen.holder = in_holder or (change.acquires and seen.leased is not true) then
+            -- The token in the condition refuses a shard that has moved since it was read.
+            perform from pando_entity_shard
+            where cluster = in_cluster and shard = change.shard and token = seen.token for update skip locked;
+            if not found then
+                -- The next attempt finds the row unlocked.
+                perform pando_entity_end_stalled(in_cluster, seen.holder, seen.locker);
+            elsif change.acquires then
+                new_token := greatest(seen.token, change.above) + 1;
+                return query
+                update pando_entity_shard
+                set holder = in_holder, token = new_token,
+                    since = case when holder = in_holder then since else new_token end
+                where cluster = in_cluster and shard = change.shard
+                returning case when seen.holder in (0, in_holder) then 'acquired' else 'taken over' end,
+                    change.n, token, since, 0, 0, null, null::bytea, null::bytea;
+                continue;
+            else
+                update pando_entity_shard set holder = 0, token = token + 1
+                where cluster = in_cluster and shard = change.shard;
+            end if;
+        end if;
+        if change.acquires then
+            return next ('refused', change.n, 0, 0, 0, 0, coalesce(seen.node, ''), null, null)::pando_entity_result;
+        end if;
+    end loop;
+end
+$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_peek(in_now bigint, in_items_max integer, in_bytes_max integer, peek_owner bytea[])
+ RETURNS SETOF pando_entity_result
+ LANGUAGE plpgsql
+AS $function$
+begin
+    return query
+    select
+        case when i.type = 2 /* action */ or (i.type = 1 /* timer */ and i.wake_at > in_now) then 'peeked unrelated'
+            when i.is_new then 'peeked message' else 'peeked obstacle' end,
+        p.n, i.nr, i.due_at, i.type, i.attempts, case when i.is_new then i.name end,
+        case when i.is_new then i.payload end, i.trace
+    from unnest(peek_owner) with ordinality p (owner, n),
+        lateral (
+            select i.nr, i.due_at, i.wake_at, i.type, i.attempts, i.name, i.payload, i.trace,
+                i.type = 0 /* message */ and i.status = 0 /* ready */ and octet_length(i.payload) <= in_bytes_max
+                    as is_new
+            from pando_entity_item i where i.owner = p.owner limit in_items_max) i;
+end
+$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_peers(in_cluster integer, in_holder bigint)
+ RETURNS TABLE(lease_holder bigint[], lease_end bigint[], lease_has_profile boolean[], has_packets boolean)
+ LANGUAGE plpgsql
+ SET enable_seqscan TO 'off'
+ SET jit TO 'off'
+AS $function$
+declare
+    clock bigint := pando_entity_clock();
+begin
+    return query
+    select coalesce(array_agg(l.holder), '{}'), coalesce(array_agg(l.ends_at), '{}'),
+        coalesce(array_agg(l.kinds is not null), '{}'),
+        exists (
+            select from pando_entity_packet p
+            where p.cluster = in_cluster and p.receiver = in_holder and p.expires_at > clock)
+    from pando_entity_lease l
+    where l.cluster = in_cluster and l.ends_at - clock between 1 and l.duration + 1000000;
+end
+$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_read(in_cluster integer, in_now bigint, in_items_max integer, in_bytes_max integer, guard_shard integer[], guard_token bigint[], row_kind text[] DEFAULT NULL::text[], row_id text[] DEFAULT NULL::text[], inbox_owner bytea[] DEFAULT NULL::bytea[], answer_owner bytea[] DEFAULT NULL::bytea[], answer_key text[] DEFAULT NULL::text[])
+ RETURNS SETOF pando_entity_result
+ LANGUAGE plpgsql
+ STABLE
+ SET plan_cache_mode TO 'force_generic_plan'
+ SET enable_seqscan TO 'off'
+ SET enable_bitmapscan TO 'off'
+ SET enable_sort TO 'off'
+ SET jit TO 'off'
+ SET lock_timeout TO '2s'
+AS $function$
+begin
+    if current_setting('transaction_read_only')::boolean then
+        raise 'the database is read-only' using errcode = 'read_only_sql_transaction';
+    end if;
+
+    return query
+    select 'read fenced', g.n, null::bigint, null::bigint, 0, 0, null, null::bytea, null::bytea
+    from unnest(guard_shard, guard_token) with ordinality g (shard, token, n)
+    where g.token is distinct from (
+        select s.token from pando_entity_shard s where s.cluster = in_cluster and s.shard = g.shard);
+
+    if row_kind is not null then
+        return query
+        with stored as (
+            select r.n, e.state, e.header, coalesce(sum(octet_length(e.state)) over earlier, 0) < in_bytes_max as fits
+            from unnest(row_kind, row_id) with ordinality r (kind, id, n),
+                lateral (
+                    select e.state, e.header from pando_entity e
+                    where e.cluster = in_cluster and e.kind = r.kind and e.id = r.id limit 1) e
+            window earlier as (order by r.n rows between unbounded preceding and 1 preceding))
+        select case when s.fits then 'row' else 'row omitted' end, s.n, null::bigint, null::bigint, 0, 0, null,
+            case when s.fits then s.state end, case when s.fits then s.header end
+        from stored s;
+    end if;
+
+    if inbox_owner is not null then
+        return query
+        with inbox as materialized (
+            select o.owner, o.n from unnest(inbox_owner) with ordinality o (owner, n)
+            where (select true from pando_entity_item i where i.owner = o.owner and i.status <= 1 limit 1)),
+        available as (
+            select inbox.n, i.nr, i.due_at, i.type, i.attempts, i.name, i.payload,
+                coalesce(sum(octet_length(i.payload)) over earlier, 0) < in_bytes_max as fits
+            from inbox, generate_series(0, 2) t (type),
+                lateral (
+                    (select i.* from pando_entity_item i
+                    where i.owner = inbox.owner and i.status = 0 and i.type = t.type
+                        and (select true from pando_entity_item b
+                            where b.name_digest = i.name_digest and (b.name_digest, b.nr) < (i.name_digest, i.nr)
+                                and b.type = 0 and b.status > 0 limit 1) is null
+                    order by i.wake_at, i.nr limit in_items_max)
+                    union all
+                    (select i.* from pando_entity_item i
+                    where i.owner = inbox.owner and i.status = 1 and i.type = t.type and i.wake_at <= in_now
+                        and (select true from pando_entity_item b
+                            where b.name_digest = i.name_digest and (b.name_digest, b.nr) < (i.name_digest, i.nr)
+                                and b.type = 0 and b.status > 0 limit 1) is null
+                    order by i.wake_at, i.nr limit in_items_max)) i
+            window earlier as (
+                partition by i.type order by inbox.n, i.status, i.wake_at, i.nr
+                rows between unbounded preceding and 1 preceding))
+        select case when a.fits then 'item' else 'item omitted' end, a.n, a.nr, a.due_at, a.type, a.attempts, a.name,
+            case when a.fits then a.payload end, null::bytea
+        from available a;
+    end if;
+
+    if answer_owner is not null then
+        return query
+        select 'answer', k.n, null::bigint, null::bigint, 0, 0, null, a.content, null::bytea
+        from unnest(answer_owner, answer_key) with ordinality k (owner, idempotency_key, n),
+            lateral (
+                select a.content, a.expires_at from pando_entity_answer a
+                where a.owner = k.owner and a.idempotency_key = k.idempotency_key limit 1) a
+        where a.expires_at > in_now;
+    end if;
+end
+$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_read_inboxes(in_now bigint, in_items_max integer, in_bytes_max integer, inbox_owner bytea[])
+ RETURNS SETOF pando_entity_result
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+begin
+    return query
+    with available as (
+        select inbox.n, i.nr, i.due_at, i.type, i.attempts, i.name, i.payload, i.trace,
+            coalesce(sum(octet_length(i.payload)) over earlier, 0) < in_bytes_max as fits
+        from unnest(inbox_owner) with ordinality inbox (owner, n),
+            (values (0 /* message */), (1 /* timer */)) t (type),
+            lateral (
+                (select i.* from pando_entity_item i
+                where i.owner = inbox.owner and i.status = 0 /* ready */ and i.type = t.type
+                    and (select true from pando_entity_item b
+                        where b.name_digest = i.name_digest and (b.name_digest, b.nr) < (i.name_digest, i.nr)
+                            and b.type = 0 /* message */ and b.status > 0 /* ready */ limit 1) is null
+                order by i.wake_at, i.nr limit in_items_max)
+                union all
+                (select i.* from pando_entity_item i
+                where i.owner = inbox.owner and i.status = 1 /* waiting */ and i.type = t.type and i.wake_at <= in_now
+                    and (select true from pando_entity_item b
+                        where b.name_digest = i.name_digest and (b.name_digest, b.nr) < (i.name_digest, i.nr)
+                            and b.type = 0 /* message */ and b.status > 0 /* ready */ limit 1) is null
+                order by i.wake_at, i.nr limit in_items_max)) i
+        window earlier as (
+            partition by i.type order by inbox.n, i.status, i.wake_at, i.nr
+            rows between unbounded preceding and 1 preceding))
+    select case when a.fits then 'item' else 'item omitted' end, a.n, a.nr, a.due_at, a.type, a.attempts, a.name,
+        case when a.fits then a.payload end, a.trace
+    from available a;
+end
+$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_renew(in_cluster integer, in_holder bigint, in_node text, in_duration bigint)
+ RETURNS TABLE(held integer[], stored_epoch bigint, stored_counter bigint, clock bigint)
+ LANGUAGE plpgsql
+AS $function$
+begin
+    perform pando_entity_begin(in_cluster, in_holder, false);
+    update pando_entity_lease set ends_at = pando_entity_clock() + in_duration, duration = in_duration
+    where ctid = (
+        select l.ctid from pando_entity_lease l
+        where l.cluster = in_cluster and l.holder = in_holder for update skip locked);
+    if not found then
+        perform pando_entity_end_stalled(in_cluster, in_holder, null);
+        insert into pando_entity_lease (cluster, holder, node, ends_at, duration)
+        select in_cluster, in_holder, in_node, pando_entity_clock() + in_duration, in_duration
+        where not exists (select from pando_entity_lease l where l.cluster = in_cluster and l.holder = in_holder)
+        on conflict do nothing;
+    end if;
+
+    return query
+    select array(select s.shard from pando_entity_shard s where s.cluster = in_cluster and s.holder = in_holder),
+        coalesce((
+            select c.epoch from pando_entity_cluster c
+            where c.cluster = in_cluster
+                and exists (select from pando_entity_shard s where s.cluster = in_cluster and s.shard = 0)), 0),
+        coalesce((
+            select c.counter from pando_entity_counter c
+            where c.cluster = in_cluster and c.holder = in_holder order by c.counter desc limit 1), 0),
+        pando_entity_clock();
+end
+$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_verify(in_cluster integer, in_holder bigint, in_epoch bigint, in_confirmed bigint, in_number bigint, in_counted boolean, guard_shard integer[] DEFAULT NULL::integer[], guard_token bigint[] DEFAULT NULL::bigint[])
+ RETURNS SETOF pando_entity_result
+ LANGUAGE plpgsql
+AS $function$
+declare
+    stored bigint := (
+        select c.counter from pando_entity_counter c
+        where c.cluster = in_cluster and c.holder = in_holder and c.counter >= in_confirmed
+        order by c.counter desc limit 1);
+begin
+    if coalesce(stored, 0) not between in_confirmed and in_number - 1
+        or in_epoch is distinct from (select c.epoch from pando_entity_cluster c where c.cluster = in_cluster)
+        or exists (
+            select from unnest(guard_shard, guard_token) g (shard, token)
+            where in_holder <> (
+                select s.holder from pando_entity_shard s
+                where s.cluster = in_cluster and s.shard = g.shard and s.token = g.token))
+    then
+        raise 'the entities have gone back in time' using errcode = 'PN001';
+    end if;
+    if not in_counted then
+        return;
+    end if;
+
+    update pando_entity_counter set counter = in_number
+    where ctid = (
+        select c.ctid from pando_entity_counter c
+        where c.cluster = in_cluster and c.holder = in_holder and c.counter = stored for update skip locked);
+    if not found then
+        -- A holder runs one transaction at a time, so it has given up the one that has the lock.
+        if stored is not null then
+            perform pando_entity_end_stalled(in_cluster, in_holder, null);
+        end if;
+        insert into pando_entity_counter (cluster, holder, counter) values (in_cluster, in_holder, in_number);
+    end if;
+end
+$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_write(in_cluster integer, in_now bigint, in_items_max integer, in_holder bigint, in_node text, in_lease bigint, guard_shard integer[] DEFAULT NULL::integer[], guard_token bigint[] DEFAULT NULL::bigint[], row_guard integer[] DEFAULT NULL::integer[], row_kind text[] DEFAULT NULL::text[], row_id text[] DEFAULT NULL::text[], row_state bytea[] DEFAULT NULL::bytea[], row_header bytea[] DEFAULT NULL::bytea[], done_guard integer[] DEFAULT NULL::integer[], done_nr bigint[] DEFAULT NULL::bigint[], delay_guard integer[] DEFAULT NULL::integer[], delay_nr bigint[] DEFAULT NULL::bigint[], delay_attempts integer[] DEFAULT NULL::integer[], delay_until bigint[] DEFAULT NULL::bigint[], delay_error bytea[] DEFAULT NULL::bytea[], cancel_all_guard integer[] DEFAULT NULL::integer[], cancel_all_owner bytea[] DEFAULT NULL::bytea[], cancel_guard integer[] DEFAULT NULL::integer[], cancel_digest bytea[] DEFAULT NULL::bytea[], item_guard integer[] DEFAULT NULL::integer[], item_shard integer[] DEFAULT NULL::integer[], item_kind text[] DEFAULT NULL::text[], item_id text[] DEFAULT NULL::text[], item_owner bytea[] DEFAULT NULL::bytea[], item_type integer[] DEFAULT NULL::integer[], item_name text[] DEFAULT NULL::text[], item_digest bytea[] DEFAULT NULL::bytea[], item_due bigint[] DEFAULT NULL::bigint[], item_payload bytea[] DEFAULT NULL::bytea[], answer_guard integer[] DEFAULT NULL::integer[], answer_owner bytea[] DEFAULT NULL::bytea[], answer_key text[] DEFAULT NULL::text[], answer_content bytea[] DEFAULT NULL::bytea[], answer_expires bigint[] DEFAULT NULL::bigint[], move_shard integer[] DEFAULT NULL::integer[], move_acquires boolean[] DEFAULT NULL::boolean[])
+ RETURNS SETOF pando_entity_result
+ LANGUAGE plpgsql
+ SET plan_cache_mode TO 'force_generic_plan'
+ SET enable_seqscan TO 'off'
+ SET enable_bitmapscan TO 'off'
+ SET enable_sort TO 'off'
+ SET jit TO 'off'
+ SET lock_timeout TO '2s'
+AS $function$
+declare
+    fenced   boolean[];
+    digests  bytea[];
+    change   record;
+    seen     record;
+    acquired boolean := false;
+begin
+    -- The lock waits for a concurrent acquisition, and then sees its token.
+    fenced := array(
+        select (select true from pando_entity_shard s
+            where s.cluster = in_cluster and s.shard = g.shard and s.token = g.token for share) is null
+        from unnest(guard_shard, guard_token) g (shard, token));
+    if true = any(fenced) then
+        return query
+        select 'write fenced', g.n, null::bigint, null::bigint, 0, 0, null, null::bytea, null::bytea
+        from unnest(fenced) with ordinality g (is_fenced, n) where g.is_fenced;
+    end if;
+
+    if row_guard is not null then
+        insert into pando_entity (cluster, kind, id, state, header, empty_since)
+        select in_cluster, r.kind, r.id, r.state, r.header, case when r.state is null then in_now end
+        from unnest(row_guard, row_kind, row_id, row_state, row_header) r (guard, kind, id, state, header)
+        where not fenced[r.guard]
+        on conflict (cluster, kind, id) do update
+        set state = excluded.state, header = excluded.header, empty_since = excluded.empty_since;
+    end if;
+
+    if done_guard is not null then
+        with deleted as (
+            delete from pando_entity_item
+            where cluster = in_cluster and nr = any(array(
+                select d.nr from unnest(done_guard, done_nr) d (guard, nr) where fenced[d.guard] is not true))
+            returning type, name_digest)
+        select array_agg(name_digest) into digests from deleted where type = 0;
+
+        -- A statement of its own sees what was parked while the deletion waited for a lock.
+        update pando_entity_item set status = case when wake_at is null then 0 else 1 end
+        where status = 2 and nr = any(array(
+            select p.nr from (select distinct unnest(digests)) d (digest),
+                lateral (
+                    select p.nr from pando_entity_item p
+                    where p.name_digest between d.digest and d.digest and p.type = 0 and p.status > 0
+                        and p.status = 2
+                    order by p.name_digest, p.nr limit in_items_max) p));
+    end if;
+
+    for change in
+        select * from unnest(delay_guard, delay_nr, delay_attempts, delay_until, delay_error)
+            d (guard, nr, attempts, until, error)
+        where fenced[d.guard] is not true
+    loop
+        update pando_entity_item
+        set status = case when change.until is null then 3 else 1 end, wake_at = change.until,
+            dead_since = case when change.until is null then in_now end,
+            attempts = change.attempts, error = coalesce(change.error, error)
+        where nr = change.nr and cluster = in_cluster
+            and (change.error is not null or (status <> 3 and attempts = change.attempts));
+    end loop;
+
+    if cancel_all_guard is not null then
+        delete from pando_entity_item
+        where status in (0, 1, 3) and type = 1 and owner = any(array(
+            select c.owner from unnest(cancel_all_guard, cancel_all_owner) c (guard, owner) where not fenced[c.guard]));
+    end if;
+
+    if cancel_guard is not null then
+        delete from pando_entity_item
+        where type = 1 and name_digest = any(array(
+            select c.digest from unnest(cancel_guard, cancel_digest) c (guard, digest) where not fenced[c.guard]));
+    end if;
+
+    if item_guard is not null then
+        insert into pando_entity_item
+            (due_at, wake_at, cluster, shard, type, status, attempts, kind, id, owner, name, name_digest, payload)
+        select i.due, case when i.type = 1 then i.due end, in_cluster, i.shard, i.type, (i.type = 1)::integer, 0,
+            i.kind, i.id, i.owner, i.name, i.digest, i.payload
+        from rows from (
+                unnest(item_guard), unnest(item_shard), unnest(item_kind), unnest(item_id), unnest(item_owner),
+                unnest(item_type), unnest(item_name), unnest(item_digest), unnest(item_due), unnest(item_payload))
+            with ordinality i (guard, shard, kind, id, owner, type, name, digest, due, payload, n)
+        where not fenced[i.guard]
+        order by i.n;
+    end if;
+
+    if answer_guard is not null then
+        insert into pando_entity_answer (cluster, expires_at, owner, idempotency_key, content)
+        select in_cluster, a.expires, a.owner, a.idempotency_key, a.content
+        from unnest(answer_guard, answer_owner, answer_key, answer_content, answer_expires)
+            a (guard, owner, idempotency_key, content, expires)
+        where not fenced[a.guard]
+        on conflict (owner, idempotency_key) do update set content = excluded.content, expires_at = excluded.expires_at;
+    end if;
+
+    for change in select * from unnest(move_shard, move_acquires) with ordinality m (shard, acquires, n) loop
+        if not change.acquires then
+            update pando_entity_shard set holder = 0, token = token + 1
+            where cluster = in_cluster and shard = change.shard and holder = in_holder;
+            continue;
+        end if;
+
+        select s.holder, s.token, l.node, l.ends_at > extract(epoch from clock_timestamp()) * 1000000 as leased
+        into seen
+        from pando_entity_shard s left join lateral (
+            select * from pando_entity_lease l where l.cluster = in_cluster and l.holder = s.holder limit 1) l on true
+        where s.cluster = in_cluster and s.shard = change.shard;
+        if not found then
+            raise 'there is no such shard' using errcode = 'numeric_value_out_of_range';
+        end if;
+
+        -- The token in the condition refuses a shard that has moved since it was read.
+        if seen.holder = in_holder or seen.leased is not true then
+            perform from pando_entity_shard
+            where cluster = in_cluster and shard = change.shard and token = seen.token for update skip locked;
+            if found then
+                return query
+                update pando_entity_shard
+                set holder = in_holder, token = token + 1,
+                    since = case when holder = in_holder then since else token + 1 end
+                where cluster = in_cluster and shard = change.shard
+                returning 'acquired', change.n, token, since, 0, 0, null, null::bytea, null::bytea;
+                acquired := true;
+                continue;
+            end if;
+
+            -- No timeout ends a session whose client has stalled inside a round trip, for instance just before the
+            -- "commit". The next attempt finds the row unlocked.
+            perform pg_terminate_backend(a.pid) from pg_stat_activity a
+            where a.usename = current_user and a.state = 'active' and a.wait_event_type = 'Client'
+                and a.xact_start < clock_timestamp() - interval '2 seconds'
+                and a.backend_xid = (
+                    select xmax from pando_entity_shard where cluster = in_cluster and shard = change.shard);
+        end if;
+        return next ('refused', change.n, 0, 0, 0, 0, coalesce(seen.node, ''), null, null)::pando_entity_result;
+    end loop;
+
+    if acquired then
+        insert into pando_entity_lease (cluster, holder, node, ends_at)
+        values (in_cluster, in_holder, in_node, extract(epoch from clock_timestamp()) * 1000000 + in_lease)
+        on conflict (cluster, holder) do update set ends_at = excluded.ends_at;
+    end if;
+end
+$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_write_answers(in_cluster integer, in_now bigint, answer_guard integer[], answer_owner bytea[], answer_key text[], answer_content bytea[], answer_expires bigint[])
+ RETURNS SETOF pando_entity_result
+ LANGUAGE plpgsql
+ SET lock_timeout TO '20ms'
+AS $function$
+declare
+    fenced boolean[] := current_setting('pando.fenced');
+    node_behind bigint := greatest(pando_entity_clock() - in_now, 0);
+begin
+    insert into pando_entity_answer (cluster, expires_at, owner, idempotency_key, content)
+    select in_cluster, a.expires + node_behind, a.owner, a.idempotency_key, a.content
+    from unnest(answer_guard, answer_owner, answer_key, answer_content, answer_expires)
+        a (guard, owner, idempotency_key, content, expires)
+    where not fenced[a.guard]
+    on conflict (owner, idempotency_key) do update set content = excluded.content, expires_at = excluded.expires_at;
+end
+$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_write_cancellations(cancel_all_guard integer[] DEFAULT NULL::integer[], cancel_all_owner bytea[] DEFAULT NULL::bytea[], cancel_guard integer[] DEFAULT NULL::integer[], cancel_digest bytea[] DEFAULT NULL::bytea[])
+ RETURNS SETOF pando_entity_result
+ LANGUAGE plpgsql
+ SET lock_timeout TO '20ms'
+AS $function$
+declare
+    fenced boolean[] := current_setting('pando.fenced');
+begin
+    if cancel_all_guard is not null then
+        delete from pando_entity_item
+        where status in (0 /* ready */, 1 /* waiting */, 3 /* dead */) and type = 1 /* timer */ and owner = any(array(
+            select c.owner from unnest(cancel_all_guard, cancel_all_owner) c (guard, owner)
+            where not fenced[c.guard]));
+    end if;
+
+    if cancel_guard is not null then
+        delete from pando_entity_item
+        where type = 1 /* timer */ and name_digest = any(array(
+            select c.digest from unnest(cancel_guard, cancel_digest) c (guard, digest) where not fenced[c.guard]));
+    end if;
+end
+$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_write_items(in_cluster integer, item_guard integer[], item_shard integer[], item_kind text[], item_id text[], item_owner bytea[], item_type integer[], item_name text[], item_digest bytea[], item_due bigint[], item_payload bytea[])
+ RETURNS SETOF pando_entity_result
+ LANGUAGE plpgsql
+ SET lock_timeout TO '20ms'
+AS $function$
+declare
+    fenced boolean[] := current_setting('pando.fenced');
+begin
+    insert into pando_entity_item
+        (due_at, wake_at, cluster, shard, type, status, attempts, kind, id, owner, name, name_digest, payload)
+    select i.due, case when i.type = 1 /* timer */ then i.due end, in_cluster, i.shard, i.type,
+        case when i.type = 1 /* timer */ then 1 /* waiting */ else 0 /* ready */ end, 0,
+        i.kind, i.id, i.owner, i.name, i.digest, i.payload
+    from rows from (
+            unnest(item_guard), unnest(item_shard), unnest(item_kind), unnest(item_id), unnest(item_owner),
+            unnest(item_type), unnest(item_name), unnest(item_digest), unnest(item_due), unnest(item_payload))
+        with ordinality i (guard, shard, kind, id, owner, type, name, digest, due, payload, n)
+    where not fenced[i.guard]
+    order by i.n;
+end
+$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_write_outcomes(in_cluster integer, in_now bigint, in_items_max integer, done_guard integer[] DEFAULT NULL::integer[], done_nr bigint[] DEFAULT NULL::bigint[], delay_guard integer[] DEFAULT NULL::integer[], delay_nr bigint[] DEFAULT NULL::bigint[], delay_attempts integer[] DEFAULT NULL::integer[], delay_until bigint[] DEFAULT NULL::bigint[], delay_error bytea[] DEFAULT NULL::bytea[])
+ RETURNS SETOF pando_entity_result
+ LANGUAGE plpgsql
+ SET lock_timeout TO '20ms'
+AS $function$
+declare
+    fenced boolean[] := current_setting('pando.fenced');
+    digests bytea[];
+    delay   record;
+begin
+    if done_guard is not null then
+        with deleted as (
+            delete from pando_entity_item
+            where cluster = in_cluster and nr = any(array(
+                select d.nr from unnest(done_guard, done_nr) d (guard, nr) where fenced[d.guard] is not true))
+            returning type, name_digest)
+        select array_agg(name_digest) into digests from deleted where type = 0 /* message */;
+
+        -- A statement of its own sees what was parked while the deletion waited for a lock.
+        update pando_entity_item set status = case when wake_at is null then 0 /* ready */ else 1 /* waiting */ end
+        where status = 2 /* parked */ and nr = any(array(
+            select p.nr from (select distinct unnest(digests)) d (digest),
+                lateral (
+                    select p.nr from pando_entity_item p
+                    where p.name_digest between d.digest and d.digest and p.type = 0 /* message */
+                        and p.status > 0 /* ready */ and p.status = 2 /* parked */
+                    order by p.name_digest, p.nr limit in_items_max) p));
+    end if;
+
+    for delay in
+        select * from unnest(delay_guard, delay_nr, delay_attempts, delay_until, delay_error)
+            d (guard, nr, attempts, until, error)
+        where fenced[d.guard] is not true
+    loop
+        update pando_entity_item
+        set status = case when delay.until is null then 3 /* dead */ else 1 /* waiting */ end, wake_at = delay.until,
+            dead_since = case when delay.until is null then in_now end,
+            attempts = delay.attempts, error = coalesce(delay.error, error)
+        where nr = delay.nr and cluster = in_cluster
+            and (delay.error is not null or (status <> 3 /* dead */ and attempts = delay.attempts));
+    end loop;
+end
+$function$;
+
+CREATE OR REPLACE FUNCTION pando_entity_write_rows(in_cluster integer, in_now bigint, row_guard integer[], row_kind text[], row_id text[], row_state bytea[], row_header bytea[])
+ RETURNS SETOF pando_entity_result
+ LANGUAGE plpgsql
+ SET lock_timeout TO '20ms'
+AS $function$
+declare
+    fenced boolean[] := current_setting('pando.fenced');
+begin
+    insert into pando_entity (cluster, kind, id, state, header, empty_since)
+    select in_cluster, r.kind, r.id, r.state, r.header,
+        case when r.state is null then greatest(in_now, pando_entity_clock()) end
+    from unnest(row_guard, row_kind, row_id, row_state, row_header) r (guard, kind, id, state, header)
+    where not fenced[r.guard]
+    on conflict (cluster, kind, id) do update
+    set state = excluded.state, header = excluded.header, empty_since = excluded.empty_since;
+end
+$function$;
