@@ -5,7 +5,6 @@ import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,12 +25,7 @@ public final class NodeDatabase implements DataSource, AutoCloseable {
     /// Nobody closes it, because a transaction may outlast its node. It runs only daemon threads.
     static final Host HOST = Host.jvm();
 
-    /// Of a data source without a pool.
-    static final int IDLE_SESSIONS_MAX = 11;
-
     private static final Logger log = LoggerFactory.getLogger("dev.pando.sql");
-
-    private static final Duration RESERVE_TIMEOUT = Duration.ofSeconds(2);
 
     private final DataSource source;
     private final String cluster;
@@ -51,7 +45,7 @@ public final class NodeDatabase implements DataSource, AutoCloseable {
         this.cluster = cluster;
         this.configuredSchema = schema;
         this.configuredReserve = reserve;
-        this.sessions = new SessionCache(HOST, source, IDLE_SESSIONS_MAX);
+        this.sessions = new SessionCache(HOST, source, ConnectionBudget.UNPOOLED_IDLE_MAX);
     }
 
     Sessions sessions() {
@@ -90,7 +84,7 @@ public final class NodeDatabase implements DataSource, AutoCloseable {
 
     private int reserve() {
         var reserve = new PoolReserve(HOST, source, Pool.of(HOST, source), configuredReserve);
-        int size = reserve.start(RESERVE_TIMEOUT);
+        int size = reserve.start(Pool.SPARE_TIMEOUT);
         synchronized (this) {
             if (closed) {
                 reserve.close();

@@ -15,6 +15,7 @@ import dev.pando.sql.internal.entities.Packet;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.StoredItem;
 import dev.pando.sql.internal.jdbc.ApplicationSql;
+import dev.pando.sql.internal.jdbc.ConnectionBudget;
 import dev.pando.sql.internal.jdbc.Database;
 import dev.pando.sql.internal.jdbc.Database.Mode;
 import dev.pando.sql.internal.jdbc.ImmediateTransactions;
@@ -30,6 +31,7 @@ import java.util.SequencedMap;
 import java.util.SortedSet;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 
 /// The store of entities in a SQL database.
@@ -38,7 +40,9 @@ public final class JdbcEntityStore implements EntityStore {
     /// For each table. It keeps a purge from delaying the commits of SQLite for long.
     private static final int PURGE_ROWS_MAX = 1000;
 
-    private static final int CALLER_CONNECTIONS = 2;
+    /// Under 2 seconds. It is odd, so that it does not always fall into the pause between two retries of a write.
+    private static final int RENEWALS_PER_STALL_CHECK = 7;
+
     private static final Duration CALLER_TIMEOUT = Duration.ofSeconds(15);
 
     @FunctionalInterface
@@ -50,7 +54,8 @@ public final class JdbcEntityStore implements EntityStore {
     private final Product product;
     private final String clusterName;
     private final String place;
-    private final Semaphore callers = new Semaphore(CALLER_CONNECTIONS, true);
+    private final AtomicLong renewals = new AtomicLong();
+    private final Semaphore callers = new Semaphore(ConnectionBudget.QUERIES_MAX, true);
 
     /// The cluster gets another number if its tables are emptied.
     private volatile int cluster;
@@ -116,7 +121,7 @@ public final class JdbcEntityStore implements EntityStore {
 
     private List<Result> executeAfter(WriteStatements writes, Holder holder, long now, List<Operation> operations) {
         try {
-            return database.runAfter(writes.asSql(), connection -> {
+            return writes.runBefore(database, connection -> {
                 if (product == Product.POSTGRES) {
                     return new PostgresBatch(cluster, holder, now, operations).run(connection, database.begin());
                 }
@@ -139,7 +144,8 @@ public final class JdbcEntityStore implements EntityStore {
     @Override
     public Renewal renew(Holder holder, Duration lease) {
         if (product == Product.POSTGRES) {
-            var renewal = new PostgresRenewal(cluster, holder, lease);
+            var renewal = new PostgresRenewal(
+                    cluster, holder, lease, renewals.incrementAndGet() % RENEWALS_PER_STALL_CHECK == 0);
             return database.run(Mode.SELF_CONTAINED_RENEWAL, connection -> renewal.run(connection, database.begin()));
         }
         return run(Mode.UNSYNCED_WRITE, sql -> {
