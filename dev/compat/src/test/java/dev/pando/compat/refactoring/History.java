@@ -19,8 +19,9 @@ final class History {
 
     private static final boolean LOGS_SOURCES = Boolean.getBoolean("pando.sources");
 
-    /// How often the audit lets the platform idle while items are missing.
-    private static final int AUDIT_ATTEMPTS = 120;
+    /// How often the audit lets the platform idle while items are missing. In virtual time, that outlasts the
+    /// longest back-off of a message.
+    private static final int AUDIT_ATTEMPTS = 200;
 
     private enum Strategy {
         /// All nodes stop before the first new one starts.
