@@ -14,6 +14,7 @@ final class Backlog {
     private final Duration roundTime;
     private final Map<Long, Integer> dueRounds = new HashMap<>();
     private int round;
+    private boolean isReleased;
 
     Backlog(Duration roundTime) {
         this.roundTime = roundTime;
@@ -33,7 +34,7 @@ final class Backlog {
 
     /// Fails the attempt of a message or a job that must wait.
     synchronized void requireDue(long serial) {
-        if (dueRounds.getOrDefault(serial, 0) > round) {
+        if (!isReleased && dueRounds.getOrDefault(serial, 0) > round) {
             throw new IllegalStateException("the test holds #" + serial + " back");
         }
     }
@@ -43,6 +44,6 @@ final class Backlog {
     }
 
     synchronized void releaseAll() {
-        round += MAX_ROUNDS;
+        isReleased = true;
     }
 }
