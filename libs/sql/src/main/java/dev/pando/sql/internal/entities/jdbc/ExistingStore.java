@@ -2,10 +2,9 @@ package dev.pando.sql.internal.entities.jdbc;
 
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.jdbc.Database;
-import dev.pando.sql.internal.jdbc.ExistingTables;
 import dev.pando.sql.internal.jdbc.NodeDatabase;
 import dev.pando.sql.internal.jdbc.Product;
-import dev.pando.sql.internal.jdbc.RetryingDatabase;
+import dev.pando.sql.internal.jdbc.ReadOnlyDatabase;
 import dev.pando.sql.internal.jdbc.Scripts;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -20,13 +19,11 @@ public final class ExistingStore {
     ///
     /// @throws dev.pando.core.StateStoreException if the database is unavailable
     public static Optional<EntityStore> open(NodeDatabase source, String cluster) {
-        if (!ExistingTables.include(source, Scripts.ENTITIES, BuildTable.NAME)) {
-            return Optional.empty();
-        }
-        try (var database = new RetryingDatabase(source)) {
-            return database.run(Database.Mode.READ, connection -> productIfDeployed(connection, cluster))
-                    .map(product -> new JdbcEntityStore(new RetryingDatabase(source), product, cluster));
-        }
+        var database = new ReadOnlyDatabase(source);
+        return database.hasTable(Scripts.ENTITIES, BuildTable.NAME)
+                ? database.run(Database.Mode.READ, connection -> productIfDeployed(connection, cluster))
+                        .map(product -> new JdbcEntityStore(database, product, cluster))
+                : Optional.empty();
     }
 
     private static Optional<Product> productIfDeployed(Connection connection, String cluster) throws SQLException {
