@@ -46,8 +46,8 @@ final class EntitiesIT {
     }
 
     @Test
-    void writesAreMeasuredBesidePlainJdbcOnTwoPools() throws IOException {
-        assertThat(figures("--only writes")).hasSize(2).allSatisfy(figure -> {
+    void writesAreMeasuredBesidePlainJdbcOnTwoPoolsAndOverANetwork() throws IOException {
+        assertThat(figures("--only writes,network")).hasSize(4).allSatisfy(figure -> {
             assertThat(figure.at("/pando/0").asDouble()).isPositive();
             assertThat(figure.at("/jdbc/0").asDouble()).isPositive();
         });

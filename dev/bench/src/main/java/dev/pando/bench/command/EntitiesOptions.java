@@ -19,8 +19,8 @@ final class EntitiesOptions extends BenchCommand.Format {
             names = "--only",
             paramLabel = "PART",
             split = ",",
-            description =
-                    "Measures only these parts: changes, writes, sagas, activations, population, failover, scaling.")
+            description = "Measures only these parts: changes, writes, network, sagas, activations, population,"
+                    + " failover, scaling.")
     private List<String> only = new ArrayList<>();
 
     @Option(

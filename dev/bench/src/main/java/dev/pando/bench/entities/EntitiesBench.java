@@ -18,6 +18,7 @@ public final class EntitiesBench {
     public enum Part {
         CHANGES,
         WRITES,
+        NETWORK,
         SAGAS,
         ACTIVATIONS,
         POPULATION,
@@ -52,6 +53,7 @@ public final class EntitiesBench {
                 switch (part) {
                     case CHANGES -> figures.add(new BesidePekko(schema, settings, log).changes());
                     case WRITES -> figures.addAll(BesideJdbc.measure(schema.url(), settings, log));
+                    case NETWORK -> figures.addAll(new DistantDatabase(settings, log).measure(schema.url()));
                     case SAGAS -> figures.addAll(new Sagas(settings, log).measure(schema));
                     case ACTIVATIONS -> figures.add(new BesidePekko(schema, settings, log).activations());
                     case POPULATION -> figures.addAll(Population.measure(schema.url(), settings.population()));
