@@ -12,6 +12,7 @@ import dev.pando.core.wire.StateFormat;
 import dev.pando.core.wire.StateMigration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -88,6 +89,10 @@ public abstract class WireAccess {
     ///
     /// @throws dev.pando.core.wire.WireException if the bytes are damaged
     public abstract List<Form> forms(Codec codec, Naming naming, byte[] stored);
+
+    /// The estimated heap of a state that a format has read, if it can serve further requests: it is deeply
+    /// immutable, and has no unknown fields.
+    public abstract OptionalLong heapIfReusable(Codec codec, StateFormat<Object> format, Object state);
 
     public abstract Describer describer(Codec codec, Naming naming);
 }

@@ -4,8 +4,8 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.ref.SoftReference;
-import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -33,7 +33,8 @@ record RecordParts(List<Component> components, RecordCode code, MethodHandle con
 
     /// @param accessor reads the component from the record; both are typed as `Object`
     /// @param literal its [WireDefault]
-    record Component(String name, String wireName, Type type, MethodHandle accessor, Optional<String> literal) {}
+    record Component(
+            String name, String wireName, Type type, MethodHandle accessor, Field field, Optional<String> literal) {}
 
     /// The parts of a class.
     ///
@@ -58,7 +59,8 @@ record RecordParts(List<Component> components, RecordCode code, MethodHandle con
                 accessor.setAccessible(true);
                 accessors.add(lookup.unreflect(accessor));
                 // Java copies the annotations of a component to its field, and Kotlin puts them only there.
-                AnnotatedElement field = type.getDeclaredField(component.getName());
+                Field field = type.getDeclaredField(component.getName());
+                field.setAccessible(true);
                 components.add(new Component(
                         component.getName(),
                         Optional.ofNullable(field.getAnnotation(WireName.class))
@@ -66,6 +68,7 @@ record RecordParts(List<Component> components, RecordCode code, MethodHandle con
                                 .orElse(component.getName()),
                         component.getGenericType(),
                         accessors.getLast().asType(MethodType.genericMethodType(1)),
+                        field,
                         Optional.ofNullable(field.getAnnotation(WireDefault.class))
                                 .map(WireDefault::value)));
                 parameters.add(component.getType());

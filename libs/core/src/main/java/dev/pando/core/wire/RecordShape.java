@@ -110,6 +110,19 @@ final class RecordShape implements NamedShape {
         return values;
     }
 
+    /// As [#values], without the accessors, which may return copies.
+    List<?> fieldValues(Object record) {
+        List<@Nullable Object> values = new ArrayList<>(components.size());
+        try {
+            for (RecordParts.Component component : components) {
+                values.add(component.field().get(record));
+            }
+        } catch (IllegalAccessException e) {
+            throw new WireException(path(values.size()) + " cannot be read: " + e, e);
+        }
+        return values;
+    }
+
     @Override
     public int tag() {
         return Tag.RECORD;

@@ -63,4 +63,8 @@ public final class StateFormat<S> {
     public byte[] write(Codec codec, S state) {
         return kept == null ? codec.encode(state) : kept.write(codec, state);
     }
+
+    boolean keepsFields() {
+        return kept != null;
+    }
 }

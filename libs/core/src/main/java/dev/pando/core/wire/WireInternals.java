@@ -4,6 +4,7 @@ import dev.pando.core.internal.WireAccess;
 import dev.pando.core.internal.schema.Form;
 import dev.pando.core.internal.schema.Naming;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -38,6 +39,11 @@ final class WireInternals extends WireAccess {
     @Override
     public List<Form> forms(Codec codec, Naming naming, byte[] stored) {
         return FormReader.read(codec, naming, stored);
+    }
+
+    @Override
+    public OptionalLong heapIfReusable(Codec codec, StateFormat<Object> format, Object state) {
+        return format.keepsFields() ? OptionalLong.empty() : Immutability.heapOf(state, codec.shapes());
     }
 
     @Override

@@ -20,6 +20,9 @@ final class ActivationTable {
     /// An estimate, because the state of an in-memory entity is never serialized.
     private static final int IN_MEMORY_STATE_BYTES = 1024;
 
+    /// One decoded state must not push all others out of the cache, and then itself.
+    private static final int DECODED_STATES_MIN = 4;
+
     private final Environment environment;
 
     /// Those that have work, and in-memory entities that must not be passivated.
@@ -71,6 +74,9 @@ final class ActivationTable {
         } else if (activation.idleNanos() > 0) {
             pinned.remove(activation.key);
             idle.put(activation.key, activation);
+            if (activation.decodedBytes() > environment.settings().cacheBytes() / DECODED_STATES_MIN) {
+                activation.dropDecoded();
+            }
             activation.lastUsedNanos = environment.nanos();
             idleNanosMin = Math.min(idleNanosMin, activation.idleNanos());
             environment.counters().cachedBytes().addAndGet(weight(activation));
@@ -131,6 +137,10 @@ final class ActivationTable {
 
     private static long weight(Activation activation) {
         long inMemoryState = activation.kind.inMemory && activation.exists() ? IN_MEMORY_STATE_BYTES : 0;
-        return OVERHEAD_BYTES + 2L * activation.key.id().length() + activation.storedBytes() + inMemoryState;
+        return OVERHEAD_BYTES
+                + 2L * activation.key.id().length()
+                + activation.storedBytes()
+                + activation.decodedBytes()
+                + inMemoryState;
     }
 }

@@ -14,12 +14,14 @@ import org.jspecify.annotations.Nullable;
 /// All that one request changes, serialized and checked. Applying it cannot fail, and needs no rule of its own.
 ///
 /// @param state the next stored form, see [StoredState]
+/// @param decoded that of an unchanged state, for further requests
 /// @param stopped whether the entity should leave memory
 /// @param cancelsAllTimers applies before `timers`
 /// @param timers the last change of each timer, by its stored name; empty for a cancellation
 /// @param bytes of the timers, messages and actions
 public record Changeset(
         @Nullable Object state,
+        Optional<DecodedState> decoded,
         Value answer,
         boolean stopped,
         boolean cancelsAllTimers,

@@ -44,7 +44,8 @@ public final class DryRun implements Transition.Destinations {
     }
 
     public Object state() {
-        return unchecked(() -> new StoredState(node, reader, kind, entity, stored).value());
+        return unchecked(
+                () -> StoredState.of(node, reader, kind, entity, stored).value());
     }
 
     public boolean exists() {
@@ -52,7 +53,8 @@ public final class DryRun implements Transition.Destinations {
     }
 
     public void store(Object next) {
-        stored = unchecked(() -> new StoredState(node, reader, kind, entity, stored).write(next));
+        stored = unchecked(
+                () -> StoredState.of(node, reader, kind, entity, stored).write(next));
     }
 
     /// Handles a request, and keeps the new state for the next one.

@@ -61,7 +61,7 @@ public record Transition(Node node, StateReader reader, Destinations destination
     public Changeset apply(Kind kind, Entity<Object, Object> entity, @Nullable Object stored, Request request)
             throws Exception {
         kind.requireHandles(request.message());
-        var before = new StoredState(node, reader, kind, entity, stored);
+        StoredState before = StoredState.of(node, reader, kind, entity, stored);
         var scope = new HandlerScope(entity, request.now());
         Step<?> step = scope.handle(request.message(), before.value());
 
@@ -85,14 +85,17 @@ public record Transition(Node node, StateReader reader, Destinations destination
         } else if (losesState) {
             effects.setTimer(Changeset.STATE_TIMEOUT, Optional.empty());
         }
-        return effects.toChangeset(losesState ? null : before.write(next), answer, stopped);
+        Object written = losesState ? null : before.write(next);
+        return effects.toChangeset(written, before.reusable(), answer, stopped);
     }
 
     /// Stores the state in this build's form, without the handler. The answer says whether that has changed it.
-    @SuppressWarnings("ReferenceEquality") // an unchanged state is the same object
     public Changeset migrate(Kind kind, Entity<Object, Object> entity, @Nullable Object stored) throws Exception {
-        Object next = new StoredState(node, reader, kind, entity, stored).rewrite();
-        return new Serialized().toChangeset(next, new Value(node.encode(next != stored)), false);
+        var state = new SerializedState(node, reader, kind, entity, stored);
+        Optional<byte[]> next = state.rewrite();
+        return new Serialized()
+                .toChangeset(
+                        next.orElse(state.stored()), Optional.empty(), new Value(node.encode(next.isPresent())), false);
     }
 
     private Value answer(Object request, @Nullable Step<?> step) {
@@ -204,9 +207,9 @@ public record Transition(Node node, StateReader reader, Destinations destination
             return payload;
         }
 
-        Changeset toChangeset(@Nullable Object state, Value answer, boolean stopped) {
+        Changeset toChangeset(@Nullable Object state, Optional<DecodedState> decoded, Value answer, boolean stopped) {
             return new Changeset(
-                    state, answer, stopped, deletes, timers, messages, actions, writes, afterCommit, bytes);
+                    state, decoded, answer, stopped, deletes, timers, messages, actions, writes, afterCommit, bytes);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.pando.entities.internal.turn;
 
 import dev.pando.entities.internal.base.Kind;
+import dev.pando.entities.internal.transition.DecodedState;
 import dev.pando.sql.internal.entities.Key;
 import java.util.SequencedMap;
 import java.util.random.RandomGenerator;
@@ -19,6 +20,10 @@ public final class Activation {
     Object state;
 
     byte[] header = Header.EMPTY;
+
+    /// Null unless the last request has only read a large state.
+    @Nullable
+    DecodedState decoded;
 
     /// The token under which the state was read or written; 0 if it is not loaded.
     long token;
@@ -104,6 +109,7 @@ public final class Activation {
     }
 
     void stateChanged() {
+        decoded = null;
         if (version != 0) {
             version++;
         }
@@ -127,6 +133,15 @@ public final class Activation {
         return header.length + (!kind.inMemory && state instanceof byte[] bytes ? bytes.length : 0L);
     }
 
+    /// The estimated heap of a durable state that is kept as objects too.
+    public long decodedBytes() {
+        return decoded == null ? 0 : decoded.heapBytes();
+    }
+
+    public void dropDecoded() {
+        decoded = null;
+    }
+
     public boolean exists() {
         return state != null;
     }
@@ -138,6 +153,7 @@ public final class Activation {
 
     /// Forgets the last commit.
     public void unload() {
+        decoded = null;
         state = null;
         header = Header.EMPTY;
         token = 0;

@@ -14,6 +14,7 @@ import dev.pando.entities.internal.base.WriteContext;
 import dev.pando.entities.internal.commit.Abort;
 import dev.pando.entities.internal.commit.Committer;
 import dev.pando.entities.internal.transition.Changeset;
+import dev.pando.entities.internal.transition.DecodedState;
 import dev.pando.entities.internal.turn.Handler.Handled;
 import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Key;
@@ -21,13 +22,11 @@ import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Row;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,15 +50,11 @@ final class WorkingCopy {
     private final Activation activation;
     private final Watchdog watchdog;
     private final IdempotentAnswers idempotent;
-    private final Set<String> changedTimers = new HashSet<>();
 
-    private @Nullable Object state;
-    private Header header;
+    private TurnProgress progress;
     private PendingChanges pending = new PendingChanges();
     private long committedNanos;
     private long handlerStartNanos;
-    private boolean cancelledAllTimers;
-    private boolean stopped;
 
     /// See [Handled#idleNanos].
     private long ownIdleNanos;
@@ -75,14 +70,13 @@ final class WorkingCopy {
         this.activation = turn.activation;
         this.watchdog = new Watchdog(context, activation.key, turn.queue, turn.runningCode);
         this.idempotent = idempotent;
-        this.state = activation.state;
-        this.header = header;
+        this.progress = new TurnProgress(activation.state, header);
         this.ownIdleNanos = activation.idleNanos;
         this.committedNanos = environment.nanos();
     }
 
     Header header() {
-        return header;
+        return progress.header;
     }
 
     PendingChanges pending() {
@@ -94,15 +88,18 @@ final class WorkingCopy {
     }
 
     boolean exists() {
-        return state != null;
+        return progress.state != null;
     }
 
     /// Whether this turn has set or cancelled the timer, so that a loaded copy is obsolete.
     boolean hasChangedTimer(String name) {
-        return cancelledAllTimers || changedTimers.contains(name);
+        return progress.cancelledAllTimers || progress.changedTimers.contains(name);
     }
 
+    @SuppressWarnings("ReferenceEquality") // a failed commit brings the former bytes back
     Handler handler(byte[] payload, Origin origin) {
+        DecodedState decoded = activation.decoded;
+        Object state = decoded != null && decoded.stored() == progress.state ? decoded : progress.state;
         return new Handler(context, activation, state, payload, origin);
     }
 
@@ -126,7 +123,12 @@ final class WorkingCopy {
         Runnable ifSlow =
                 pending.afterCommit.isEmpty() && !pending.hasEffects() && !pending.rowChanged ? null : this::commit;
         handlerStartNanos = environment.nanos();
-        return watchdog.run(handler, handler::requestName, handler.origin().item(), callers, ifSlow);
+        UserProcess.Ending<Handled> ending =
+                watchdog.run(handler, handler::requestName, handler.origin().item(), callers, ifSlow);
+        if (ending instanceof UserProcess.Returned<Handled>(Handled handled)) {
+            activation.decoded = handled.changes().decoded().orElse(null);
+        }
+        return ending;
     }
 
     /// Runs a handler. Either all its changes are applied, or it returns why none are.
@@ -179,8 +181,7 @@ final class WorkingCopy {
         pending.writes = writes.sql();
         pending.afterCommit.add(() -> writes.complete(WriteContext.Outcome.COMMITTED)
                 .forEach(code -> runAfterCommit(code, callers, handled.trace())));
-        List<String> formerTimers = List.copyOf(changedTimers);
-        boolean formerCancelledAll = cancelledAllTimers;
+        TurnProgress before = progress.snapshot(activation);
         success.record(handled, apply(handler, handled, callers));
         List<Changes.Answer> answers = pending.answers;
         try {
@@ -195,12 +196,7 @@ final class WorkingCopy {
                 case Abort.WriteRefused(String error) -> writes.fault(error);
                 default -> throw e;
             };
-            changedTimers.clear();
-            changedTimers.addAll(formerTimers);
-            cancelledAllTimers = formerCancelledAll;
-            state = activation.state;
-            header = Header.read(activation.header);
-            stopped = false;
+            progress = before;
             idempotent.forget(answers);
             return Optional.of(fault);
         }
@@ -209,7 +205,7 @@ final class WorkingCopy {
     /// Whether a handler has changed anything that is stored.
     @SuppressWarnings("ReferenceEquality") // an unchanged state is the same object
     boolean isChangedBy(Changeset changes) {
-        return changes.state() != state || changes.hasStoredEffects();
+        return changes.state() != progress.state || changes.hasStoredEffects();
     }
 
     /// Returns [#isChangedBy].
@@ -217,18 +213,18 @@ final class WorkingCopy {
     private boolean apply(Handler handler, Handled handled, List<String> callers) {
         Changeset changes = handled.changes();
         boolean changed = isChangedBy(changes);
-        if (changes.state() != state || activation.kind.inMemory) {
+        if (changes.state() != progress.state || activation.kind.inMemory) {
             activation.stateChanged();
         }
         if (changes.cancelsAllTimers()) {
             var _ = delete();
         }
-        pending.rowChanged |= changes.state() != state;
+        pending.rowChanged |= changes.state() != progress.state;
         pending.request = handler.requestName();
         pending.item = handler.origin().item();
         pending.bytes += changes.bytes();
-        state = changes.state();
-        stopped = changes.stopped();
+        progress.state = changes.state();
+        progress.stopped = changes.stopped();
         ownIdleNanos = handled.idleNanos();
 
         changes.timers().forEach((name, timer) -> setTimer(name, timer, handled.trace()));
@@ -254,20 +250,20 @@ final class WorkingCopy {
     private void setTimer(String name, Optional<Changeset.Timer> timer, String trace) {
         if (name.equals(Changeset.STATE_TIMEOUT)) {
             // A durable entity cancels whatever its header says, because a row without a state is purged.
-            if (activation.kind.inMemory && timer.isEmpty() && !header.hasStateTimeout) {
+            if (activation.kind.inMemory && timer.isEmpty() && !progress.header.hasStateTimeout) {
                 return;
             }
-            pending.rowChanged |= header.hasStateTimeout != timer.isPresent();
-            header.hasStateTimeout = timer.isPresent();
+            pending.rowChanged |= progress.header.hasStateTimeout != timer.isPresent();
+            progress.header.hasStateTimeout = timer.isPresent();
         }
         pending.setTimer(name, timer, trace);
-        changedTimers.add(name);
+        progress.changedTimers.add(name);
     }
 
     /// Notes that the handler of the state timeout has succeeded.
     void stateTimeoutEnded() {
         if (!hasChangedTimer(Changeset.STATE_TIMEOUT)) {
-            header.hasStateTimeout = false;
+            progress.header.hasStateTimeout = false;
             pending.headerChanged = true;
         }
     }
@@ -301,14 +297,14 @@ final class WorkingCopy {
 
     /// Deletes the entity, and returns whether it had a state.
     boolean delete() {
-        boolean existed = state != null;
+        boolean existed = progress.state != null;
         activation.stateChanged();
-        state = null;
-        pending.rowChanged |= existed || header.hasStateTimeout;
-        header.hasStateTimeout = false;
+        progress.state = null;
+        pending.rowChanged |= existed || progress.header.hasStateTimeout;
+        progress.header.hasStateTimeout = false;
         pending.timers.clear();
         pending.cancelsAllTimers = true;
-        cancelledAllTimers = true;
+        progress.cancelledAllTimers = true;
         return existed;
     }
 
@@ -317,9 +313,9 @@ final class WorkingCopy {
         PendingChanges changes = pending;
         pending = new PendingChanges();
         if (changes.rowChanged) {
-            header.omitAnswers(context.database().earlierTime().minus(Header.SESSION_RETENTION));
+            progress.header.omitAnswers(context.database().earlierTime().minus(Header.SESSION_RETENTION));
         }
-        byte[] headerBytes = changes.rowChanged || changes.headerChanged ? header.write() : activation.header;
+        byte[] headerBytes = changes.rowChanged || changes.headerChanged ? progress.header.write() : activation.header;
         unpublished = changes.topics;
         long start = environment.nanos();
         Result result;
@@ -330,7 +326,7 @@ final class WorkingCopy {
             throw e;
         }
 
-        activation.state = state;
+        activation.state = progress.state;
         activation.header = headerBytes;
         idempotent.committed(changes.answers);
         activation.idleNanos = idleNanos();
@@ -342,8 +338,9 @@ final class WorkingCopy {
 
     private Result store(PendingChanges changes, byte[] headerBytes) {
         boolean isDurable = !activation.kind.inMemory;
-        Optional<Row> row =
-                isDurable && changes.rowChanged ? Optional.of(new Row((byte[]) state, headerBytes)) : Optional.empty();
+        Optional<Row> row = isDurable && changes.rowChanged
+                ? Optional.of(new Row((byte[]) progress.state, headerBytes))
+                : Optional.empty();
         List<Changes.Answer> answers = isDurable ? changes.answers : List.of();
         if (row.isPresent() || changes.hasEffects() || !answers.isEmpty()) {
             var commit =
@@ -395,8 +392,8 @@ final class WorkingCopy {
             unpublished = Set.of();
         } else if (activation.kind.inMemory && !changes.settled.isEmpty() && changes.erasure.isEmpty()) {
             // The items may be gone. Keeping their results makes the delivery at-least-once.
-            activation.state = state;
-            activation.header = header.write();
+            activation.state = progress.state;
+            activation.header = progress.header.write();
             activation.idleNanos = idleNanos();
         }
     }
@@ -424,7 +421,7 @@ final class WorkingCopy {
 
     /// An in-memory entity has nowhere else to keep its state, its state timeout and its answers.
     private long idleNanos() {
-        if (activation.kind.inMemory && (state != null || header.hasStateTimeout)) {
+        if (activation.kind.inMemory && (progress.state != null || progress.header.hasStateTimeout)) {
             return ownIdleNanos;
         }
         Settings settings = environment.settings();
@@ -434,7 +431,7 @@ final class WorkingCopy {
     /// Commits the rest. An in-memory entity keeps its header after a stop, so that a retry does not revive it.
     void finish() {
         commit();
-        if (stopped && !activation.kind.inMemory) {
+        if (progress.stopped && !activation.kind.inMemory) {
             activation.unload();
         }
     }

@@ -1,0 +1,154 @@
+package dev.pando.entities.testkit.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.Ask;
+import dev.pando.Entity;
+import dev.pando.core.Self;
+import dev.pando.core.Step;
+import dev.pando.entities.testkit.SimulatedEntities;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Reads share the objects of a large state, unless a handler could change them.
+final class DecodedStateTest extends RuntimeFixture {
+
+    private static final String LARGE = "x".repeat(10_000);
+    private static final Page PAGE = new Page();
+
+    sealed interface Content {
+        int size();
+
+        /// Changes it in place, if that is possible.
+        default void damage() {}
+    }
+
+    record Frozen(Map<String, List<String>> lines) implements Content {
+        @Override
+        public int size() {
+            return lines.size();
+        }
+    }
+
+    /// Only its field shows that it is mutable.
+    record Guarded(List<String> lines) implements Content {
+        Guarded {
+            lines = new ArrayList<>(lines);
+        }
+
+        @Override
+        public List<String> lines() {
+            return List.copyOf(lines);
+        }
+
+        @Override
+        public int size() {
+            return lines.size();
+        }
+
+        @Override
+        public void damage() {
+            lines.clear();
+        }
+    }
+
+    record Binary(List<byte[]> blocks) implements Content {
+        @Override
+        public int size() {
+            return blocks.getFirst()[0] + 1;
+        }
+
+        @Override
+        public void damage() {
+            blocks.getFirst()[0]++;
+        }
+    }
+
+    /// The states that reads have got.
+    record Seen(List<Content> states) {}
+
+    record Page() implements Entity<Page.Request, Content> {
+        sealed interface Request extends Ask<Page, Integer> {}
+
+        record Put(Content content) implements Request {}
+
+        record Read() implements Request {}
+
+        record Damage() implements Request {}
+
+        @Override
+        public Content init() {
+            return new Frozen(Map.of());
+        }
+
+        @Override
+        public Step<Content> handle(Request request, Content content) {
+            return switch (request) {
+                case Put put -> Step.reply(put, 0, put.content());
+                case Read read -> {
+                    Self.resource(Seen.class).states().add(content);
+                    yield Step.reply(read, content.size(), content);
+                }
+                case Damage _ -> {
+                    content.damage();
+                    throw new IllegalStateException("halfway");
+                }
+            };
+        }
+    }
+
+    private final Seen seen = new Seen(new ArrayList<>());
+
+    private void startWith(Content content, long cacheBytes) {
+        cluster =
+                SimulatedEntities.start(1, 1, builder -> builder.resource(seen).cacheBytes(cacheBytes), Page.class);
+        cluster.call(PAGE, new Page.Put(content));
+        assertThat(List.of(size(), size())).containsOnly(1);
+    }
+
+    private int size() {
+        return cluster.call(PAGE, new Page.Read());
+    }
+
+    private long cachedBytes() {
+        cluster.runFor(SECOND);
+        return cluster.callOn("n1", pando -> pando.runtime().inspector().cachedBytes());
+    }
+
+    @Test
+    void anImmutableStateIsDecodedOnceAndCountsForTheCache() {
+        startWith(new Frozen(Map.of("a", List.of(LARGE))), 1 << 20);
+
+        assertThat(seen.states().getLast()).isSameAs(seen.states().getFirst());
+        assertThat(cachedBytes()).isGreaterThan(2L * LARGE.length());
+
+        cluster.runOn("n1", pando -> pando.delete(PAGE));
+        assertThat(cachedBytes()).isLessThan(LARGE.length());
+        assertThat(size()).isZero();
+    }
+
+    @Test
+    void aSmallCacheKeepsOnlyTheBytes() {
+        startWith(new Frozen(Map.of("a", List.of(LARGE))), 2L * LARGE.length());
+
+        assertThat(cachedBytes()).isBetween(1L * LARGE.length(), 2L * LARGE.length());
+    }
+
+    static List<Content> mutableStates() {
+        return List.of(new Guarded(List.of(LARGE)), new Binary(List.of(new byte[LARGE.length()])));
+    }
+
+    @ParameterizedTest(name = "{index}")
+    @MethodSource("mutableStates")
+    void aFailedHandlerCannotDamageAMutableState(Content content) {
+        startWith(content, 1 << 20);
+
+        assertThat(failure(() -> cluster.call(PAGE, new Page.Damage()))).hasMessageContaining("halfway");
+
+        assertThat(size()).isOne();
+    }
+}
