@@ -61,6 +61,11 @@ public final class BackgroundTurns {
             this.shard = shard;
             this.share = share;
         }
+
+        @Override
+        public String toString() {
+            return "the ticket of " + key;
+        }
     }
 
     /// The tickets of one kind.

@@ -25,34 +25,32 @@ public final class StalledSessions {
     /// The expression that marks a session until its transaction ends.
     static final String MARK = "pg_try_advisory_xact_lock_shared(" + KEY + ")";
 
-    /// Only the user who has logged in may see and end its sessions, and not a role that it has set.
-    private static final String END = """
-        do $$ declare marks bigint[] := array(%s); stalled record; begin
-            set local role none;
-            for stalled in
-                select a.pid, clock_timestamp() - a.query_start as age from pg_stat_activity a
-                where a.usename = current_user and a.datname = current_database()
-                    and a.state = 'active' and a.wait_event_type = 'Client'
-                    and a.query_start < clock_timestamp() - interval '%s ms'
-            loop
-                perform pg_terminate_backend(l.pid) from pg_locks l
-                where l.pid = stalled.pid and l.locktype = 'advisory' and l.objsubid = 1
-                    and (l.classid::bigint << 32 | l.objid::bigint) = any(marks)
-                    and (stalled.age > interval '%s ms' or exists (
-                        select from pg_locks w where not w.granted and stalled.pid = any(pg_blocking_pids(w.pid))));
-            end loop;
-        exception when insufficient_privilege then
-            raise warning 'Pando cannot end its stalled sessions: %%', sqlerrm;
-        end $$
-        """;
-
     private StalledSessions() {}
 
     /// The statement that ends them. It resets the role, so it must be the last of its transaction.
     ///
     /// @param otherMarks a query for further keys of advisory locks that only Pando takes
     public static String endStatement(Optional<String> otherMarks) {
-        return END.formatted(
+        // Only the user who has logged in may see and end its sessions, and not a role that it has set.
+        return """
+            do $$ declare marks bigint[] := array(%s); stalled record; begin
+                set local role none;
+                for stalled in
+                    select a.pid, clock_timestamp() - a.query_start as age from pg_stat_activity a
+                    where a.usename = current_user and a.datname = current_database()
+                        and a.state = 'active' and a.wait_event_type = 'Client'
+                        and a.query_start < clock_timestamp() - interval '%s ms'
+                loop
+                    perform pg_terminate_backend(l.pid) from pg_locks l
+                    where l.pid = stalled.pid and l.locktype = 'advisory' and l.objsubid = 1
+                        and (l.classid::bigint << 32 | l.objid::bigint) = any(marks)
+                        and (stalled.age > interval '%s ms' or exists (
+                            select from pg_locks w where not w.granted and stalled.pid = any(pg_blocking_pids(w.pid))));
+                end loop;
+            exception when insufficient_privilege then
+                raise warning 'Pando cannot end its stalled sessions: %%', sqlerrm;
+            end $$
+            """.formatted(
                 "select " + KEY + otherMarks.map(query -> " union all " + query).orElse(""),
                 PostgresControl.millis(TOLERANCE),
                 PostgresControl.millis(Session.NETWORK_TIMEOUT));
