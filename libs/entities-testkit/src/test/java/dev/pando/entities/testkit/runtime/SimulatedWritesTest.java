@@ -152,6 +152,20 @@ final class SimulatedWritesTest extends RuntimeFixture {
     }
 
     @Test
+    void aDeadlockInALongWaitLeavesTheRestOfItsTurnToShortAttempts() {
+        interceptor = (batch, transaction) -> Operation.Writes.among(batch).isPresent()
+                ? Collections.nCopies(batch.size(), new Result.Locked())
+                : transaction.apply(batch);
+
+        cluster.runOn("n1", pando -> pando.send(WORDS, new Words.Add("a")));
+        cluster.runFor(SECOND.multipliedBy(15));
+
+        assertThat(operations)
+                .filteredOn(operation -> operation instanceof Operation.Writes writes && writes.queuesForLock())
+                .hasSize(2);
+    }
+
+    @Test
     void inspectShowsAWaitForALockWhileItLasts() {
         Supplier<Inspection> inspection = () -> cluster.callOn("n1", pando -> pando.inspect(WORDS));
         keepLocksBusy();

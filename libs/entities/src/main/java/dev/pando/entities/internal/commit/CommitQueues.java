@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
 
@@ -131,6 +132,9 @@ final class CommitQueues {
     private final Deque<Submission> loads = new ArrayDeque<>();
     private long lastGroup;
 
+    /// When the last turn in [Stage#LOCK_WAIT] began that did not get its lock.
+    private OptionalLong lostTurnNanos = OptionalLong.empty();
+
     /// Twice the loads that fitted last time, because the database also works for a load that it defers.
     private int loadsMax = Stage.MAIN.statementsMax;
 
@@ -238,7 +242,7 @@ final class CommitQueues {
     }
 
     /// Queues the operations of a transaction that was rolled back, and returns true, unless its result is final.
-    boolean retry(Batch batch, Result result, long nowNanos) {
+    boolean retry(Batch batch, Result result, long startNanos, long nowNanos) {
         boolean contended = isContention(result);
         boolean slow = failedAs(WriteFailed.Reason.TIMED_OUT, result);
         boolean refused = result instanceof Result.Fenced || failedAs(WriteFailed.Reason.REFUSED, result);
@@ -262,11 +266,23 @@ final class CommitQueues {
             add(stageAfter(batch.stage(), slow), single);
             if (batch.stage() == Stage.LOCK_WAIT) {
                 single.starvingSinceNanos = nowNanos;
-            } else if (batch.stage() == Stage.RETRY && single.blocked) {
+                if (contended) {
+                    lostTurnNanos = OptionalLong.of(startNanos);
+                }
+                if (isInLostTurn(nowNanos)) {
+                    starving.clear();
+                }
+            } else if (batch.stage() == Stage.RETRY && single.blocked && !isInLostTurn(nowNanos)) {
                 starving.add(single);
             }
         }
         return retries;
+    }
+
+    /// A turn that a deadlock has ended early still takes its time. PostgreSQL needs a second to detect each deadlock
+    /// between long waits, so a series of them would keep the rows from the short attempts.
+    private boolean isInLostTurn(long nowNanos) {
+        return lostTurnNanos.isPresent() && nowNanos - lostTurnNanos.getAsLong() < LOCK_WAIT_TIMEOUT.toNanos();
     }
 
     private Stage stageAfter(Stage stage, boolean slow) {

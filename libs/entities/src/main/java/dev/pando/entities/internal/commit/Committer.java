@@ -203,7 +203,7 @@ public record Committer(GroupDatabase database, Claimant claimant)
             busyLanes.clear(attempt.batch.lane());
             switch (attempt.ending()) {
                 case CommitAttempt.Committed(List<Result> results) -> committed(attempt.batch, results);
-                case CommitAttempt.RolledBack(Result result) -> rolledBack(attempt.batch, result);
+                case CommitAttempt.RolledBack(Result result) -> rolledBack(attempt.batch, result, attempt.startNanos);
                 case CommitAttempt.Unanswered(String cause, boolean inDoubt) -> unanswered(attempt, cause, inDoubt);
             }
             flushLater();
@@ -234,13 +234,13 @@ public record Committer(GroupDatabase database, Claimant claimant)
             }
         }
 
-        private void rolledBack(Batch batch, Result result) {
+        private void rolledBack(Batch batch, Result result, long startNanos) {
             if (result instanceof Result.Rewound && batch.stage() == Stage.MAIN) {
                 shards.loseAll();
             } else if (result instanceof Result.Locked && batch.pause().isPositive()) {
                 outcomes.metLock(batch.submissions().getFirst());
             }
-            if (!queues.retry(batch, result, database.environment().nanos())) {
+            if (!queues.retry(batch, result, startNanos, database.environment().nanos())) {
                 batch.submissions().forEach(submission -> outcomes.answer(submission, result));
             }
         }
