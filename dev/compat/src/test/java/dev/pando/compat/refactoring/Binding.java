@@ -54,9 +54,9 @@ record Binding(Schema schema, Function<Declaration, Class<?>> classes, Build bui
             case Scalar.DATE -> LocalDate.parse(text);
             case Reference(int kind) -> build.entity(new Address(kind, Integer.parseInt(text)));
             case Declared(int id) ->
-                text.equals(Content.RECORD)
-                        ? record(schema.get(id), cell.indexes(), content)
-                        : constant(schema.get(id), text);
+                Content.recordOf(text)
+                        .map(part -> record(schema.get(part), cell.indexes(), content))
+                        .orElseGet(() -> constant(schema.get(id), text));
             case Maybe(Type element) ->
                 text.equals(Content.ABSENT) ? Optional.empty() : Optional.of(value(cell, field, element, content));
             case Many many -> {
@@ -96,8 +96,12 @@ record Binding(Schema schema, Function<Declaration, Class<?>> classes, Build bui
             when value instanceof Enum<?> constant ->
                 cells.put(cell, Content.constant(schema.get(id).member(constant.name())));
             case Declared(int id) -> {
-                cells.put(cell, Content.RECORD);
-                putFields(schema.get(id), cell.indexes(), value, cells);
+                Declaration record = schema.closure(id)
+                        .filter(each -> classes.apply(each) == value.getClass())
+                        .findFirst()
+                        .orElseThrow();
+                cells.put(cell, Content.record(record.id()));
+                putFields(record, cell.indexes(), value, cells);
             }
             case Maybe(Type element) ->
                 ((Optional<?>) value)

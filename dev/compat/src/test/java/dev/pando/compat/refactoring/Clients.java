@@ -76,7 +76,8 @@ final class Clients {
         return entities(via)
                 .flatMap(entity ->
                         via.node().call(pando -> pando.inspect(via.build().entity(entity))).items().stream())
-                .map(item -> item.content() + " " + item.reason() + item.error().map(": "::concat).orElse(""))
+                .map(item -> item.content() + " " + item.reason()
+                        + item.error().map(": "::concat).orElse(""))
                 .distinct()
                 .collect(joining("\n"));
     }

@@ -2,7 +2,6 @@ package dev.pando.compat.refactoring;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.pando.compat.refactoring.Type.Declared;
 import dev.pando.compat.refactoring.Type.Many;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,8 +17,8 @@ import java.util.Optional;
 record Content(int root, Map<Cell, String> cells) {
 
     static final String ABSENT = "absent";
-    static final String RECORD = "record";
 
+    private static final String RECORD = "record ";
     private static final Cell SERIAL = new Cell(Member.SERIAL.id(), "");
 
     /// @param indexes the positions in the enclosing lists and maps, such as `[0]{2}`
@@ -58,9 +57,21 @@ record Content(int root, Map<Cell, String> cells) {
             for (int i = 0; i < Integer.parseInt(text); i++) {
                 fill(schema, cell.element(many, i), field, many.element(), source);
             }
-        } else if (text.equals(RECORD) && type.element() instanceof Declared(int id)) {
-            fillRecord(schema, id, cell.indexes(), source);
+        } else {
+            recordOf(text).ifPresent(id -> fillRecord(schema, id, cell.indexes(), source));
         }
+    }
+
+    /// The text of a cell that holds a record. It says which case of a sealed interface that is.
+    static String record(int id) {
+        return RECORD + id;
+    }
+
+    /// The inverse of [#record]; empty for other texts.
+    static Optional<Integer> recordOf(String text) {
+        return text.startsWith(RECORD)
+                ? Optional.of(Integer.valueOf(text.substring(RECORD.length())))
+                : Optional.empty();
     }
 
     static String constant(Member constant) {

@@ -1,6 +1,5 @@
 package dev.pando.compat.refactoring;
 
-import dev.pando.compat.refactoring.Declaration.Role;
 import dev.pando.compat.refactoring.Type.Declared;
 import dev.pando.compat.refactoring.Type.Many;
 import dev.pando.compat.refactoring.Type.Maybe;
@@ -25,7 +24,7 @@ record ContentGenerator(Schema schema, Dice dice) {
             if (text == null) {
                 return draw(type);
             }
-            if (cell.isInList() || text.equals(Content.RECORD) || !dice.oneIn(3)) {
+            if (cell.isInList() || Content.recordOf(text).isPresent() || !dice.oneIn(3)) {
                 return text;
             }
             return type instanceof Many
@@ -45,9 +44,11 @@ record ContentGenerator(Schema schema, Dice dice) {
             case Scalar.DATE -> LocalDate.ofEpochDay(number).toString();
             case Reference _ -> Integer.toString(number % Address.PER_KIND);
             case Declared(int id) ->
-                schema.get(id).role() == Role.ENUM
-                        ? Content.constant(dice.pick(schema.get(id).members()))
-                        : Content.RECORD;
+                switch (schema.get(id).role()) {
+                    case ENUM -> Content.constant(dice.pick(schema.get(id).members()));
+                    case SEALED -> draw(dice.pick(schema.get(id).members()).type());
+                    default -> Content.record(id);
+                };
             case Maybe(Type element) -> dice.oneIn(4) ? Content.ABSENT : draw(element);
             case Many _ -> Integer.toString(number % MAX_ELEMENTS);
         };

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A record or an enum of the application.
+/// A record, an enum or a sealed interface of the application.
 ///
 /// @param id stays the same through all refactorings
 /// @param kind the id of the entity that it belongs to
@@ -26,6 +26,8 @@ record Declaration(int id, int kind, Role role, Name name, List<Member> members,
         OUTCOME,
         /// A record inside of other records.
         PART,
+        /// A sealed interface. The types of its members are its cases.
+        SEALED,
         ENUM;
 
         /// Whether Pando stores or sends such a value by itself. It then has a [Member#SERIAL].
@@ -35,7 +37,7 @@ record Declaration(int id, int kind, Role role, Name name, List<Member> members,
 
         /// Whether its members are ordinary fields.
         boolean isData() {
-            return this != ENTITY && this != ENUM;
+            return this != ENTITY && this != SEALED && this != ENUM;
         }
     }
 

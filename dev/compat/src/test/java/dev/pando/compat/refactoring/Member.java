@@ -3,7 +3,7 @@ package dev.pando.compat.refactoring;
 import dev.pando.compat.refactoring.Type.Scalar;
 import java.util.Optional;
 
-/// A field of a record, a component of an id, or a constant of an enum.
+/// A field of a record, a component of an id, a constant of an enum, or a case of a sealed interface.
 ///
 /// @param id stays the same through all refactorings, and so says what the developer means
 /// @param storedName becomes a `@WireName` if it differs from the name

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// Refactorings of fields, enum constants and the components of ids.
+/// Refactorings of fields, enum constants, sealed cases and the components of ids.
 final class MemberRefactorings {
 
     private MemberRefactorings() {}
@@ -217,9 +217,8 @@ final class MemberRefactorings {
     static Change moveFieldIntoNewRecord(Draft draft) {
         var site = draft.member(Role::isData, _ -> true);
         Declaration owner = site.owner();
-        Member holder = draft.generator()
-                .field(draft.generator().part(owner.kind(), List.of(site.member())))
-                .withInitial(Content.RECORD);
+        Declared part = draft.generator().part(owner.kind(), List.of(site.member()));
+        Member holder = draft.generator().field(part).withInitial(Content.record(part.id()));
         return draft.maybeMigrated(
                 owner,
                 new Change(
@@ -256,6 +255,23 @@ final class MemberRefactorings {
         Draft.require(!site.member().equals(site.owner().oldestMember()));
         return new Change(
                 "remove " + draft.name(site), draft.with(site.owner().without(site.member())), Safety.BREAKING);
+    }
+
+    static Change addCase(Draft draft) {
+        Declaration family = draft.type(type -> type.role() == Role.SEALED);
+        return new Change(
+                "add a case to " + draft.name(family),
+                draft.with(family.adding(draft.generator().sealedCase(family.kind()))),
+                Safety.ONE_WAY);
+    }
+
+    static Change removeCase(Draft draft) {
+        var site = draft.member(Role.SEALED::equals, _ -> true);
+        Draft.require(site.owner().members().size() > 1);
+        return new Change(
+                "remove a case of " + draft.name(site.owner()),
+                draft.with(site.owner().without(site.member())),
+                Safety.BREAKING);
     }
 
     static Change renameIdComponent(Draft draft) {

@@ -28,7 +28,10 @@ record Schema(
     }
 
     Declaration get(int id) {
-        return declarations.stream().filter(type -> type.id() == id).findFirst().orElseThrow();
+        return declarations.stream()
+                .filter(type -> type.id() == id)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("the build lacks the type " + id));
     }
 
     /// The first kind is never removed, so all references point to it.
@@ -53,7 +56,7 @@ record Schema(
                 .toList();
     }
 
-    /// A type, and the records and enums in it at any depth.
+    /// A type, and the types in it at any depth.
     Stream<Declaration> closure(int id) {
         Declaration type = get(id);
         Stream<Declaration> inner = type.members().stream()
@@ -68,6 +71,14 @@ record Schema(
                 .filter(type -> type.role().isRoot() || type.role() == Role.ENTITY)
                 .filter(type -> closure(type.id()).anyMatch(part -> part.id() == id))
                 .toList();
+    }
+
+    /// The sealed interface of which a record is a case.
+    Optional<Declaration> familyOf(Declaration record) {
+        return all(record.kind(), Role.SEALED).stream()
+                .filter(family ->
+                        family.members().stream().map(Member::type).anyMatch(new Declared(record.id())::equals))
+                .findFirst();
     }
 
     String packageOf(int kind) {
@@ -92,7 +103,9 @@ record Schema(
     Set<String> storedForms() {
         Set<String> forms = new HashSet<>();
         for (Declaration type : declarations) {
-            forms.add(storedName(type));
+            if (type.role() != Role.SEALED) {
+                forms.add(storedName(type));
+            }
             type.members().forEach(member -> forms.add(type.id() + " " + member.storedName() + " " + member.type()));
         }
         return forms;

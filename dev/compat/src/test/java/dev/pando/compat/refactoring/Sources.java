@@ -95,12 +95,18 @@ final class Sources {
             case REQUEST -> "implements %1$s.Message, Ask<%1$s, %2$s> {}".formatted(entity, nameOf.apply(Role.ANSWER));
             case TIMER, OUTCOME -> "implements " + entity + ".Message {}";
             case JOB -> JOB.formatted(nameOf.apply(Role.OUTCOME));
-            case STATE, ANSWER, PART, ENUM -> "{}";
+            case STATE, ANSWER, PART, SEALED, ENUM -> "{}";
         };
     }
 
     /// @param scope has the types of the fields
     private String declaration(Declaration type, String body, Schema scope, Function<Declaration, String> names) {
+        if (type.role() == Role.SEALED) {
+            return "sealed interface " + type.name().simple() + " {}\n";
+        }
+        String family = scope.familyOf(type)
+                .map(each -> "implements " + names.apply(each) + " ")
+                .orElse("");
         String head = type.name().wire().map(Sources::wireName).orElse("")
                 + removedFields(type)
                 + (type.role() == Role.ENTITY ? "public " : "");
@@ -112,7 +118,7 @@ final class Sources {
                 .collect(joining(", "));
         return isEnum
                 ? "%senum %s { %s }\n".formatted(head, type.name().simple(), members)
-                : "%srecord %s(%s) %s\n".formatted(head, type.name().simple(), members, body);
+                : "%srecord %s(%s) %s\n".formatted(head, type.name().simple(), members, family + body);
     }
 
     private String type(Type type, boolean boxed, Function<Integer, String> names) {

@@ -30,7 +30,7 @@ sealed interface Type {
         DATE
     }
 
-    /// A record or an enum of the application.
+    /// A [Declaration].
     record Declared(int id) implements Type {}
 
     /// The address of an entity.

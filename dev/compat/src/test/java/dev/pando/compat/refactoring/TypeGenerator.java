@@ -104,6 +104,10 @@ final class TypeGenerator {
         return declare(kind, Role.ENUM, typeName(Role.ENUM), List.of(constant(), constant(), constant()));
     }
 
+    Member sealedCase(int kind) {
+        return field(part(kind, List.of(field(maybeInContainer(scalar())))));
+    }
+
     Scalar scalar() {
         return dice.pick(List.of(Scalar.values()));
     }
@@ -131,10 +135,12 @@ final class TypeGenerator {
 
     private Type type(int kind, int depth) {
         return maybeInContainer(
-                switch (dice.between(1, 12)) {
+                switch (dice.between(1, 14)) {
                     case 1, 2 -> depth < MAX_DEPTH ? part(kind, fields(kind, depth + 1)) : scalar();
                     case 3 -> enumeration(kind);
                     case 4 -> new Reference(firstKind);
+                    case 5 ->
+                        declare(kind, Role.SEALED, typeName(Role.SEALED), List.of(sealedCase(kind), sealedCase(kind)));
                     default -> scalar();
                 });
     }

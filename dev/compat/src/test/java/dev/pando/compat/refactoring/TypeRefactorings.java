@@ -50,7 +50,20 @@ final class TypeRefactorings {
     }
 
     static Change renameType(Draft draft) {
-        return rename(draft, draft.type(type -> type.role() != Role.ENTITY));
+        return rename(draft, draft.type(TypeRefactorings::hasStoredName));
+    }
+
+    private static boolean hasStoredName(Declaration type) {
+        return type.role().isData() || type.role() == Role.ENUM;
+    }
+
+    static Change renameSealedInterface(Draft draft) {
+        Declaration family = draft.type(type -> type.role() == Role.SEALED);
+        var name = new Declaration.Name(draft.generator().typeName(Role.SEALED), true, Optional.empty());
+        return new Change(
+                "rename " + draft.name(family) + " to " + name.simple(),
+                draft.with(family.withName(name)),
+                Safety.SAFE);
     }
 
     static Change renameKind(Draft draft) {
@@ -69,7 +82,7 @@ final class TypeRefactorings {
     }
 
     static Change moveType(Draft draft) {
-        Declaration type = draft.type(each -> each.role() != Role.ENTITY);
+        Declaration type = draft.type(TypeRefactorings::hasStoredName);
         boolean isNested = !type.name().isNested();
         String description = "move " + draft.name(type) + (isNested ? " into" : " out of") + " its entity";
         return draft.maybeFixed(
