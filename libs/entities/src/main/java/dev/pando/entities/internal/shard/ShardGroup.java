@@ -16,18 +16,19 @@ import dev.pando.entities.internal.base.StartGate;
 import dev.pando.entities.internal.commit.CommitFailures;
 import dev.pando.entities.internal.commit.Committer;
 import dev.pando.entities.internal.commit.GroupDatabase;
-import dev.pando.entities.internal.commit.Lease;
 import dev.pando.entities.internal.commit.LeaseKeeper;
-import dev.pando.entities.internal.commit.Timeline;
+import dev.pando.entities.internal.commit.NodeLease;
+import dev.pando.entities.internal.commit.RestoreDetector;
 import dev.pando.entities.internal.job.Jobs;
 import dev.pando.entities.internal.peers.Admission;
+import dev.pando.entities.internal.peers.DatabaseRelay;
 import dev.pando.entities.internal.peers.PeerContext;
 import dev.pando.entities.internal.peers.PeerWatch;
 import dev.pando.entities.internal.peers.Peers;
-import dev.pando.entities.internal.peers.Relay;
 import dev.pando.entities.internal.turn.Activation;
 import dev.pando.entities.internal.turn.AnswerSweeper;
 import dev.pando.entities.internal.turn.Attempts;
+import dev.pando.entities.internal.turn.BackgroundTurns;
 import dev.pando.entities.internal.turn.FencedTurn;
 import dev.pando.entities.internal.turn.Hold;
 import dev.pando.entities.internal.turn.Quarantine;
@@ -41,7 +42,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /// A set of shards with its database, as one node runs it. The *global* group has the entities without a region,
 /// and spans the cluster. A *regional* group has the entities of one region, and spans only the nodes there.
@@ -76,7 +76,7 @@ public final class ShardGroup {
     private final TurnContext context;
     private final PeerContext peerContext;
     private final Admission admission;
-    private final Relay relay;
+    private final DatabaseRelay relay;
     private final Jobs jobs;
     private volatile boolean drainedByOperator;
 
@@ -96,11 +96,10 @@ public final class ShardGroup {
         var database = new GroupDatabase(
                 environment,
                 store,
-                new Lease(holder, environment.nanos()),
-                new Timeline(),
+                new NodeLease(holder, environment.nanos()),
+                new RestoreDetector(),
                 new CommitFailures(),
                 name("committer"),
-                name("writer"),
                 essential ? "the database of " + Address.describe(region) : "the shared database");
         var builds = new Builds(environment, store, isRegional());
         this.context = new TurnContext(
@@ -112,11 +111,11 @@ public final class ShardGroup {
                 name("jobs"),
                 new Attempts(environment, region, shared.quarantine()),
                 new StoredReader(environment, builds),
-                new AtomicInteger());
+                new BackgroundTurns(environment.node()));
         this.peerContext =
                 new PeerContext(cluster, shared.topics(), shared.census(), database, isRegional(), new Peers(), builds);
         this.admission = new Admission(peerContext);
-        this.relay = new Relay(peerContext, name("relay"), shards::findHere);
+        this.relay = new DatabaseRelay(peerContext, name("relay"), shards::findHere);
         this.jobs = new Jobs(context, peerContext.peers()::knowsQueue);
     }
 
@@ -139,10 +138,10 @@ public final class ShardGroup {
                         .shutdown(POLLER_SHUTDOWN)));
         if (takesShards()) {
             children.addAll(List.of(
-                    database().writerSpec(id + "writer"),
                     shards.supervisor(),
                     ChildSpec.of(id + "members", new StartGate(() -> shards.awaitMembers(this::peers))),
-                    ChildSpec.of(id + "inboxes", new InboxPoller(context)).shutdown(POLLER_SHUTDOWN),
+                    ChildSpec.of(id + "inboxes", new InboxPoller(context, shards))
+                            .shutdown(POLLER_SHUTDOWN),
                     ChildSpec.of(id + "answers", new AnswerSweeper(database())).shutdown(POLLER_SHUTDOWN),
                     ChildSpec.of(id + "maintenance", new Maintenance(this)).name(maintenance()),
                     // It stops first, so that the entities work while its jobs finish.
@@ -207,7 +206,7 @@ public final class ShardGroup {
         return jobs;
     }
 
-    public Relay relay() {
+    public DatabaseRelay relay() {
         return relay;
     }
 
@@ -253,6 +252,10 @@ public final class ShardGroup {
 
     public Shards shards() {
         return shards;
+    }
+
+    BackgroundTurns background() {
+        return context.background();
     }
 
     FencedTurn newTurn(Activation activation, Hold hold, boolean woken, Optional<Item> carried) {

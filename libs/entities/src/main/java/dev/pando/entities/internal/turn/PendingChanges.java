@@ -62,6 +62,10 @@ final class PendingChanges {
 
     long bytes;
 
+    // The last request that was handled, for an inspection.
+    String request = "a request";
+    long item;
+
     static boolean isLarge(Changeset changes) {
         return changes.items() >= LARGE_ITEMS || changes.bytes() >= LARGE_BYTES;
     }
@@ -72,7 +76,11 @@ final class PendingChanges {
 
     /// Whether the commit is part of the node's group commit.
     boolean sharesTransaction() {
-        return writes.isEmpty() && !isLarge() && erasure.isEmpty();
+        return writes.isEmpty() && !needsOwnTransaction();
+    }
+
+    boolean needsOwnTransaction() {
+        return isLarge() || erasure.isPresent();
     }
 
     Stream<Key> receivers() {

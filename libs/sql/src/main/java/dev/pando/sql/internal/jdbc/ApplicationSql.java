@@ -1,7 +1,10 @@
 package dev.pando.sql.internal.jdbc;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 
 /// The application's part of a transaction of Pando. See [Database#runAfter].
 ///
@@ -9,14 +12,34 @@ import java.time.Duration;
 /// @param statementTimeout for each statement on PostgreSQL
 /// @param timeout for the whole part; at most [#TIMEOUT_MAX]
 /// @param runsCode whether the application's code gets the connection, and may pause between statements
+/// @param queuesForLock whether it probably waits for seconds. It is then [Reason#UNAVAILABLE] unless the
+///     [ConnectionBudget] has a connection to spare
 public record ApplicationSql(
-        Body body, Duration lockTimeout, Duration statementTimeout, Duration timeout, boolean runsCode) {
+        Body body,
+        Duration lockTimeout,
+        Duration statementTimeout,
+        Duration timeout,
+        boolean runsCode,
+        boolean queuesForLock) {
 
     public static final Duration TIMEOUT_MAX = Session.STATEMENT_TIMEOUT;
 
+    public sealed interface Body {}
+
+    /// Runs its statements itself, on a [LentConnection].
     @FunctionalInterface
-    public interface Body {
+    public non-sealed interface Steps extends Body {
         void run(Connection connection) throws Exception;
+    }
+
+    /// Statements for PostgreSQL that [only change rows][SqlText#onlyChangesRows] and are
+    /// [self-delimiting][SqlText#isSelfDelimiting]. They share one round trip with the start of the transaction.
+    public record Script(List<String> statements, Parameters parameters) implements Body {}
+
+    /// Binds the parameters of all statements of a [Script].
+    @FunctionalInterface
+    public interface Parameters {
+        void bind(PreparedStatement script) throws SQLException;
     }
 
     public enum Reason {
@@ -24,6 +47,8 @@ public record ApplicationSql(
         REFUSED,
         /// Another transaction was in the way.
         LOCKED,
+        /// A serialization failure on PostgreSQL. At READ COMMITTED it often comes from a trigger, and may never pass.
+        CONFLICT,
         TIMED_OUT,
         UNAVAILABLE
     }

@@ -10,6 +10,7 @@ import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -191,6 +192,11 @@ public final class Session implements AutoCloseable {
         return committing;
     }
 
+    /// Shortens a wait on the server, so that it ends before the driver gives up the connection.
+    Duration withinNetworkTimeout(Duration wait) {
+        return wait.compareTo(commitTimeout()) < 0 ? wait : commitTimeout();
+    }
+
     /// The application may have set a shorter network timeout than ours.
     private Duration commitTimeout() {
         return formerNetworkTimeout > 0 && formerNetworkTimeout < NETWORK_TIMEOUT.toMillis()
@@ -242,11 +248,25 @@ public final class Session implements AutoCloseable {
         abort();
     }
 
+    /// Bypasses the pool's wrapper, because Agroal never takes back a connection whose wrapper was aborted.
     private void abort() {
         try {
-            connection.abort(Runnable::run);
+            if (!connection.isClosed()) {
+                physicalConnection().abort(Runnable::run);
+            }
         } catch (SQLException | RuntimeException _) {
             // It is closed already, or the driver cannot abort.
+        }
+    }
+
+    private Connection physicalConnection() {
+        try {
+            // Some wrappers return themselves when they are asked for a Connection.
+            return postgres.isPresent() && postgres.get().driver() instanceof Connection driver
+                    ? driver
+                    : Objects.requireNonNullElse(connection.unwrap(Connection.class), connection);
+        } catch (SQLException | RuntimeException _) {
+            return connection;
         }
     }
 

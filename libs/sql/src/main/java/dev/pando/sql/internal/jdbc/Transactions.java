@@ -18,7 +18,7 @@ public final class Transactions {
     private static final Duration ROW_LOCK_TIMEOUT = Duration.ofSeconds(2);
 
     /// PostgreSQL's `idle_session_timeout`. It ends a session only between transactions, so no statement has run.
-    private static final String SESSION_EXPIRED = "57P05";
+    static final String SESSION_EXPIRED = "57P05";
 
     /// A pool lends a connection without a check if the node has just given it back, so the next may have expired too.
     private static final int EXPIRED_SESSION_ATTEMPTS = 5;
@@ -165,9 +165,22 @@ public final class Transactions {
             if (!reusable && SqlFailures.isLostServer(e)) {
                 sessions.dropIdle();
             }
+            // The retries of the application's SQL are frequent, and the renewal of their node's lease does this.
+            if (fault == Fault.CONFLICT && (use == Sessions.Use.URGENT || use == Sessions.Use.ORDINARY)) {
+                reusable = tryToEndStalled(session);
+            }
             throw new Failure(cause, fault, committing && fault == Fault.UNAVAILABLE);
         } finally {
             sessions.giveBack(session, reusable);
+        }
+    }
+
+    private static boolean tryToEndStalled(Session session) {
+        try {
+            StalledSessions.end(session);
+            return true;
+        } catch (SQLException _) {
+            return false;
         }
     }
 }
