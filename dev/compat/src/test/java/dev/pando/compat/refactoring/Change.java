@@ -31,13 +31,14 @@ record Change(String description, Schema schema, Safety safety, Optional<Remedy>
     /// @param apply writes the suggested line with that value
     record Remedy(String suggestion, Safety safety, Function<String, Schema> apply) {
 
-        /// Empty if the refusal lacks the suggestion.
-        Optional<Change> follow(String refusal) {
+        /// @throws AssertionError if the refusal lacks the suggestion
+        Change follow(String refusal) {
             Matcher found = Pattern.compile(Pattern.quote(suggestion).replace("%s", "\\E([^`]*)\\Q"))
                     .matcher(refusal);
-            return found.find()
-                    ? Optional.of(new Change("write " + found.group(), apply.apply(found.group(1)), safety))
-                    : Optional.empty();
+            if (!found.find()) {
+                throw new AssertionError("the refusal does not suggest " + suggestion);
+            }
+            return new Change("write " + found.group(), apply.apply(found.group(1)), safety);
         }
     }
 

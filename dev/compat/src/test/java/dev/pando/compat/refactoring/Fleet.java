@@ -88,7 +88,7 @@ final class Fleet {
         return drainsOutdatedNodes && platform.hasConnections();
     }
 
-    /// The riskiest change between a build and the newest one.
+    /// The riskiest change between a build and the newest one. For a hotfix, all changes count.
     Safety safetySince(Build build) {
         return releases.reversed().stream()
                 .takeWhile(release -> !release.build().equals(build))

@@ -19,9 +19,8 @@ final class History {
 
     private static final boolean LOGS_SOURCES = Boolean.getBoolean("pando.sources");
 
-    /// How often the audit lets the platform idle while items are missing. In virtual time, that outlasts the
-    /// longest back-off of a message.
-    private static final int AUDIT_ATTEMPTS = 200;
+    /// How often the audit lets the platform idle while items are missing.
+    private static final int AUDIT_ATTEMPTS = 120;
 
     private enum Strategy {
         /// All nodes stop before the first new one starts.
@@ -108,12 +107,28 @@ final class History {
         }
         if (rollsBack) {
             rollTo("roll back to", former);
-            // Otherwise the next build is deployed over the former one.
-            if (dice.oneIn(2)) {
-                platform.idle();
-                rollTo("roll forward to", fleet.newest());
+            platform.idle();
+            switch (dice.between(1, 3)) {
+                case 1 -> rollTo("roll forward to", fleet.newest());
+                case 2 ->
+                    refactorings
+                            .hotfix(former.schema(), fleet.newest().schema())
+                            .ifPresent(this::deployHotfix);
+                default -> log.add("  wait for the next build");
             }
         }
+    }
+
+    /// The values of the build that was rolled back must survive a build that has never known their types.
+    private void deployHotfix(Refactorings.Hotfix hotfix) {
+        oracle.expect(hotfix.merge().schema());
+        Build branch = compile(hotfix.branch());
+        if (refusalOf(() -> fleet.start(branch)).isEmpty()) {
+            rollTo("roll out", branch);
+            backlog.nextRound();
+            platform.idle();
+        }
+        deploy(hotfix.merge());
     }
 
     private void rollTo(String step, Build build) {
@@ -125,30 +140,38 @@ final class History {
     ///
     /// @return false if the change is refused and has no remedy
     private boolean release(Change change) {
+        oracle.expect(change.schema());
+        Optional<String> refusal = refusalOf(() -> fleet.release(compile(change), change.safety()));
+        if (refusal.isEmpty()) {
+            return true;
+        }
+        if (change.safety() != Safety.BREAKING) {
+            throw new AssertionError("a build that keeps all data was refused");
+        }
+        oracle.expect(fleet.newest().schema());
+        return change.remedy()
+                .map(remedy -> release(remedy.follow(refusal.get())))
+                .orElse(false);
+    }
+
+    private Build compile(Change change) {
         Schema schema = change.schema();
-        log.add("  build " + ++builds + " (" + change.safety() + "): " + change.description());
+        builds++;
+        log.add("  build " + builds + " (" + change.safety() + "): " + change.description());
         if (LOGS_SOURCES) {
             schema.kinds()
                     .forEach(kind -> log.add(new Sources(schema).file(kind).indent(8)));
         }
-        oracle.expect(schema);
+        return new Build(builds, schema, build -> new Handlers(build, oracle, backlog, seed));
+    }
+
+    private Optional<String> refusalOf(Runnable start) {
         try {
-            fleet.release(
-                    new Build(builds, schema, build -> new Handlers(build, oracle, backlog, seed)), change.safety());
-            return true;
+            start.run();
+            return Optional.empty();
         } catch (IncompatibleTypesException e) {
-            String refusal = String.valueOf(e.getMessage());
-            log.add(("refused: " + refusal).indent(4).stripTrailing());
-            if (change.safety() != Safety.BREAKING) {
-                throw new AssertionError("a build that keeps all data was refused", e);
-            }
-            oracle.expect(fleet.newest().schema());
-            return change.remedy()
-                    .map(remedy -> remedy.follow(refusal)
-                            .orElseThrow(
-                                    () -> new AssertionError("the refusal does not suggest " + remedy.suggestion())))
-                    .map(this::release)
-                    .orElse(false);
+            log.add(("refused: " + e.getMessage()).indent(4).stripTrailing());
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 

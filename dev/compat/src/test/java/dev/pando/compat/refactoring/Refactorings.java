@@ -1,9 +1,11 @@
 package dev.pando.compat.refactoring;
 
 import dev.pando.compat.refactoring.Change.Safety;
+import dev.pando.compat.refactoring.Type.Scalar;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -12,6 +14,8 @@ import java.util.stream.Stream;
 final class Refactorings {
 
     private static final int MAX_PER_BUILD = 3;
+
+    record Hotfix(Change branch, Change merge) {}
 
     private record Weighted(int weight, Function<Draft, Change> refactoring) {}
 
@@ -76,6 +80,29 @@ final class Refactorings {
             change = change.andThen(applyOne(released, change.schema()));
         }
         return isRevert(released, change.schema()) ? next(released) : change;
+    }
+
+    /// Adds a field both to the build that a rollback has restored and to the newest one. Empty if the drawn record
+    /// would need more than that in the merge.
+    Optional<Hotfix> hotfix(Schema restored, Schema newest) {
+        Declaration owner = dice.pick(restored.declarations().stream()
+                .filter(type -> type.role().isData() && newest.has(type.id()))
+                .toList());
+        Declaration later = newest.get(owner.id());
+        boolean isMigrated = newest.migrations().stream()
+                .filter(migration -> !restored.migrations().contains(migration))
+                .flatMap(migration -> migration.former().closure(migration.root()))
+                .anyMatch(type -> type.id() == owner.id());
+        if (isMigrated || !later.removals().stream().allMatch(Declaration.Removal::isDeclared)) {
+            return Optional.empty();
+        }
+        Member field = generator.field(Scalar.LONG).withInitial("0");
+        Schema branch = restored.with(owner.adding(field));
+        releasedForms.addAll(List.of(branch.storedForms(), newest.storedForms()));
+        // The branch lacks the changes of the newest build, whose values it may be unable to read.
+        return Optional.of(new Hotfix(
+                new Change("a hotfix adds " + restored.sourceName(owner) + "." + field.name(), branch, Safety.BREAKING),
+                new Change("merge the hotfix", newest.with(later.adding(field)), Safety.SAFE)));
     }
 
     /// A return to earlier types is a rollback, which Pando never refuses.
