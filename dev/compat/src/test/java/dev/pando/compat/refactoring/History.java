@@ -60,7 +60,8 @@ final class History {
             fleet.rollTo(fleet.newest(), clients::changeAll);
             for (int i = 0; i < deploys; i++) {
                 deploy(maybeMigrate()
-                        .orElseGet(() -> refactorings.next(fleet.newest().schema())));
+                        .orElseGet(() -> refactorings.next(
+                                fleet.newest().schema(), fleet.oldestRunning().schema())));
                 if (dice.oneIn(5)) {
                     log.add("  wake all entities");
                     clients.changeAll();
@@ -84,7 +85,7 @@ final class History {
     }
 
     private void deploy(Change change) {
-        Build former = fleet.running().getFirst().build();
+        Build former = fleet.oldestRunning();
         Strategy strategy = dice.pick(List.of(Strategy.values()));
         log.add(strategy + " from " + former);
         if (strategy == Strategy.RESTART) {

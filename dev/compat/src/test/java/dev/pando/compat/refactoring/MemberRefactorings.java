@@ -87,9 +87,11 @@ final class MemberRefactorings {
                 Safety.BREAKING);
     }
 
-    /// Adds a field with the name of a removed one, whose values must not come back.
+    /// Adds a field with the name of a removed one, whose values must not come back. Answers are exempt: a repeated
+    /// `callOnce` gets the answer as it was first given.
     static Change reuseFieldName(Draft draft) {
         Declaration owner = draft.type(type -> !type.removals().isEmpty());
+        Draft.require(draft.schema().usersOf(owner.id()).stream().noneMatch(user -> user.role() == Role.ANSWER));
         var removal = draft.pick(owner.removals().stream()
                 .filter(each -> each.isDeclared() && each.field().type().element() instanceof Scalar));
         Type former = removal.field().type();

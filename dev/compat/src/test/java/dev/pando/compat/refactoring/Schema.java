@@ -28,6 +28,13 @@ record Schema(
         return declarations.stream().anyMatch(type -> type.id() == id);
     }
 
+    boolean stores(Member field) {
+        return declarations.stream()
+                .flatMap(type -> type.members().stream())
+                .map(Member::storedName)
+                .anyMatch(field.storedName()::equals);
+    }
+
     Declaration get(int id) {
         return declarations.stream()
                 .filter(type -> type.id() == id)
