@@ -7,6 +7,7 @@ import dev.pando.testkit.Simulation;
 import dev.pando.tools.TestEffort;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ final class RefactoringsTest {
     }
 
     @Test
+    @Tag("slow")
     void theGeneratorFindsTheResetOfAStateWithoutTheCheck() {
         System.setProperty(SKIP_CHECK, "true");
         try {
