@@ -80,6 +80,10 @@ final class Fleet {
         return running.stream().allMatch(instance -> instance.build().equals(build));
     }
 
+    Build oldestRunning() {
+        return running.getFirst().build();
+    }
+
     Build newest() {
         return releases.getLast().build();
     }
@@ -88,7 +92,7 @@ final class Fleet {
         return drainsOutdatedNodes && platform.hasConnections();
     }
 
-    /// The riskiest change between a build and the newest one.
+    /// The riskiest change between a build and the newest one. For a hotfix, all changes count.
     Safety safetySince(Build build) {
         return releases.reversed().stream()
                 .takeWhile(release -> !release.build().equals(build))

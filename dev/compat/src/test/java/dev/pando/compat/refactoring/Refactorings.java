@@ -1,9 +1,11 @@
 package dev.pando.compat.refactoring;
 
 import dev.pando.compat.refactoring.Change.Safety;
+import dev.pando.compat.refactoring.Type.Scalar;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -12,6 +14,8 @@ import java.util.stream.Stream;
 final class Refactorings {
 
     private static final int MAX_PER_BUILD = 3;
+
+    record Hotfix(Change branch, Change merge) {}
 
     private record Weighted(int weight, Function<Draft, Change> refactoring) {}
 
@@ -35,6 +39,8 @@ final class Refactorings {
                     new Weighted(1, MemberRefactorings::addConstant),
                     new Weighted(1, MemberRefactorings::removeConstant),
                     new Weighted(2, MemberRefactorings::renameConstant),
+                    new Weighted(1, MemberRefactorings::addCase),
+                    new Weighted(1, MemberRefactorings::removeCase),
                     new Weighted(1, MemberRefactorings::renameIdComponent),
                     new Weighted(1, MemberRefactorings::retypeIdComponent),
                     new Weighted(1, MemberRefactorings::reorderId),
@@ -43,6 +49,7 @@ final class Refactorings {
                     new Weighted(1, TypeRefactorings::removeMessage),
                     new Weighted(3, TypeRefactorings::renameType),
                     new Weighted(2, TypeRefactorings::moveType),
+                    new Weighted(1, TypeRefactorings::renameSealedInterface),
                     new Weighted(2, TypeRefactorings::addKind),
                     new Weighted(2, TypeRefactorings::removeKind),
                     new Weighted(3, TypeRefactorings::renameKind),
@@ -66,18 +73,54 @@ final class Refactorings {
     }
 
     /// Applies some refactorings. Only the last one may be breaking, so a refusal has one cause.
-    Change next(Schema released) {
+    ///
+    /// @param running is older than the released build after a rollback
+    Change next(Schema released, Schema running) {
         releasedForms.add(released.storedForms());
         Change change = applyOne(released, released);
         for (int left = dice.between(0, MAX_PER_BUILD - 1); left > 0 && change.safety() != Safety.BREAKING; left--) {
             change = change.andThen(applyOne(released, change.schema()));
         }
-        return isRevert(released, change.schema()) ? next(released) : change;
+        return isRevert(released, change.schema()) || looksLikeHotfix(released, running, change.schema())
+                ? next(released, running)
+                : change;
+    }
+
+    /// Adds a field both to the build that a rollback has restored and to the newest one. Empty if the drawn record
+    /// would need more than that in the merge.
+    Optional<Hotfix> hotfix(Schema restored, Schema newest) {
+        Declaration owner = dice.pick(restored.declarations().stream()
+                .filter(type -> type.role().isData() && newest.has(type.id()))
+                .toList());
+        Declaration later = newest.get(owner.id());
+        boolean isMigrated = newest.migrations().stream()
+                .filter(migration -> !restored.migrations().contains(migration))
+                .flatMap(migration -> migration.former().closure(migration.root()))
+                .anyMatch(type -> type.id() == owner.id());
+        if (isMigrated || !later.removals().stream().allMatch(Declaration.Removal::isDeclared)) {
+            return Optional.empty();
+        }
+        Member field = generator.field(Scalar.LONG).withInitial("0");
+        Schema branch = restored.with(owner.adding(field));
+        releasedForms.addAll(List.of(branch.storedForms(), newest.storedForms()));
+        // The branch lacks the changes of the newest build, whose values it may be unable to read.
+        return Optional.of(new Hotfix(
+                new Change("a hotfix adds " + restored.sourceName(owner) + "." + field.name(), branch, Safety.BREAKING),
+                new Change("merge the hotfix", newest.with(later.adding(field)), Safety.SAFE)));
     }
 
     /// A return to earlier types is a rollback, which Pando never refuses.
     private boolean isRevert(Schema released, Schema next) {
         return releasedForms.contains(next.storedForms()) && !next.storedForms().equals(released.storedForms());
+    }
+
+    /// A build that drops a field of a rolled-back one without `@RemovedFields` looks as if it had never known it.
+    /// Pando then keeps the items with that field waiting.
+    private static boolean looksLikeHotfix(Schema released, Schema running, Schema next) {
+        return next.declarations().stream()
+                .flatMap(type -> type.removals().stream())
+                .anyMatch(removal ->
+                        !removal.isDeclared() && released.stores(removal.field()) && !running.stores(removal.field()));
     }
 
     private Change applyOne(Schema released, Schema schema) {
