@@ -242,8 +242,8 @@ public final class Pando implements AutoCloseable {
     }
 
     /// Stores all states, messages, timers and jobs of a kind in this build's form, so that the next build can delete
-    /// its migrations and defaults. The entities keep working, and their items keep their order. Earlier builds may be
-    /// unable to read the result, so run it only once you will not roll back.
+    /// its migrations and defaults. The entities keep working, and their items keep their order. Earlier builds may
+    /// be unable to read the result, so run it only once you will not roll back.
     ///
     /// It can be interrupted and repeated. For a [RegionalEntity] it covers this node's region.
     ///
@@ -585,10 +585,11 @@ public final class Pando implements AutoCloseable {
         }
 
         /// Whether this node gives its shards to the nodes of another build while they use a request, a field or a
-        /// state that it cannot read; `true` by default. A canary can so get all shards, and a move resets in-memory
-        /// entities.
+        /// state that it cannot read; `true` by default. A canary can so get all shards, and a move resets
+        /// in-memory entities.
         ///
-        /// With `false`, such requests wait until this node is replaced, and it skips the added fields of calls.
+        /// With `false`, such requests wait until this node is replaced, and it skips the added fields
+        /// of calls.
         ///
         /// @since 0.5
         public Builder drainOutdatedNodes(boolean enabled) {

@@ -124,11 +124,39 @@ final class StartCheckTest {
         }
     }
 
+    record Purse(String id) implements Entity<Purse.Deposit, Purse.Content> {
+        record Content(long cents) {}
+
+        record Deposit(long n) {}
+
+        @Override
+        public Content init() {
+            return new Content(0);
+        }
+
+        @Override
+        public Step<Content> handle(Deposit deposit, Content state) {
+            return Step.noReply(new Content(state.cents() + deposit.n()));
+        }
+    }
+
+    record Note(String id) implements Entity<String, String> {
+        @Override
+        public String init() {
+            return "";
+        }
+
+        @Override
+        public Step<String> handle(String text, String state) {
+            return Step.noReply(text);
+        }
+    }
+
     @TempDir
     Path folder;
 
-    private static Pando.Builder builder(Class<?> kind) {
-        return Pando.builder(kind).shards(4).shutdownHook(false);
+    private static Pando.Builder builder(Class<?>... kinds) {
+        return Pando.builder(kinds).shards(4).shutdownHook(false);
     }
 
     private static void deposit(Pando started) {
@@ -157,6 +185,26 @@ final class StartCheckTest {
                 .isInstanceOf(IncompatibleTypesException.class);
         assertThatThrownBy(() -> builder(Broken.Account.class).check(folder))
                 .hasMessageContainingAll("migration that fails", "Account/ada", "ArithmeticException");
+    }
+
+    @Test
+    void aKindThatIsRenamedWithItsTypesIsRefusedAlsoAfterARollback() {
+        builder(Note.class).start(folder).close();
+        deposit(builder(Note.class, First.Account.class).start(folder));
+        builder(Note.class).start(folder).close();
+
+        assertThatThrownBy(() -> builder(Note.class, Purse.class).check(folder))
+                .hasMessageContaining("Account\")` on ");
+    }
+
+    @Test
+    void aKindThatVanishesWhileADifferentOneAppearsGetsAWarning() {
+        deposit(builder(First.Account.class).start(folder));
+
+        assertThat(builder(Note.class).check(folder))
+                .singleElement()
+                .asString()
+                .contains("Account is missing", "Note is new", "@WireName");
     }
 
     @Test

@@ -42,7 +42,7 @@ final class ShapeDescriber implements WireAccess.Describer {
     @Override
     public TypeRef describe(WireAccess.Argument argument) {
         Type type = Shapes.typeOf(argument);
-        return type == Void.class ? TypeRef.VOID : describe(shapes.declared(type));
+        return type == Void.class ? TypeRef.Scalar.VOID : describe(shapes.declared(type));
     }
 
     @Override
@@ -70,7 +70,7 @@ final class ShapeDescriber implements WireAccess.Describer {
             case Containers.MapOf(Shape key, Shape value) -> container("Map", key, value);
             case NamedShape named -> cases(List.of(named.type()));
             case Shapes.OneOf sealed -> cases(isOfLibrary(sealed.type()) ? List.of(sealed.type()) : sealed.members());
-            default -> TypeRef.ANY;
+            default -> TypeRef.Scalar.ANY;
         };
     }
 

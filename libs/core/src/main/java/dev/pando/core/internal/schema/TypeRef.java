@@ -10,13 +10,13 @@ public sealed interface TypeRef {
     /// Follows the name of a type, with a number, if another type of its [Schema] has the same name.
     char DUPLICATE_MARK = '#';
 
-    TypeRef VOID = new Scalar("void");
-
-    /// A type that is not declared, such as a type variable.
-    TypeRef ANY = new Scalar("Object");
-
     /// A primitive or a JDK value with a tag of its own. A box has the name of its primitive.
-    record Scalar(String name) implements TypeRef {}
+    record Scalar(String name) implements TypeRef {
+        public static final Scalar VOID = new Scalar("void");
+
+        /// A type that is not declared, such as a type variable.
+        public static final Scalar ANY = new Scalar("Object");
+    }
 
     /// An `Optional`, a `List`, a `Set` or a `Map`.
     record Container(String name, List<TypeRef> arguments) implements TypeRef {}

@@ -233,11 +233,15 @@ public final class Migrator {
                 .flatMap(message -> message.answer().labels().stream())
                 .distinct()
                 .toList();
-        Stream<StateMigration<?>> ofItems = kind.prototype().messageMigrations().stream()
-                .filter(migration -> Collections.disjoint(
-                        manifests.formerOf(migration).root().labels(), answers));
-        return Stream.concat(kind.prototype().stateMigrations().stream(), ofItems)
+        List<StateMigration<?>> ofMessages = kind.prototype().messageMigrations();
+        List<String> needed = ofMessages.stream()
+                .filter(migration -> !Collections.disjoint(
+                        manifests.formerOf(migration).root().labels(), answers))
                 .map(StateMigration::toString)
+                .toList();
+        return Stream.concat(kind.prototype().stateMigrations().stream(), ofMessages.stream())
+                .map(StateMigration::toString)
+                .filter(name -> !needed.contains(name))
                 .toList();
     }
 }

@@ -81,6 +81,10 @@ record Diagnosis(
             return new Finding(Status.HELD_BACK, "waits behind " + earlier + " from the same sender");
         }
         if (entry.notBefore().filter(now::isBefore).isPresent()) {
+            if (item.attempts() == 0 && !entry.error().isEmpty() && !now.isBefore(item.due())) {
+                return new Finding(
+                        Status.RETRYING, "is postponed without using up an attempt, for the reason in its error");
+            }
             return item.attempts() > 0
                     ? new Finding(Status.RETRYING, "has failed, and waits for its next attempt")
                     : new Finding(Status.SCHEDULED, "is not due yet");

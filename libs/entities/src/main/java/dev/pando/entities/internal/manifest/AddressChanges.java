@@ -1,6 +1,7 @@
 package dev.pando.entities.internal.manifest;
 
 import dev.pando.core.internal.schema.Declaration;
+import dev.pando.core.internal.schema.TypeRef;
 import dev.pando.entities.internal.base.EntityId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,26 +54,61 @@ public final class AddressChanges {
         return changes;
     }
 
+    /// The names of the kinds that only `after` has.
+    public static List<String> added(Manifest before, Manifest after) {
+        return Fit.without(
+                List.copyOf(after.sections().keySet()), before.sections().keySet());
+    }
+
     /// The kinds of `after` that are new, and have the shape of a vanished one.
     public static List<String> successors(Section vanished, Manifest before, Manifest after) {
         return after.sections().values().stream()
-                .filter(added -> !before.sections().containsKey(added.name()) && hasShapeOf(vanished, added))
+                .filter(added -> !before.sections().containsKey(added.name())
+                        && (hasTypesOf(vanished, added) || hasFieldsOf(vanished, added)))
                 .map(Section::name)
                 .toList();
     }
 
-    /// The same commit may also add members or change a few, so most lines of the manifest must match, and not all.
-    private static boolean hasShapeOf(Section vanished, Section added) {
+    private static boolean hasTypesOf(Section vanished, Section added) {
         // An IDE renames `AccountState` along with `Account`. The longer name may contain the other.
         String names = Stream.of(vanished.name(), added.name())
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .map(Pattern::quote)
                 .collect(Collectors.joining("|"));
-        List<String> lines =
-                outline(vanished).map(line -> line.replaceAll(names, "*")).toList();
-        List<String> missing = Fit.without(
-                lines, outline(added).map(line -> line.replaceAll(names, "*")).toList());
-        return missing.size() * LINES_PER_DIFFERENCE <= lines.size();
+        return hasMostOf(
+                outline(vanished).map(line -> line.replaceAll(names, "*")).toList(),
+                outline(added).map(line -> line.replaceAll(names, "*")).toList());
+    }
+
+    /// Recognizes a kind whose requests and state were renamed along with it.
+    private static boolean hasFieldsOf(Section vanished, Section added) {
+        return types(vanished.id()).equals(types(added.id()))
+                && vanished.state()
+                        .map(AddressChanges::withoutNames)
+                        .equals(added.state().map(AddressChanges::withoutNames))
+                && hasMostOf(fields(vanished), fields(added));
+    }
+
+    /// The same commit may also add members or change a few, so not all lines must match.
+    private static boolean hasMostOf(List<String> vanished, List<String> added) {
+        return !vanished.isEmpty() && Fit.without(vanished, added).size() * LINES_PER_DIFFERENCE <= vanished.size();
+    }
+
+    private static List<String> fields(Section kind) {
+        return kind.declarations().values().stream()
+                .flatMap(type -> type instanceof Declaration.Fields record && !record.isId()
+                        ? record.fields().stream()
+                        : Stream.empty())
+                .map(field -> field.name() + " " + withoutNames(field.type()))
+                .toList();
+    }
+
+    private static String withoutNames(TypeRef type) {
+        return switch (type) {
+            case TypeRef.Scalar scalar -> scalar.name();
+            case TypeRef.Container container -> container.name();
+            case TypeRef.Named _ -> "*";
+        };
     }
 
     private static Stream<String> outline(Section kind) {

@@ -119,10 +119,15 @@ public final class BuildLog {
         return changes.computeIfAbsent(
                 new Pair(writer.hash(), reader.hash()),
                 _ -> writer.manifest().sections().values().stream()
-                        .flatMap(section -> Comparison.of(
-                                section, reader.manifest(), renames.computeIfAbsent(section.name(), this::renamesOf))
-                                .stream())
+                        .flatMap(section -> compare(section, writer, reader).stream())
                         .toList());
+    }
+
+    private List<Change> compare(Section written, Build writer, Build reader) {
+        String kind = written.name();
+        Optional<Section> parent =
+                before(writer.first(), kind).flatMap(build -> build.manifest().section(kind));
+        return Comparison.of(written, parent, reader.manifest(), renames.computeIfAbsent(kind, this::renamesOf));
     }
 
     /// A rollback undoes several deploys at once, so only the first deploy of a build shows what belongs together.
@@ -157,7 +162,8 @@ public final class BuildLog {
     }
 
     /// The changes for which the start of a new build must read rows. It leaves out those that its predecessor has
-    /// too: that one has found no affected row, unless the writer has run again since.
+    /// too: that one has found no affected row, unless the writer has run again since. And a hotfix after a
+    /// rollback must start if it leaves the affected kind alone.
     public List<Change> unverifiedChanges(Build reader) {
         return builds().reversed().stream()
                 .flatMap(writer -> changes(writer, reader).stream()
@@ -169,8 +175,14 @@ public final class BuildLog {
 
     private boolean isVerified(Change change, Build writer, Build reader) {
         boolean isOnlyOnce = change.effect() == Change.Effect.REDEFINES || change.effect() == Change.Effect.UNCERTAIN;
-        return before(reader.first(), change.scope().kind())
-                .filter(predecessor -> isOnlyOnce || predecessor.first() > writer.last())
+        String kind = change.scope().kind();
+        return before(reader.first(), kind)
+                .filter(predecessor -> isOnlyOnce
+                        || predecessor.first() > writer.last()
+                        || predecessor
+                                .manifest()
+                                .section(kind)
+                                .equals(reader.manifest().section(kind)))
                 .filter(predecessor -> changes(writer, predecessor).stream().anyMatch(change::isLike))
                 .isPresent();
     }

@@ -59,23 +59,28 @@ final class Comparison {
     }
 
     private final Section writer;
+    private final Optional<Section> writersParent;
     private final Section reader;
     private final Manifest readerBuild;
     private final Renames renames;
     private final SequencedSet<Change> changes = new LinkedHashSet<>();
 
-    private Comparison(Section writer, Section reader, Manifest readerBuild, Renames renames) {
+    private Comparison(
+            Section writer, Optional<Section> writersParent, Section reader, Manifest readerBuild, Renames renames) {
         this.writer = writer;
+        this.writersParent = writersParent;
         this.reader = reader;
         this.readerBuild = readerBuild;
         this.renames = renames;
     }
 
     /// Empty if the reader does not have the kind.
-    static List<Change> of(Section writer, Manifest reader, Renames renames) {
+    ///
+    /// @param writersParent the kind as it was before the writer's first deploy
+    static List<Change> of(Section writer, Optional<Section> writersParent, Manifest reader, Renames renames) {
         return reader.section(writer.name())
                 .filter(section -> !section.equals(writer))
-                .map(section -> new Comparison(writer, section, reader, renames).changes())
+                .map(section -> new Comparison(writer, writersParent, section, reader, renames).changes())
                 .orElse(List.of());
     }
 
@@ -186,13 +191,21 @@ final class Comparison {
         }
         if (isReverted || (confused.isEmpty() && ofFormer.acceptsRoot())) {
             add(scope.onlyStored(), name, ofFormer, readers);
-        } else if (!readerBuild.retires(name)) {
-
+        } else if (!readerBuild.retires(name) && !isInherited(role, former)) {
             for (Evidence evidence : step.acceptsRoot() ? step.distinctions() : List.of(Evidence.ANY_VALUE)) {
                 addLostMigration(
                         scope, name, ofFormer.acceptsRoot() ? Change.Effect.MISREADS : Change.Effect.FAILS, evidence);
             }
         }
+    }
+
+    /// Only the build that has introduced a migration shows which values need it. A later one may have added a field,
+    /// which the migrated values lack too.
+    private boolean isInherited(Change.Role role, Schema former) {
+        return writersParent
+                .map(role == Change.Role.STATE ? Section::stateMigrations : Section::messageMigrations)
+                .filter(migrations -> casesOf(migrations).contains(former))
+                .isPresent();
     }
 
     private void addLostMigration(Change.Scope scope, String name, Change.Effect effect, Evidence evidence) {

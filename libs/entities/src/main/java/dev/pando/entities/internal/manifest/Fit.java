@@ -148,7 +148,7 @@ final class Fit {
     }
 
     private void walk(Retyped field, TypeRef from, TypeRef to) {
-        if (from.equals(TypeRef.ANY) || to.equals(TypeRef.ANY) || to.equals(TypeRef.VOID)) {
+        if (from.equals(TypeRef.Scalar.ANY) || to.equals(TypeRef.Scalar.ANY) || to.equals(TypeRef.Scalar.VOID)) {
             return;
         }
         if (from.optional().isPresent() != to.optional().isPresent()) {

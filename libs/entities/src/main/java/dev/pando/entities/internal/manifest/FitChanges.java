@@ -82,12 +82,17 @@ final class FitChanges {
                     convert);
         }
         List<String> successors = names(beside.stream().filter(other -> fit.couldRead(other, lost)));
+        String unit = beside.stream()
+                        .anyMatch(other ->
+                                other.field().type().equals(lost.field().type()))
+                ? ""
+                : "If its unit has changed, add " + Wording.migration(scope.role()) + ". ";
         for (Fit.Unpaired gained : beside) {
             add(
                     Change.Effect.MISREADS,
                     new Evidence.Both(has(slot), lacks(gained.slot())),
                     type + " has lost `" + slot.name() + "` and gained " + Wording.code(names(beside.stream()), "and"),
-                    successors.isEmpty() ? convert : Wording.renameOr(slot.name(), successors, remove));
+                    successors.isEmpty() ? convert : unit + Wording.renameOr(slot.name(), successors, remove));
         }
     }
 

@@ -111,10 +111,10 @@ public record Manifests(Codec codec, Kinds kinds) {
     }
 
     private static List<Section.Message> messages(WireAccess.Describer types, Stream<TypeRef> roots) {
-        return roots.filter(root -> !root.equals(TypeRef.ANY))
+        return roots.filter(root -> !root.equals(TypeRef.Scalar.ANY))
                 .flatMap(root -> root instanceof TypeRef.Named(List<String> cases)
                         ? cases.stream().map(key -> message(types, key))
-                        : Stream.of(new Section.Message(false, root, TypeRef.VOID)))
+                        : Stream.of(new Section.Message(false, root, TypeRef.Scalar.VOID)))
                 .distinct()
                 .sorted(ORDER)
                 .toList();
@@ -122,7 +122,7 @@ public record Manifests(Codec codec, Kinds kinds) {
 
     private static Section.Message message(WireAccess.Describer types, String key) {
         Class<?> type = types.classOf(key);
-        TypeRef answer = Call.class.isAssignableFrom(type) ? argument(types, type, Call.class, 0) : TypeRef.VOID;
+        TypeRef answer = Call.class.isAssignableFrom(type) ? argument(types, type, Call.class, 0) : TypeRef.Scalar.VOID;
         return new Section.Message(JobClasses.isJobOrAction(type), new TypeRef.Named(List.of(key)), answer);
     }
 

@@ -8,6 +8,7 @@ import dev.pando.core.wire.WireException;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.Kind;
 import dev.pando.entities.internal.base.Problems;
+import dev.pando.entities.internal.manifest.BuildLog;
 import dev.pando.entities.internal.manifest.Change;
 import dev.pando.entities.internal.transition.StateReader;
 import dev.pando.sql.internal.entities.Key;
@@ -208,11 +209,16 @@ public final class StoredReader implements StateReader {
         Change change = finding.change();
         boolean isAddedField = change.effect() == Change.Effect.SKIPS;
         if (!isAddedField || source != Source.CALL || outlook != Handover.Outlook.STAYS) {
+            String latest = builds.view().log.builds().reversed().stream()
+                    .map(BuildLog.Build::hash)
+                    .filter(readers)
+                    .findFirst()
+                    .orElse(finding.writer().hash());
             throw reported(
                     source,
                     entity,
                     "in this build, " + change.problem() + ". Deploy a build that can read it, such as build "
-                            + builds.describe(finding.writer().hash()) + (isAddedField ? ". " + change.remedy() : ""),
+                            + builds.describe(latest) + (isAddedField ? ". " + change.remedy() : ""),
                     outlook);
         }
     }

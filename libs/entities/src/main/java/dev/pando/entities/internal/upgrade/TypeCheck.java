@@ -37,7 +37,7 @@ record TypeCheck(Environment environment, EntityStore store, BuildView view) {
                     "this build cannot read all that the one before it may have stored, and leaves that unchanged: ",
                     view.log.oneWayChanges(view.own, previous.get()));
         }
-        refuse(renamedKinds());
+        List<String> warnings = checkVanishedKinds();
         List<Change> unverified = view.log.unverifiedChanges(view.own);
         // A writer that stops during the scan may have stored a row behind it, so the nodes come first.
         List<String> running = affectedNodes();
@@ -46,9 +46,10 @@ record TypeCheck(Environment environment, EntityStore store, BuildView view) {
         }
         refuse(new RowScan(environment, store, view, unverified).firstFindings());
         refuse(running.isEmpty() && !unverified.isEmpty() ? affectedNodes() : running);
-        return prefixed(
+        warnings.addAll(prefixed(
                 "this deploy is one-way. After a rollback, the former build would find that ",
-                view.log.oneWayChanges(previous.get(), view.own));
+                view.log.oneWayChanges(previous.get(), view.own)));
+        return List.copyOf(warnings);
     }
 
     private List<String> affectedNodes() {
@@ -68,10 +69,13 @@ record TypeCheck(Environment environment, EntityStore store, BuildView view) {
         return List.copyOf(findings.values());
     }
 
-    /// A kind that only vanishes may run on other nodes, or belong to another program.
-    private List<String> renamedKinds() {
+    /// Refuses a renamed kind. One that only vanishes may run on other nodes, or belong to another program.
+    ///
+    /// @return a warning for each that may have been renamed and changed at once
+    private List<String> checkVanishedKinds() {
         Manifest own = view.own.manifest();
         List<String> findings = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         SortedSet<String> stored = store.kinds();
         for (String kind : stored) {
             if (own.section(kind).isEmpty() && !own.retires(kind)) {
@@ -81,23 +85,32 @@ record TypeCheck(Environment environment, EntityStore store, BuildView view) {
                         .map(Build::manifest)
                         .ifPresent(before -> {
                             Section vanished = before.section(kind).orElseThrow();
-                            List<String> successors = AddressChanges.successors(vanished, before, own).stream()
+                            List<String> empty = AddressChanges.added(before, own).stream()
                                     .filter(added -> !stored.contains(added))
                                     .toList();
+                            List<String> successors = AddressChanges.successors(vanished, before, own).stream()
+                                    .filter(empty::contains)
+                                    .toList();
+                            String rows = "The database has entities of the kind " + kind;
                             if (!successors.isEmpty()) {
                                 findings.add(AddressChanges.ofKind(vanished, successors)
-                                        .describe("The database has entities of the kind " + kind
-                                                + ", which would start empty"));
+                                        .describe(rows + ", which would start empty"));
+                            } else if (!empty.isEmpty()) {
+                                warnings.add(AddressChanges.ofKind(vanished, empty)
+                                        .describe(rows + ", which is right only if other nodes run it"));
                             }
                         });
             }
         }
-        return findings;
+        refuse(findings);
+        return warnings;
     }
 
-    /// Whether all builds since this one belong to other programs, or it still runs.
+    /// Whether this build was rolled back, all builds since belong to other programs, or it still runs.
     private boolean isPredecessor(Build build) {
         return view.stored.builds().stream()
+                        .anyMatch(other -> other.first() < build.first() && other.last() > build.last())
+                || view.stored.builds().stream()
                         .filter(other -> other.last() > build.last())
                         .allMatch(other -> Collections.disjoint(
                                 other.manifest().sections().keySet(),

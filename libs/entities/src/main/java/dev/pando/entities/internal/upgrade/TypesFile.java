@@ -82,7 +82,7 @@ public record TypesFile(Path file) {
         BuildLog.Build after = builds.builds().getLast();
         Stream<Change> vanished = former.sections().values().stream()
                 .filter(kind -> today.section(kind.name()).isEmpty() && !today.retires(kind.name()))
-                .map(kind -> AddressChanges.ofKind(kind, AddressChanges.successors(kind, former, today)));
+                .map(kind -> AddressChanges.ofKind(kind, AddressChanges.added(former, today)));
         List<String> breaking = Stream.concat(vanished, builds.changes(before, after).stream())
                 .filter(Change::isBreaking)
                 .map(change -> "breaking: " + change.problem() + ". " + change.remedy() + ".")

@@ -88,6 +88,37 @@ final class BuildLogTest {
     }
 
     @Test
+    void aMigrationCanBeDeletedAfterAFieldWasAdded() {
+        BuildLog log = deploy(
+                "id int, bonus int from id int",
+                "id int, bonus int, a int, b int from id int",
+                "id int, bonus int, a int, b int");
+
+        assertThat(objections(log, Map.of("id", "int"))).hasSize(1);
+        assertThat(objections(log, Map.of("id", "int", "bonus", "int"))).isEmpty();
+    }
+
+    @Test
+    void aHotfixOfAnotherKindStartsAfterTheRollbackOfAOneWayChange() {
+        BuildLog log = deploy(
+                "cents long", "euros BigDecimal from cents long", "cents long", "cents long\nentity Coupon Coupon");
+
+        assertThat(objections(log, Map.of("euros", "BigDecimal"))).isEmpty();
+    }
+
+    @Test
+    void aFieldWithANewNameAndTypeIsFirstOfferedAMigration() {
+        assertThat(objections(deploy("cents long", "euros double"), Map.of("cents", "long")))
+                .first()
+                .asString()
+                .contains("add a migration");
+        assertThat(objections(deploy("cents long", "euros BigDecimal"), Map.of("cents", "long")))
+                .first()
+                .asString()
+                .startsWith("If its unit has changed, add a migration");
+    }
+
+    @Test
     void aDefaultMustSurviveAMigrationAndAWidening() {
         Map<String, String> row = Map.of("id", "int");
 
