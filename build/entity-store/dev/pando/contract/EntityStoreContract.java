@@ -34,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
@@ -270,7 +271,7 @@ public abstract class EntityStoreContract {
     @Test
     void aLeaseFromBeforeTheClockWasSetBackHasEnded() throws Exception {
         setClockBack();
-        assertThat(store.backlog(NOW, 99).shards()).isEmpty();
+        assertThat(store.backlog(NOW, 99, Set.of()).shards()).isEmpty();
         assertThat(acquire(BOB, 0).abandoned()).isTrue();
     }
 
@@ -668,7 +669,7 @@ public abstract class EntityStoreContract {
         List<EntityStore.Dead> latest = store.latestDeadLetters(2, 3);
 
         assertThat(latest).extracting(dead -> text(dead.item().payload())).containsExactly("thi", "sec", "car");
-        assertThat(store.backlog(NOW, 3).deadLetters()).isEqualTo(3);
+        assertThat(store.backlog(NOW, 3, Set.of()).deadLetters()).isEqualTo(3);
         assertThat(store.retryDeadLetters(
                         latest.stream().map(dead -> dead.item().number()).toList()))
                 .isEqualTo(3);
@@ -1053,13 +1054,17 @@ public abstract class EntityStoreContract {
         assertThat(renew(ANN).shards()).hasSize(2);
         keepLeases();
 
-        EntityStore.Backlog backlog = store.backlog(NOW, 99);
+        EntityStore.Backlog backlog = store.backlog(NOW, 99, Set.of());
         assertThat(backlog.oldest()).isEqualTo(Map.of(Item.Type.MESSAGE, NOW.minusSeconds(5)));
         assertThat(backlog.deadLetters()).isEqualTo(1);
+        assertThat(store.backlog(NOW, 99, store.kinds()).oldest())
+                .as("of retired kinds")
+                .isEmpty();
         assertThat(backlog.shards()).isEqualTo(Map.of("ann", 2, "bob", 1));
-        assertThat(store.backlog(NOW.plusSeconds(99), 99).oldest()).containsEntry(Item.Type.TIMER, NOW.plusSeconds(99));
+        assertThat(store.backlog(NOW.plusSeconds(99), 99, Set.of()).oldest())
+                .containsEntry(Item.Type.TIMER, NOW.plusSeconds(99));
         endLeases();
-        assertThat(store.backlog(NOW, 99).shards()).isEmpty();
+        assertThat(store.backlog(NOW, 99, Set.of()).shards()).isEmpty();
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.UnaryOperator;
 
@@ -121,8 +122,8 @@ record LazyEntityStore(Lazy<EntityStore> store) implements EntityStore {
     }
 
     @Override
-    public Backlog backlog(Instant now, long deadLettersMax) {
-        return store.get().backlog(now, deadLettersMax);
+    public Backlog backlog(Instant now, long deadLettersMax, Set<String> retired) {
+        return store.get().backlog(now, deadLettersMax, retired);
     }
 
     @Override

@@ -61,6 +61,14 @@ final class EntityChecks {
                 .check("entities.restored", Severity.WARNING, inspector::restore)
                 .check("entities.lateness", Severity.WARNING, surveyed(inspector, EntityChecks::lateness))
                 .check(
+                        "entities.snapshot",
+                        Severity.WARNING,
+                        surveyed(
+                                inspector,
+                                survey -> describe(
+                                        survey.oldSnapshots(),
+                                        "Busy entities and jobs get slower until its transaction ends")))
+                .check(
                         "entities.hung",
                         Severity.WARNING,
                         () -> describe(

@@ -111,6 +111,7 @@ public final class EntityObserver implements Function<Pando, Supervisable> {
     /// | `entities.network` | warning | a running node is not connected, so calls go through the database |
     /// | `entities.dead-letters` | warning | there are dead letters |
     /// | `entities.lateness` | warning | a message or a timer has been due for over a minute |
+    /// | `entities.snapshot` | warning | a session of PostgreSQL has kept a snapshot for 10,000 transactions |
     /// | `entities.hung` | warning | a handler on this node has been running for 10 seconds |
     /// | `entities.overloaded` | warning | an entity on this node refuses requests, and for 30 seconds afterwards |
     /// | `entities.types` | warning | this node has met a state, request or job that only another build can read |

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -464,15 +465,18 @@ public final class MemoryEntityStore implements EntityStore {
     }
 
     @Override
-    public synchronized Backlog backlog(Instant now, long deadLettersMax) {
+    public synchronized Backlog backlog(Instant now, long deadLettersMax, Set<String> retired) {
         SortedMap<Item.Type, Instant> oldest = new TreeMap<>();
         for (Inboxes.Entry entry : inboxes.all()) {
             Item item = entry.item();
-            if (entry.dead() == null && !item.due().isAfter(now)) {
+            if (entry.dead() == null
+                    && !item.due().isAfter(now)
+                    && !retired.contains(entry.entity().kind())) {
                 oldest.merge(item.type(), item.due(), BinaryOperator.minBy(naturalOrder()));
             }
         }
-        return new Backlog(oldest, inboxes.deadLetters(0).limit(deadLettersMax).count(), shards.countsByNode());
+        return new Backlog(
+                oldest, inboxes.deadLetters(0).limit(deadLettersMax).count(), shards.countsByNode(), Optional.empty());
     }
 
     @Override

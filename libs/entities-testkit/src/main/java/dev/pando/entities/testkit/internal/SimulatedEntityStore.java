@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -190,8 +191,8 @@ public record SimulatedEntityStore(
     }
 
     @Override
-    public Backlog backlog(Instant now, long deadLettersMax) {
-        return read(() -> tables.backlog(now, deadLettersMax));
+    public Backlog backlog(Instant now, long deadLettersMax, Set<String> retired) {
+        return read(() -> tables.backlog(now, deadLettersMax, retired));
     }
 
     private <T> T read(Supplier<T> work) {

@@ -167,6 +167,9 @@ final class MixedBuildsTest extends RuntimeFixture {
         cluster.skip(HOUR);
         cluster.runFor(MINUTE);
         assertThat(cluster.tables().items()).map(item -> item.attempts()).containsExactly(0);
+        cluster.runOn(
+                "n3",
+                pando -> assertThat(pando.inspect(new Account("0")).toString()).contains("is postponed"));
         assertThat(problems(Problems.Type.UNREADABLE))
                 .singleElement()
                 .asString()
@@ -231,7 +234,7 @@ final class MixedBuildsTest extends RuntimeFixture {
                 pando -> assertThat(pando.runtime().inspector().typeProblem())
                         .get()
                         .asString()
-                        .contains("takes no shards", "Account.State"));
+                        .contains("takes no shards", "Extended.State"));
         assertThat(cluster.tables().deployments(0)).hasSize(2);
     }
 

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// A node never harms a cluster by joining it.
@@ -55,7 +56,7 @@ final class MixedKindsTest extends RuntimeFixture {
     }
 
     private List<String> holders() {
-        return cluster.tables().backlog(Instant.EPOCH, 0).shards().keySet().stream()
+        return cluster.tables().backlog(Instant.EPOCH, 0, Set.of()).shards().keySet().stream()
                 .map(node -> NodeName.of(node).name())
                 .toList();
     }

@@ -11,6 +11,7 @@ import dev.pando.testkit.SimulationFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -25,7 +26,7 @@ final class ShardsTest extends RuntimeFixture {
     }
 
     private List<String> holders() {
-        return cluster.tables().backlog(Instant.EPOCH, 0).shards().keySet().stream()
+        return cluster.tables().backlog(Instant.EPOCH, 0, Set.of()).shards().keySet().stream()
                 .map(node -> NodeName.of(node).name())
                 .toList();
     }

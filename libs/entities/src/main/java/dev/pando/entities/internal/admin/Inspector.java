@@ -64,7 +64,8 @@ public final class Inspector {
             List<String> deadLetterEntities,
             SortedMap<String, Integer> shards,
             SortedMap<NodeName, Map<String, Long>> active,
-            SortedSet<String> unknownKinds) {}
+            SortedSet<String> unknownKinds,
+            List<String> oldSnapshots) {}
 
     private final Router router;
     private final Environment environment;
@@ -373,7 +374,11 @@ public final class Inspector {
                 deadLetterEntities(deadLetters),
                 shards,
                 active,
-                unknown);
+                unknown,
+                groups.stream()
+                        .flatMap(group -> group.oldSnapshot().stream())
+                        .distinct()
+                        .toList());
     }
 
     /// Dead letters come with their payloads, so they are read only when their number has changed.

@@ -91,7 +91,8 @@ public sealed interface StoreQuery {
             long deadLetters,
             int shards,
             Map<String, Integer> shardsByNode,
-            List<String> kinds)
+            List<String> kinds,
+            Optional<String> oldSnapshot)
             implements Result {}
 
     @Requires(Feature.ENTITY_SUPPORT)
@@ -164,7 +165,9 @@ public sealed interface StoreQuery {
 
     private static Figures figures(ShardGroup group, long deadLettersMax) {
         Instant now = group.environment().now();
-        EntityStore.Backlog backlog = group.database().store().backlog(now, deadLettersMax);
+        EntityStore.Backlog backlog = group.database()
+                .store()
+                .backlog(now, deadLettersMax, group.environment().kinds().retired());
         Map<DeadLetter.Type, Duration> lateness = new TreeMap<>();
         backlog.oldest().forEach((type, due) -> {
             // The sender's clock may be ahead.
@@ -186,7 +189,12 @@ public sealed interface StoreQuery {
             }
         }
         return new Figures(
-                lateness, backlog.deadLetters(), group.environment().settings().shards(), backlog.shards(), kinds);
+                lateness,
+                backlog.deadLetters(),
+                group.environment().settings().shards(),
+                backlog.shards(),
+                kinds,
+                backlog.oldSnapshot().map(session -> "in " + group.database().description() + ", " + session));
     }
 
     private static DeadLetter describe(ShardGroup group, EntityStore.Dead dead) {

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.UnaryOperator;
@@ -213,13 +214,19 @@ public interface EntityStore extends AutoCloseable {
     /// What waits in the whole cluster, for meters.
     ///
     /// @param deadLettersMax up to which it counts them
-    Backlog backlog(Instant now, long deadLettersMax);
+    /// @param retired the kinds whose items are never late
+    Backlog backlog(Instant now, long deadLettersMax, Set<String> retired);
 
     /// The work that waits in the store, and the shards of each node.
     ///
     /// @param oldest for each type with an item that is due and no dead letter, the earliest [Item#due]
     /// @param shards the number of shards of each node with a lease
-    record Backlog(SortedMap<Item.Type, Instant> oldest, long deadLetters, SortedMap<String, Integer> shards) {}
+    /// @param oldSnapshot describes a session that keeps the database from removing handled items
+    record Backlog(
+            SortedMap<Item.Type, Instant> oldest,
+            long deadLetters,
+            SortedMap<String, Integer> shards,
+            Optional<String> oldSnapshot) {}
 
     /// Does not close the data source.
     @Override

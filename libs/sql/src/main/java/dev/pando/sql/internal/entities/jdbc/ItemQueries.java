@@ -9,9 +9,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// What operators read about the items of a cluster.
 record ItemQueries(Statements sql, int cluster) {
@@ -78,9 +80,11 @@ record ItemQueries(Statements sql, int cluster) {
     }
 
     /// For each type, the earliest due time of an item that is due and no dead letter.
-    SortedMap<Item.Type, Instant> oldest(long now) throws SQLException {
+    SortedMap<Item.Type, Instant> oldest(long now, Set<String> retired) throws SQLException {
         SortedMap<Item.Type, Instant> oldest = new TreeMap<>();
-        for (String kind : kinds()) {
+        SortedSet<String> kinds = new TreeSet<>(kinds());
+        kinds.removeAll(retired);
+        for (String kind : kinds) {
             for (Item.Type type : Item.Type.values()) {
                 long until = type == Item.Type.TIMER ? now : Long.MAX_VALUE;
                 sql.first(OLDEST, row -> Columns.instant(row.getLong(1)), cluster, kind, Columns.code(type), until)

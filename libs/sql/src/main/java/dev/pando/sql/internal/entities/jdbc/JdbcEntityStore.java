@@ -28,6 +28,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -339,13 +340,14 @@ public final class JdbcEntityStore implements EntityStore {
     }
 
     @Override
-    public Backlog backlog(Instant now, long deadLettersMax) {
+    public Backlog backlog(Instant now, long deadLettersMax, Set<String> retired) {
         return run(Mode.READ, sql -> {
             var items = new ItemQueries(sql, cluster);
             return new Backlog(
-                    items.oldest(Columns.micros(now)),
+                    items.oldest(Columns.micros(now), retired),
                     items.countDeadLetters(deadLettersMax),
-                    new ShardTable(sql, cluster).countByNode());
+                    new ShardTable(sql, cluster).countByNode(),
+                    product == Product.POSTGRES ? new OldSnapshots(sql).oldest() : Optional.empty());
         });
     }
 
