@@ -23,6 +23,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /// Successive builds start on one real database. Each interface holds one build.
 @Timeout(120)
+@SuppressWarnings("SameNameButDifferent") // successive builds have the same names
 final class StartCheckTest {
 
     private static final AtomicInteger statesBuilt = new AtomicInteger();

@@ -27,7 +27,7 @@ final class DelayedLink implements AutoCloseable {
         void run() throws IOException, InterruptedException;
     }
 
-    private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"));
+    private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
     private final URI database;
     private final Duration delay;
 

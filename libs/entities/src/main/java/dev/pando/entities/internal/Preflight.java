@@ -22,6 +22,8 @@ public final class Preflight {
 
     private Preflight() {}
 
+    /// Checks each database of the settings.
+    ///
     /// @param shared empty if that database does not exist yet
     /// @return warnings
     public static List<String> check(Settings settings, Optional<DataSource> shared) {

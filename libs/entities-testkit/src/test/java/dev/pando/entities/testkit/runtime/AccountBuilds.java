@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Three builds of one kind of entity.
+@SuppressWarnings("SameNameButDifferent") // successive builds have the same names
 final class AccountBuilds {
 
     private AccountBuilds() {}

@@ -147,7 +147,7 @@ public final class AddressChanges {
         return new Change(
                 new Change.Scope(writer.name(), Change.Role.ID, List.of(), true),
                 effect,
-                Evidence.ANY_VALUE,
+                Evidence.OfType.ANY_VALUE,
                 problem,
                 remedy);
     }

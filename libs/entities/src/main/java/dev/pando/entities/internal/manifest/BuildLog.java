@@ -135,7 +135,8 @@ public final class BuildLog {
         var found = new Renames();
         for (Build build : builds()) {
             Optional<Build> parent = before(build.first(), kind);
-            if (parent.isPresent() && build.manifest().section(kind).orElse(null) instanceof Section after) {
+            Section after = build.manifest().sections().get(kind);
+            if (parent.isPresent() && after != null) {
                 Section former = parent.get().manifest().section(kind).orElseThrow();
                 found.addDeploy(former, after);
                 builds().stream()

@@ -103,7 +103,7 @@ final class Comparison {
             changes.add(new Change(
                     new Change.Scope(writer.name(), Change.Role.STATE, List.of(), true),
                     Change.Effect.REDEFINES,
-                    Evidence.ANY_VALUE,
+                    Evidence.OfType.ANY_VALUE,
                     writer.name() + " no longer stores its state",
                     AddressChanges.undoOrNewKind(writer)));
             return;
@@ -192,7 +192,7 @@ final class Comparison {
         if (isReverted || (confused.isEmpty() && ofFormer.acceptsRoot())) {
             add(scope.onlyStored(), name, ofFormer, readers);
         } else if (!readerBuild.retires(name) && !isInherited(role, former)) {
-            for (Evidence evidence : step.acceptsRoot() ? step.distinctions() : List.of(Evidence.ANY_VALUE)) {
+            for (Evidence evidence : step.acceptsRoot() ? step.distinctions() : List.of(Evidence.OfType.ANY_VALUE)) {
                 addLostMigration(
                         scope, name, ofFormer.acceptsRoot() ? Change.Effect.MISREADS : Change.Effect.FAILS, evidence);
             }

@@ -7,8 +7,6 @@ import java.util.List;
 /// Recognizes the part of a stored value that a [Change] affects.
 public sealed interface Evidence {
 
-    Evidence ANY_VALUE = new OfType(Form.ROOT);
-
     boolean matches(Form form);
 
     /// Continues a sentence whose subject is the values that match.
@@ -23,6 +21,8 @@ public sealed interface Evidence {
     }
 
     record OfType(String type) implements Evidence {
+        public static final OfType ANY_VALUE = new OfType(Form.ROOT);
+
         @Override
         public boolean matches(Form form) {
             return form.type().equals(type);

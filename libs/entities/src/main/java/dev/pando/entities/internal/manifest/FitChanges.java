@@ -52,7 +52,7 @@ final class FitChanges {
         if (scope.isWritten()) {
             add(
                     Change.Effect.UNCERTAIN,
-                    Evidence.ANY_VALUE,
+                    Evidence.OfType.ANY_VALUE,
                     subject + " has a migration that fails",
                     "Correct the migration");
         }

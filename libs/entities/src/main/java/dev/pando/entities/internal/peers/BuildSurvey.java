@@ -9,6 +9,7 @@ import dev.pando.sql.internal.entities.Checkpoint;
 import dev.pando.sql.internal.entities.Member;
 import java.time.Duration;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -37,7 +38,7 @@ final class BuildSurvey {
     /// @throws dev.pando.core.StateStoreException if the database is unavailable
     void survey(List<Member> leased, List<Member> unreachable) {
         builds.handover().updatePeers(leased, unreachable);
-        SortedSet<String> running = leased.stream()
+        NavigableSet<String> running = leased.stream()
                 .flatMap(member -> member.build().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
         builds.ownHash().ifPresent(running::remove);

@@ -8,6 +8,8 @@ import dev.pando.entities.internal.base.Kind;
 @FunctionalInterface
 public interface StateReader {
 
+    /// Reads a state whole, or throws.
+    ///
     /// @param format remembers the fields that this build does not know
     Object state(Kind kind, Entity<?, ?> entity, StateFormat<Object> format, byte[] stored);
 

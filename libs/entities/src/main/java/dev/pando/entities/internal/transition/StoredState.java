@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// does not exist.
 sealed interface StoredState permits SerializedState, StoredState.InMemory {
 
-    /// @param stored may also be the [DecodedState] of that form
+    /// Opens a state in its stored form, or from the [DecodedState] of that form.
     static StoredState of(
             Node node, StateReader reader, Kind kind, Entity<Object, Object> entity, @Nullable Object stored)
             throws Exception {

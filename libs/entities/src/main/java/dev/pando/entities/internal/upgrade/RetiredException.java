@@ -10,6 +10,7 @@ public final class RetiredException extends RuntimeException {
     }
 
     @Override
+    @SuppressWarnings("OverrideThrowableToString") // a dead letter shows this, and the class is internal
     public String toString() {
         return String.valueOf(getMessage());
     }

@@ -76,6 +76,8 @@ public final class StoredReader implements StateReader {
                 .ifPresent(finding -> refuse(Source.STATE, keyOf(kind, entity).get(), state, finding));
     }
 
+    /// Reads a request whole, or throws.
+    ///
     /// @param isStored whether it is a message or a timer
     public Object request(Kind kind, Entity<?, ?> entity, byte[] payload, boolean isStored) {
         return read(
