@@ -114,7 +114,8 @@ record Sample(String page, int line, String code, String setup, Optional<String>
         if (isFragment()) {
             String members =
                     DECLARATION.matcher(code).lookingAt() ? code : "void run() throws Exception {\n" + code + "}";
-            String given = page.contains("entities") ? "given.Given.Entities" : "given.Given";
+            String given =
+                    page.contains("entities") || page.endsWith("changes.md") ? "given.Given.Entities" : "given.Given";
             return head + IMPORTS + "class " + className() + " extends " + given + " {\n" + members + "}\n";
         }
         if (isCompactFile()) {
