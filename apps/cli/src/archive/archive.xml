@@ -77,9 +77,14 @@
       <excludes>
         <exclude>io.fabric8:kubernetes-model-admissionregistration</exclude>
         <exclude>io.fabric8:kubernetes-model-apiextensions</exclude>
+        <exclude>io.fabric8:kubernetes-model-coordination</exclude>
+        <exclude>io.fabric8:kubernetes-model-events</exclude>
         <exclude>io.fabric8:kubernetes-model-flowcontrol</exclude>
         <exclude>io.fabric8:kubernetes-model-gatewayapi</exclude>
+        <exclude>io.fabric8:kubernetes-model-metrics</exclude>
         <exclude>io.fabric8:kubernetes-model-networking</exclude>
+        <exclude>io.fabric8:kubernetes-model-node</exclude>
+        <exclude>io.fabric8:kubernetes-model-rbac</exclude>
         <exclude>io.fabric8:kubernetes-model-resource</exclude>
         <exclude>io.fabric8:kubernetes-model-scheduling</exclude>
         <exclude>io.fabric8:kubernetes-model-storageclass</exclude>
