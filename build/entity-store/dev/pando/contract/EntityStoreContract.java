@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.pando.core.TimerStore.Position;
+import dev.pando.sql.internal.entities.AdminStore;
 import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Checkpoint;
 import dev.pando.sql.internal.entities.ClaimedJob;
@@ -14,11 +15,12 @@ import dev.pando.sql.internal.entities.EntitySnapshot;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.EntityStore.DuePage;
 import dev.pando.sql.internal.entities.EntityStore.Holder;
-import dev.pando.sql.internal.entities.EntityStore.Leased;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.JobSurvey;
 import dev.pando.sql.internal.entities.Key;
-import dev.pando.sql.internal.entities.Member;
+import dev.pando.sql.internal.entities.Leaseholder;
+import dev.pando.sql.internal.entities.MembershipStore;
+import dev.pando.sql.internal.entities.MembershipStore.Leased;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Packet;
 import dev.pando.sql.internal.entities.Result;
@@ -105,15 +107,16 @@ public abstract class EntityStoreContract {
         var first = new Deployment(1, "a", Optional.of("entity Kont\u00f6\n"));
         var second = new Deployment(2, "b", Optional.empty());
 
-        assertThat(store.append(second)).isFalse();
-        assertThat(store.append(first)).isTrue();
-        assertThat(store.append(new Deployment(1, "rival", Optional.empty()))).isFalse();
-        assertThat(store.append(second)).isTrue();
+        assertThat(store.membership().append(second)).isFalse();
+        assertThat(store.membership().append(first)).isTrue();
+        assertThat(store.membership().append(new Deployment(1, "rival", Optional.empty())))
+                .isFalse();
+        assertThat(store.membership().append(second)).isTrue();
 
-        assertThat(store.deployments(0)).containsExactly(first, second);
-        assertThat(store.deployments(1)).containsExactly(second);
+        assertThat(store.membership().deployments(0)).containsExactly(first, second);
+        assertThat(store.membership().deployments(1)).containsExactly(second);
         try (EntityStore other = open("two")) {
-            assertThat(other.deployments(0)).isEmpty();
+            assertThat(other.membership().deployments(0)).isEmpty();
         }
     }
 
@@ -125,7 +128,8 @@ public abstract class EntityStoreContract {
                 .send(B, "second")
                 .job("job")
                 .commit();
-        List<Item> before = store.items(0, 10).stream().map(StoredItem::item).toList();
+        List<Item> before =
+                store.admin().items(0, 10).stream().map(StoredItem::item).toList();
         List<StoredItem.Rewrite> rewrites = before.stream()
                 .map(item -> new StoredItem.Rewrite(
                         item,
@@ -133,20 +137,20 @@ public abstract class EntityStoreContract {
                         Optional.of("Order$Repay").filter(_ -> item.type() == Item.Type.ACTION)))
                 .toList();
 
-        assertThat(store.rewrite(rewrites)).isEqualTo(4);
-        assertThat(store.rewrite(rewrites)).isZero();
-        assertThat(store.lastItem()).isEqualTo(before.getLast().number());
+        assertThat(store.admin().rewrite(rewrites)).isEqualTo(4);
+        assertThat(store.admin().rewrite(rewrites)).isZero();
+        assertThat(store.admin().lastItem()).isEqualTo(before.getLast().number());
 
-        assertThat(store.items(0, 10))
+        assertThat(store.admin().items(0, 10))
                 .map(StoredItem::item)
                 .usingRecursiveFieldByFieldElementComparatorIgnoringFields("payload")
                 .isEqualTo(before);
-        assertThat(store.items(before.getFirst().number(), 2))
+        assertThat(store.admin().items(before.getFirst().number(), 2))
                 .map(stored -> text(stored.item().payload()))
                 .containsExactly("new first", "new second");
         assertThat(store.jobs(NOW, 0).queues()).map(queue -> queue.name()).containsExactly("Order$Repay");
         try (EntityStore other = open("two")) {
-            assertThat(other.items(0, 10)).isEmpty();
+            assertThat(other.admin().items(0, 10)).isEmpty();
         }
     }
 
@@ -154,67 +158,68 @@ public abstract class EntityStoreContract {
 
     @Test
     void aProfileLastsAsLongAsItsLease() throws Exception {
-        var profile = new Member.Profile(
+        var profile = new Leaseholder.Profile(
                 "10.0.0.1:7800",
                 new TreeSet<>(List.of("Account", "Kont\u00f6")),
                 new TreeSet<>(List.of("Order$Pay")),
                 Optional.of("c0ffee"));
-        var none = new Member.Profile("", new TreeSet<>(), new TreeSet<>(), Optional.empty());
-        store.announce(BOB, none);
-        var _ = store.renew(BOB, HOUR);
-        store.announce(ANN, profile);
+        var none = new Leaseholder.Profile("", new TreeSet<>(), new TreeSet<>(), Optional.empty());
+        store.membership().announce(BOB, none);
+        var _ = store.membership().renew(BOB, HOUR);
+        store.membership().announce(ANN, profile);
 
-        assertThat(store.renew(ANN, HOUR).leases())
+        assertThat(store.membership().renew(ANN, HOUR).leases())
                 .extracting(Leased::holder, Leased::hasProfile)
                 .containsExactlyInAnyOrder(tuple(ANN.id(), true), tuple(BOB.id(), false));
-        assertThat(store.members())
-                .containsExactlyInAnyOrder(new Member(ANN, Optional.of(profile)), new Member(BOB, Optional.empty()));
+        assertThat(store.membership().members())
+                .containsExactlyInAnyOrder(
+                        new Leaseholder(ANN, Optional.of(profile)), new Leaseholder(BOB, Optional.empty()));
 
-        store.announce(BOB, none);
-        store.leave(ANN);
-        assertThat(store.members()).containsExactly(new Member(BOB, Optional.of(none)));
+        store.membership().announce(BOB, none);
+        store.membership().leave(ANN);
+        assertThat(store.membership().members()).containsExactly(new Leaseholder(BOB, Optional.of(none)));
         var _ = renew(BOB);
         endLeases();
-        assertThat(store.members()).isEmpty();
+        assertThat(store.membership().members()).isEmpty();
     }
 
     @Test
     void aPacketReachesItsReceiverOnce() throws Exception {
-        assertThat(store.exchange(ANN, List.of(new Packet(BOB.id(), new byte[] {0, 7}, HOUR))))
+        assertThat(store.membership().exchange(ANN, List.of(new Packet(BOB.id(), new byte[] {0, 7}, HOUR))))
                 .isEmpty();
         try (EntityStore other = open("two")) {
-            assertThat(other.exchange(BOB, List.of())).isEmpty();
+            assertThat(other.membership().exchange(BOB, List.of())).isEmpty();
         }
         assertThat(renew(ANN).hasPackets()).isFalse();
         assertThat(renew(BOB).hasPackets()).isTrue();
-        assertThat(store.purgePackets()).isTrue();
+        assertThat(store.membership().purgePackets()).isTrue();
 
-        assertThat(store.exchange(BOB, List.of())).singleElement().satisfies(packet -> {
+        assertThat(store.membership().exchange(BOB, List.of())).singleElement().satisfies(packet -> {
             assertThat(packet.peer()).isEqualTo(ANN.id());
             assertThat(packet.content()).containsExactly(0, 7);
             assertThat(packet.lifetime()).isBetween(HOUR.dividedBy(2), HOUR);
         });
 
-        assertThat(store.exchange(BOB, List.of())).isEmpty();
+        assertThat(store.membership().exchange(BOB, List.of())).isEmpty();
         assertThat(renew(BOB).hasPackets()).isFalse();
     }
 
     @Test
     void anExpiredPacketIsNotDelivered() {
-        var _ = store.exchange(ANN, List.of(new Packet(BOB.id(), new byte[1], Duration.ofSeconds(-1))));
+        var _ = store.membership().exchange(ANN, List.of(new Packet(BOB.id(), new byte[1], Duration.ofSeconds(-1))));
 
         assertThat(renew(BOB).hasPackets()).isFalse();
-        assertThat(store.exchange(BOB, List.of())).isEmpty();
-        assertThat(store.purgePackets()).isFalse();
+        assertThat(store.membership().exchange(BOB, List.of())).isEmpty();
+        assertThat(store.membership().purgePackets()).isFalse();
     }
 
     @Test
     void anExchangeReturnsABoundedNumberOfBytes() {
         var large = new Packet(BOB.id(), new byte[Packet.EXCHANGE_BYTES_MAX / 2], HOUR);
-        var _ = store.exchange(ANN, List.of(large, large, large));
+        var _ = store.membership().exchange(ANN, List.of(large, large, large));
 
-        assertThat(store.exchange(BOB, List.of())).hasSize(2);
-        assertThat(store.exchange(BOB, List.of())).hasSize(1);
+        assertThat(store.membership().exchange(BOB, List.of())).hasSize(2);
+        assertThat(store.membership().exchange(BOB, List.of())).hasSize(1);
     }
 
     // ---- shards
@@ -271,13 +276,13 @@ public abstract class EntityStoreContract {
     @Test
     void aLeaseFromBeforeTheClockWasSetBackHasEnded() throws Exception {
         setClockBack();
-        assertThat(store.backlog(NOW, 99, Set.of()).shards()).isEmpty();
+        assertThat(store.admin().backlog(NOW, 99, Set.of()).shards()).isEmpty();
         assertThat(acquire(BOB, 0).abandoned()).isTrue();
     }
 
     @Test
     void aLongLeaseIsNotTakenForAClockThatWasSetBack() {
-        var renewal = store.renew(ANN, HOUR);
+        var renewal = store.membership().renew(ANN, HOUR);
         assertThat(run(BOB, new Operation.Acquire(0))).isEqualTo(new Result.Refused("ann"));
         assertThat(renewal.time()).isCloseTo(Instant.now(), within(HOUR));
     }
@@ -291,7 +296,7 @@ public abstract class EntityStoreContract {
     @Test
     void leavingLetsOthersTakeTheShardsAtOnce() throws Exception {
         keepLeases();
-        store.leave(ANN);
+        store.membership().leave(ANN);
         assertThat(run(BOB, new Operation.Acquire(0))).isInstanceOf(Result.Acquired.class);
     }
 
@@ -502,8 +507,11 @@ public abstract class EntityStoreContract {
         assertThat(store.jobs(NOW, 0).queues().getFirst().availableSince()).isEmpty();
         assertThat(store.jobs(NOW.plus(HOUR), 0).queues().getFirst().availableSince())
                 .contains(NOW.plusSeconds(5));
-        assertThat(store.deadLetters(0, 9)).extracting(EntityStore.Dead::queue).containsExactly(QUEUE);
-        assertThat(store.retryDeadLetter(jobs.getLast().item().number())).isTrue();
+        assertThat(store.admin().deadLetters(0, 9))
+                .extracting(AdminStore.Dead::queue)
+                .containsExactly(QUEUE);
+        assertThat(store.admin().retryDeadLetter(jobs.getLast().item().number()))
+                .isTrue();
         assertThat(claim(ANN, 9, 2)).hasSize(1);
     }
 
@@ -514,7 +522,7 @@ public abstract class EntityStoreContract {
         ClaimedJob job = claim(ANN, 9, 9).getFirst();
         run(ANN, fail(job, dead(job.item().number())));
 
-        assertThat(store.retryDeadLetter(job.item().number())).isTrue();
+        assertThat(store.admin().retryDeadLetter(job.item().number())).isTrue();
         assertThat(store.jobs(NOW, 0).queues()).singleElement().matches(JobSurvey.Queue::isJob);
     }
 
@@ -573,9 +581,9 @@ public abstract class EntityStoreContract {
         change.commit();
         change(A).settle(dead(inbox(A).getFirst().number())).commit();
         var _ = claimOnly();
-        var _ = store.renew(ANN, HOUR);
+        var _ = store.membership().renew(ANN, HOUR);
 
-        EntitySnapshot snapshot = store.snapshot(A, new EntitySnapshot.Limits(true, 2, 4));
+        EntitySnapshot snapshot = store.admin().snapshot(A, new EntitySnapshot.Limits(true, 2, 4));
 
         assertThat(snapshot.state().map(EntityStoreContract::text)).contains("state");
         assertThat(snapshot.holder()).contains("ann");
@@ -594,7 +602,7 @@ public abstract class EntityStoreContract {
                         tuple("behi", false, "", Optional.empty(), false, Optional.empty()),
                         tuple("behi", false, "", Optional.empty(), false, Optional.empty()),
                         tuple("job", false, "", Optional.empty(), true, Optional.of("ann")));
-        assertThat(store.snapshot(new Key(3, "Account", "none"), new EntitySnapshot.Limits(true, 2, 4)))
+        assertThat(store.admin().snapshot(new Key(3, "Account", "none"), new EntitySnapshot.Limits(true, 2, 4)))
                 .isEqualTo(new EntitySnapshot(Optional.empty(), Optional.empty(), List.of(), false));
     }
 
@@ -625,8 +633,8 @@ public abstract class EntityStoreContract {
                 .commit();
         change(B).answer("d", "4", HOUR).commit();
 
-        assertThat(store.answerKeys(A, "", 2)).containsExactly("a", "b");
-        assertThat(store.answerKeys(A, "b", 9)).containsExactly("b", "c");
+        assertThat(store.admin().answerKeys(A, "", 2)).containsExactly("a", "b");
+        assertThat(store.admin().answerKeys(A, "b", 9)).containsExactly("b", "c");
     }
 
     @Test
@@ -641,10 +649,10 @@ public abstract class EntityStoreContract {
         UnaryOperator<byte[]> mark = header -> bytes(text(header) + "!");
 
         int pages = 1;
-        while (store.sweepHeaders(HOUR, mark)) {
+        while (store.admin().sweepHeaders(HOUR, mark)) {
             assertThat(++pages).isLessThan(9);
         }
-        assertThat(store.sweepHeaders(HOUR, mark)).isFalse();
+        assertThat(store.admin().sweepHeaders(HOUR, mark)).isFalse();
 
         assertThat(store.execute(ANN, NOW, keys.stream().map(this::load).toList()))
                 .extracting(result ->
@@ -666,14 +674,16 @@ public abstract class EntityStoreContract {
             change(A).settle(dead(messages.get(i).number())).commitAt(NOW.plusSeconds(i + 1));
         }
 
-        List<EntityStore.Dead> latest = store.latestDeadLetters(2, 3);
+        List<AdminStore.Dead> latest = store.admin().latestDeadLetters(2, 3);
 
         assertThat(latest).extracting(dead -> text(dead.item().payload())).containsExactly("thi", "sec", "car");
-        assertThat(store.backlog(NOW, 3, Set.of()).deadLetters()).isEqualTo(3);
-        assertThat(store.retryDeadLetters(
-                        latest.stream().map(dead -> dead.item().number()).toList()))
+        assertThat(store.admin().backlog(NOW, 3, Set.of()).deadLetters()).isEqualTo(3);
+        assertThat(store.admin()
+                        .retryDeadLetters(latest.stream()
+                                .map(dead -> dead.item().number())
+                                .toList()))
                 .isEqualTo(3);
-        assertThat(store.deadLetters(0, 9))
+        assertThat(store.admin().deadLetters(0, 9))
                 .extracting(dead -> text(dead.item().payload()))
                 .containsExactly("first");
     }
@@ -736,7 +746,7 @@ public abstract class EntityStoreContract {
                 .commit();
         assertThat(inbox(key)).extracting(Item::name).containsExactly(text, key.toString());
         assertThat(answers(key, NOW, text)).containsExactly("a");
-        assertThat(store.ids(text, Optional.empty(), 9)).containsExactly(key.id());
+        assertThat(store.admin().ids(text, Optional.empty(), 9)).containsExactly(key.id());
         assertThat(due(ANN, NOW)).containsExactly(key);
     }
 
@@ -758,7 +768,7 @@ public abstract class EntityStoreContract {
             change(A).row(new Row(null, bytes("h"))).answer("key", "x", HOUR).commitAt(written);
 
             Instant ahead = Instant.now().plus(DAY.multipliedBy(9));
-            assertThat(store.purge(ahead, ahead.minus(HOUR))).isFalse();
+            assertThat(store.admin().purge(ahead, ahead.minus(HOUR))).isFalse();
             assertThat(answers(A, ahead, "key")).as("written at %s", skew).containsExactly("x");
             assertThat(((Result.Loaded) run(ANN, load(A))).row()).isPresent();
         }
@@ -770,16 +780,16 @@ public abstract class EntityStoreContract {
         ids.reversed().forEach(id -> change(new Key(0, "Cart", id)).state("1").commit());
         change(new Key(0, "Cart", "deleted")).row(new Row(null, bytes("h"))).commit();
         change(A).state("1").commit();
-        assertThat(store.ids("Cart", Optional.empty(), 2)).isEqualTo(ids.subList(0, 2));
-        assertThat(store.ids("Cart", Optional.of("a"), 9)).isEqualTo(ids.subList(2, 6));
-        assertThat(store.ids("Cart", Optional.of("😀"), 9)).isEmpty();
+        assertThat(store.admin().ids("Cart", Optional.empty(), 2)).isEqualTo(ids.subList(0, 2));
+        assertThat(store.admin().ids("Cart", Optional.of("a"), 9)).isEqualTo(ids.subList(2, 6));
+        assertThat(store.admin().ids("Cart", Optional.of("😀"), 9)).isEmpty();
     }
 
     @Test
     void kindsAreThoseWithAStateOrAnItem() {
         change(A).state("1").send(C, "x").commit();
         change(new Key(0, "Deleted", "d")).row(new Row(null, bytes("h"))).commit();
-        assertThat(store.kinds()).containsExactly("Account", "Cart");
+        assertThat(store.admin().kinds()).containsExactly("Account", "Cart");
     }
 
     @Test
@@ -793,7 +803,7 @@ public abstract class EntityStoreContract {
                 .commitAt(now);
         change(B).row(gone).commitAt(now);
         change(C).row(gone).commitAt(now.plus(DAY));
-        assertThat(store.purge(now, now.plus(HOUR))).isFalse();
+        assertThat(store.admin().purge(now, now.plus(HOUR))).isFalse();
         assertThat(answers(A, now.minus(DAY), "old", "new")).containsExactly("y");
         assertThat(state(A)).isEqualTo("1");
         assertThat(((Result.Loaded) run(ANN, load(B))).row()).isEmpty();
@@ -805,7 +815,7 @@ public abstract class EntityStoreContract {
         Instant now = Instant.now();
         change(A).row(new Row(null, bytes("h"))).commitAt(now);
         change(A).state("back").commitAt(now);
-        assertThat(store.purge(now, now.plus(HOUR))).isFalse();
+        assertThat(store.admin().purge(now, now.plus(HOUR))).isFalse();
         assertThat(state(A)).isEqualTo("back");
     }
 
@@ -892,11 +902,11 @@ public abstract class EntityStoreContract {
                 .commit();
 
         change(A).cancel("x").commit();
-        assertThat(store.deadLetters(0, 9))
+        assertThat(store.admin().deadLetters(0, 9))
                 .extracting(dead -> dead.item().name())
                 .containsExactly("y");
         change(A).cancelAll().timer("new", NOW, "new").commit();
-        assertThat(store.deadLetters(0, 9)).isEmpty();
+        assertThat(store.admin().deadLetters(0, 9)).isEmpty();
         assertThat(payloads(A, NOW)).containsExactly("new");
         assertThat(claim(ANN, 9, 9)).hasSize(1);
         assertThat(payloads(B, NOW)).containsExactly("other");
@@ -925,7 +935,7 @@ public abstract class EntityStoreContract {
         settle(new Settlement.Postponed(number, 0, NOW));
         settle(new Settlement.Done(number));
         assertThat(inbox(A)).isEmpty();
-        assertThat(store.deadLetters(0, 9)).isEmpty();
+        assertThat(store.admin().deadLetters(0, 9)).isEmpty();
     }
 
     @Test
@@ -943,7 +953,7 @@ public abstract class EntityStoreContract {
         settle(dead(number));
         settle(new Settlement.Postponed(number, 3, NOW));
         assertThat(inbox(A)).isEmpty();
-        assertThat(store.deadLetters(0, 9)).hasSize(1);
+        assertThat(store.admin().deadLetters(0, 9)).hasSize(1);
     }
 
     @Test
@@ -965,9 +975,9 @@ public abstract class EntityStoreContract {
     @Test
     void aRetriedDeadLetterComesFirstAndAllHeldBackMessagesFollowInOrder() {
         List<String> sent = holdBack(250);
-        long number = store.deadLetters(0, 9).getFirst().item().number();
-        assertThat(store.retryDeadLetter(number)).isTrue();
-        assertThat(store.retryDeadLetter(number)).isFalse();
+        long number = store.admin().deadLetters(0, 9).getFirst().item().number();
+        assertThat(store.admin().retryDeadLetter(number)).isTrue();
+        assertThat(store.admin().retryDeadLetter(number)).isFalse();
         assertThat(inbox(B).getFirst().attempts()).isZero();
         change(A).send(B, "last").commit();
         sent.add("last");
@@ -977,10 +987,11 @@ public abstract class EntityStoreContract {
     @Test
     void discardingADeadLetterReleasesTheMessagesBehindIt() {
         List<String> sent = holdBack(250);
-        long number = store.deadLetters(0, 9).getFirst().item().number();
-        assertThat(store.discardDeadLetter(number)).isTrue();
-        assertThat(store.discardDeadLetter(number)).isFalse();
-        assertThat(store.discardDeadLetter(inbox(B).getFirst().number())).isFalse();
+        long number = store.admin().deadLetters(0, 9).getFirst().item().number();
+        assertThat(store.admin().discardDeadLetter(number)).isTrue();
+        assertThat(store.admin().discardDeadLetter(number)).isFalse();
+        assertThat(store.admin().discardDeadLetter(inbox(B).getFirst().number()))
+                .isFalse();
         assertThat(drain(B, NOW)).isEqualTo(sent.subList(1, 250));
     }
 
@@ -992,14 +1003,14 @@ public abstract class EntityStoreContract {
                 .settle(dead(timers.get(1).number()))
                 .settle(dead(timers.get(0).number()))
                 .commitAt(NOW.plusSeconds(7));
-        assertThat(store.deadLetters(0, 1)).singleElement().satisfies(dead -> {
+        assertThat(store.admin().deadLetters(0, 1)).singleElement().satisfies(dead -> {
             assertThat(dead.entity()).isEqualTo(A);
             assertThat(dead.time()).isEqualTo(NOW.plusSeconds(7));
             assertThat(dead.error()).isEqualTo("broken");
             assertThat(dead.item().attempts()).isEqualTo(3);
             assertThat(dead.item().payload()).isEqualTo(bytes("x"));
         });
-        assertThat(store.deadLetters(timers.get(0).number(), 9))
+        assertThat(store.admin().deadLetters(timers.get(0).number(), 9))
                 .extracting(dead -> dead.item().name())
                 .containsExactly("y");
         assertThat(due(ANN, Instant.MAX)).isEmpty();
@@ -1054,17 +1065,17 @@ public abstract class EntityStoreContract {
         assertThat(renew(ANN).shards()).hasSize(2);
         keepLeases();
 
-        EntityStore.Backlog backlog = store.backlog(NOW, 99, Set.of());
+        AdminStore.Backlog backlog = store.admin().backlog(NOW, 99, Set.of());
         assertThat(backlog.oldest()).isEqualTo(Map.of(Item.Type.MESSAGE, NOW.minusSeconds(5)));
         assertThat(backlog.deadLetters()).isEqualTo(1);
-        assertThat(store.backlog(NOW, 99, store.kinds()).oldest())
+        assertThat(store.admin().backlog(NOW, 99, store.admin().kinds()).oldest())
                 .as("of retired kinds")
                 .isEmpty();
         assertThat(backlog.shards()).isEqualTo(Map.of("ann", 2, "bob", 1));
-        assertThat(store.backlog(NOW.plusSeconds(99), 99, Set.of()).oldest())
+        assertThat(store.admin().backlog(NOW.plusSeconds(99), 99, Set.of()).oldest())
                 .containsEntry(Item.Type.TIMER, NOW.plusSeconds(99));
         endLeases();
-        assertThat(store.backlog(NOW, 99, Set.of()).shards()).isEmpty();
+        assertThat(store.admin().backlog(NOW, 99, Set.of()).shards()).isEmpty();
     }
 
     @Test
@@ -1081,11 +1092,11 @@ public abstract class EntityStoreContract {
             assertThat(other.execute(BOB, NOW, List.of(load)))
                     .containsExactly(new Result.Loaded(Optional.empty(), List.of(), Map.of()));
             assertThat(other.due(BOB, NOW, Optional.empty(), 9).entities()).isEmpty();
-            assertThat(other.kinds()).isEmpty();
-            assertThat(other.deadLetters(0, 9)).isEmpty();
-            assertThat(other.retryDeadLetter(letter)).isFalse();
-            assertThat(other.discardDeadLetter(letter)).isFalse();
-            assertThat(other.purge(Instant.MAX, Instant.MAX)).isFalse();
+            assertThat(other.admin().kinds()).isEmpty();
+            assertThat(other.admin().deadLetters(0, 9)).isEmpty();
+            assertThat(other.admin().retryDeadLetter(letter)).isFalse();
+            assertThat(other.admin().discardDeadLetter(letter)).isFalse();
+            assertThat(other.admin().purge(Instant.MAX, Instant.MAX)).isFalse();
         }
         assertThat(answers(A, NOW, "key")).containsExactly("x");
     }
@@ -1141,8 +1152,8 @@ public abstract class EntityStoreContract {
         return acquired;
     }
 
-    protected final EntityStore.Renewal renew(Holder holder) {
-        return store.renew(holder, LEASE);
+    protected final MembershipStore.Renewal renew(Holder holder) {
+        return store.membership().renew(holder, LEASE);
     }
 
     protected final Result run(Holder holder, Operation operation) {

@@ -46,6 +46,6 @@ final class OldSnapshotTest {
     }
 
     private static Optional<String> oldSnapshot(EntityStore store) {
-        return store.backlog(Instant.EPOCH, 0, Set.of()).oldSnapshot();
+        return store.admin().backlog(Instant.EPOCH, 0, Set.of()).oldSnapshot();
     }
 }

@@ -9,6 +9,7 @@ import dev.pando.core.TimerStore.Position;
 import dev.pando.postgres.PgBouncer;
 import dev.pando.postgres.PostgresServer;
 import dev.pando.postgres.SharedPostgres;
+import dev.pando.sql.internal.entities.AdminStore;
 import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Checkpoint;
 import dev.pando.sql.internal.entities.EntityStore;
@@ -100,7 +101,7 @@ final class PostgresEntityFaultsTest {
             takeover.commit();
             assertThat(execute(store, write(KEY, token))).isEqualTo(new Result.Fenced());
         }
-        assertThat(store.kinds()).isEmpty();
+        assertThat(store.admin().kinds()).isEmpty();
     }
 
     @ParameterizedTest
@@ -137,7 +138,7 @@ final class PostgresEntityFaultsTest {
                 .isThrownBy(late::get)
                 .havingCause()
                 .matches(e -> e instanceof StateStoreException failure && failure.isTemporary());
-        assertThat(healthy.kinds()).isEmpty();
+        assertThat(healthy.admin().kinds()).isEmpty();
     }
 
     @Test
@@ -156,7 +157,7 @@ final class PostgresEntityFaultsTest {
         await("backend_xid is not null and wait_event = 'ClientRead'");
 
         try {
-            assertThat(store.renew(ANN, LEASE).shards()).containsExactly(0);
+            assertThat(store.membership().renew(ANN, LEASE).shards()).containsExactly(0);
             Operation other = write(new Key(0, "Account", "other"), token);
             assertThat(store.execute(ANN, NOW, List.of(new Operation.Verify(start, 3), other)))
                     .containsOnly(new Result.Done());
@@ -173,7 +174,7 @@ final class PostgresEntityFaultsTest {
         EntityStore store = open();
         long token = acquire(store, ANN);
         var _ = execute(store, write(KEY, token));
-        var _ = store.renew(ANN, LEASE);
+        var _ = store.membership().renew(ANN, LEASE);
         Operation other = write(new Key(0, "Cart", "other"), token);
         try (Connection operator = source.getConnection();
                 var statement = operator.createStatement()) {
@@ -182,9 +183,9 @@ final class PostgresEntityFaultsTest {
 
             assertThat(store.execute(ANN, NOW, List.of(other, write(KEY, token))))
                     .containsExactly(new Result.Locked(), new Result.Locked());
-            assertThat(store.kinds()).containsExactly("Account");
+            assertThat(store.admin().kinds()).containsExactly("Account");
             assertThat(execute(store, other)).isEqualTo(new Result.Done());
-            assertThat(store.renew(ANN, LEASE).shards()).containsExactly(0);
+            assertThat(store.membership().renew(ANN, LEASE).shards()).containsExactly(0);
         }
     }
 
@@ -195,9 +196,10 @@ final class PostgresEntityFaultsTest {
         run("alter database " + source.getDatabaseName() + " set default_transaction_read_only = on");
         run("select pg_terminate_backend(pid, 60000) from pg_stat_activity"
                 + " where datname = current_database() and pid <> pg_backend_pid()");
-        assertThatExceptionOfType(StateStoreException.class).isThrownBy(store::kinds);
+        assertThatExceptionOfType(StateStoreException.class).isThrownBy(store.admin()::kinds);
 
-        for (Runnable read : List.<Runnable>of(() -> execute(store, new Operation.Check(0, token)), store::kinds)) {
+        for (Runnable read :
+                List.<Runnable>of(() -> execute(store, new Operation.Check(0, token)), store.admin()::kinds)) {
             assertThatExceptionOfType(StateStoreException.class)
                     .isThrownBy(read::run)
                     .withMessageContaining("read-only")
@@ -217,7 +219,7 @@ final class PostgresEntityFaultsTest {
             assertThat(execute(store, write(KEY, token))).isEqualTo(new Result.Done());
 
             awaitEndOfOtherSessions(observer);
-            assertThat(store.kinds()).containsExactly("Account");
+            assertThat(store.admin().kinds()).containsExactly("Account");
         }
     }
 
@@ -275,7 +277,9 @@ final class PostgresEntityFaultsTest {
         long token = acquire(store, ANN);
         assertThat(execute(store, effects(KEY, token, 1, 1))).isEqualTo(new Result.Done());
         var _ = execute(store, dead(token, inbox(store, token).getFirst()));
-        assertThat(store.deadLetters(0, 9)).extracting(EntityStore.Dead::error).containsExactly("5 €");
+        assertThat(store.admin().deadLetters(0, 9))
+                .extracting(AdminStore.Dead::error)
+                .containsExactly("5 €");
         assertThat(due(store)).isEmpty();
     }
 
@@ -291,7 +295,7 @@ final class PostgresEntityFaultsTest {
             for (Future<EntityStore> started : threads.invokeAll(starts)) {
                 EntityStore store = started.get();
                 var holder = new Holder(attempts.size() + 1L, "node");
-                var _ = store.renew(holder, Duration.ofHours(1));
+                var _ = store.membership().renew(holder, Duration.ofHours(1));
                 attempts.add(() -> store.execute(holder, NOW, List.of(new Operation.Acquire(0)))
                                 .getFirst()
                         instanceof Result.Acquired);
@@ -358,7 +362,7 @@ final class PostgresEntityFaultsTest {
         assertThat(inbox).hasSize(2);
         var _ = execute(store, dead(token, inbox.getFirst()));
         assertThat(due(store)).isEmpty();
-        assertThat(store.discardDeadLetter(inbox.getFirst().number())).isTrue();
+        assertThat(store.admin().discardDeadLetter(inbox.getFirst().number())).isTrue();
         assertThat(due(store)).containsExactly(KEY);
         List<Settlement> done = List.of(new Settlement.Done(inbox.getLast().number()));
         List<Changes.Answer> answer = List.of(new Changes.Answer("key", BYTES, Duration.ZERO));
@@ -383,10 +387,10 @@ final class PostgresEntityFaultsTest {
                                 List.of(),
                                 List.of(),
                                 List.of())));
-        assertThat(store.purge(NOW, NOW)).isFalse();
-        assertThat(store.kinds()).containsExactly("Account");
-        assertThat(store.ids("Account", Optional.empty(), 1)).hasSize(1);
-        assertThat(store.deadLetters(0, 1)).hasSizeLessThan(2);
+        assertThat(store.admin().purge(NOW, NOW)).isFalse();
+        assertThat(store.admin().kinds()).containsExactly("Account");
+        assertThat(store.admin().ids("Account", Optional.empty(), 1)).hasSize(1);
+        assertThat(store.admin().deadLetters(0, 1)).hasSizeLessThan(2);
     }
 
     /// Runs a query after the session has published its statistics.

@@ -76,7 +76,7 @@ abstract class SqlEntityStoreContract extends EntityStoreContract {
                 var running = new CountDownLatch(1 + round % 3);
                 Future<Integer> confirmed = threads.submit(() -> countUntilFenced(token, running));
                 assertThat(running.await(1, TimeUnit.MINUTES)).isTrue();
-                other.leave(ANN);
+                other.membership().leave(ANN);
 
                 Result taken;
                 do {
@@ -88,7 +88,7 @@ abstract class SqlEntityStoreContract extends EntityStoreContract {
 
                 assertThat(first).isEqualTo(confirmed.get(1, TimeUnit.MINUTES).toString());
                 assertThat(read(other, newToken)).isEqualTo(first);
-                other.leave(BOB);
+                other.membership().leave(BOB);
             }
         }
     }
@@ -166,7 +166,7 @@ abstract class SqlEntityStoreContract extends EntityStoreContract {
                 long number = inbox(B).getFirst().number();
                 settle(dead(number));
                 Future<List<Key>> polled = threads.submit(() -> due(ANN, NOW));
-                assertThat(store.discardDeadLetter(number)).isTrue();
+                assertThat(store.admin().discardDeadLetter(number)).isTrue();
                 assertThat(polled.get(1, TimeUnit.MINUTES)).isSubsetOf(B);
                 assertThat(drain(B, NOW)).containsExactly("next");
             }
@@ -179,7 +179,7 @@ abstract class SqlEntityStoreContract extends EntityStoreContract {
         assertThatExceptionOfType(StateStoreException.class)
                 .isThrownBy(() -> store.execute(ANN, NOW, batch))
                 .matches(e -> !e.isTemporary());
-        assertThat(store.kinds()).isEmpty();
+        assertThat(store.admin().kinds()).isEmpty();
     }
 
     @Test
@@ -196,10 +196,10 @@ abstract class SqlEntityStoreContract extends EntityStoreContract {
         var source = new PlainSource(database());
         try (EntityStore plain = SqlEntityStore.open(source, clusterName("one"))) {
             int opened = source.connections.size();
-            assertThat(plain.renew(ANN, LEASE).shards()).hasSize(2);
+            assertThat(plain.membership().renew(ANN, LEASE).shards()).hasSize(2);
             assertThat(plain.execute(ANN, NOW, List.of(change(A).state("1").operation())))
                     .containsExactly(DONE);
-            assertThat(plain.kinds()).hasSize(1);
+            assertThat(plain.admin().kinds()).hasSize(1);
             assertThat(source.connections).hasSize(opened);
         }
     }

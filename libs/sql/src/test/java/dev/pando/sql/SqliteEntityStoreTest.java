@@ -30,7 +30,7 @@ final class SqliteEntityStoreTest extends SqlEntityStoreContract {
     void commitsAreForcedToTheDiskAgainAfterARenewal() throws SQLException {
         var source = new PlainSource(database());
         try (EntityStore plain = SqlEntityStore.open(source, clusterName("one"))) {
-            assertThat(plain.renew(ANN, LEASE).shards()).hasSize(2);
+            assertThat(plain.membership().renew(ANN, LEASE).shards()).hasSize(2);
             assertThat(Sql.text(source.connections.getFirst(), "pragma synchronous"))
                     .isEqualTo("2");
         }

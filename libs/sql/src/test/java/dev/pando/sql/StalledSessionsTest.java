@@ -98,7 +98,7 @@ final class StalledSessionsTest {
             Future<?> behindPando = executeAsync(healthy, LOCK);
 
             Poll.until("the lock is free", TIMEOUT, () -> {
-                var _ = store.renew(HOLDER, TIMEOUT);
+                var _ = store.membership().renew(HOLDER, TIMEOUT);
                 return behindPando.isDone();
             });
 

@@ -8,10 +8,10 @@ import dev.pando.entities.internal.base.Kinds;
 import dev.pando.entities.internal.base.Settings;
 import dev.pando.entities.internal.base.StoredText;
 import dev.pando.sql.DatabaseCluster;
-import dev.pando.sql.SqlEntityStore;
 import dev.pando.sql.SqlLeaseStore;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Row;
+import dev.pando.sql.internal.entities.jdbc.JdbcEntityStore;
 import dev.pando.sql.internal.entities.jdbc.StoredKinds;
 import dev.pando.sql.internal.jdbc.NodeDatabase;
 import java.util.ArrayList;
@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
@@ -199,22 +200,16 @@ final class Databases {
     }
 
     Stores stores() {
-        Supplier<EntityStore> global = () -> open(shared, settings.name());
+        Consumer<EntityStore> check = store -> requireShards(settings, store);
         return new Stores(
-                () -> track(sharedAnswers ? global.get() : new LazyEntityStore(new Lazy<>(global))),
-                region -> track(open(regional.orElse(shared), regionalCluster(settings, region))),
+                () -> track(
+                        sharedAnswers
+                                ? JdbcEntityStore.open(shared, settings.name(), check)
+                                : JdbcEntityStore.openLazily(shared, settings.name(), check)),
+                region ->
+                        track(JdbcEntityStore.open(regional.orElse(shared), regionalCluster(settings, region), check)),
                 regionalId,
                 this::checkRegion);
-    }
-
-    private EntityStore open(DataSource database, String cluster) {
-        EntityStore store = SqlEntityStore.open(database, cluster);
-        try {
-            return requireShards(settings, store);
-        } catch (RuntimeException e) {
-            store.close();
-            throw e;
-        }
     }
 
     private EntityStore track(EntityStore store) {

@@ -3,7 +3,7 @@ package dev.pando.entities.testkit.internal;
 import static java.util.Comparator.comparing;
 
 import dev.pando.core.TimerStore.Position;
-import dev.pando.sql.internal.entities.EntityStore.Dead;
+import dev.pando.sql.internal.entities.AdminStore.Dead;
 import dev.pando.sql.internal.entities.EntityStore.DuePage;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;

@@ -1,9 +1,9 @@
 package dev.pando.entities.testkit.internal;
 
+import dev.pando.sql.internal.entities.AdminStore;
 import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.ClaimedJob;
 import dev.pando.sql.internal.entities.EntitySnapshot;
-import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.EntityStore.Holder;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.JobSurvey;
@@ -137,11 +137,11 @@ final class JobTable {
                 entry.error());
     }
 
-    EntityStore.Dead withQueue(EntityStore.Dead dead) {
+    AdminStore.Dead withQueue(AdminStore.Dead dead) {
         Columns job = byNumber.get(dead.item().number());
         return job == null
                 ? dead
-                : new EntityStore.Dead(dead.entity(), dead.item(), dead.time(), dead.error(), job.queue());
+                : new AdminStore.Dead(dead.entity(), dead.item(), dead.time(), dead.error(), job.queue());
     }
 
     JobSurvey survey(Instant now, int sizeMax, Predicate<Holder> expired) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Comparator.naturalOrder;
 
 import dev.pando.core.TimerStore.Position;
+import dev.pando.sql.internal.entities.AdminStore;
 import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Checkpoint;
 import dev.pando.sql.internal.entities.Deployment;
@@ -12,7 +13,8 @@ import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.JobSurvey;
 import dev.pando.sql.internal.entities.Key;
-import dev.pando.sql.internal.entities.Member;
+import dev.pando.sql.internal.entities.Leaseholder;
+import dev.pando.sql.internal.entities.MembershipStore;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Packet;
 import dev.pando.sql.internal.entities.Peek;
@@ -47,7 +49,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// An [EntityStore] on the heap. Each method is atomic, and never waits or fails. Several nodes may share it.
-public final class MemoryEntityStore implements EntityStore {
+public final class MemoryEntityStore implements EntityStore, MembershipStore, AdminStore {
 
     private static final Result DONE = new Result.Done();
     private static final Comparator<String> BY_UTF_8 =
@@ -249,12 +251,12 @@ public final class MemoryEntityStore implements EntityStore {
     }
 
     @Override
-    public synchronized void announce(Holder holder, Member.Profile profile) {
+    public synchronized void announce(Holder holder, Leaseholder.Profile profile) {
         shards.announce(holder, profile);
     }
 
     @Override
-    public synchronized List<Member> members() {
+    public synchronized List<Leaseholder> members() {
         return shards.members();
     }
 
@@ -477,6 +479,16 @@ public final class MemoryEntityStore implements EntityStore {
         }
         return new Backlog(
                 oldest, inboxes.deadLetters(0).limit(deadLettersMax).count(), shards.countsByNode(), Optional.empty());
+    }
+
+    @Override
+    public MembershipStore membership() {
+        return this;
+    }
+
+    @Override
+    public AdminStore admin() {
+        return this;
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.pando.entities.testkit.internal;
 
 import dev.pando.sql.internal.entities.EntityStore.Holder;
-import dev.pando.sql.internal.entities.EntityStore.Leased;
-import dev.pando.sql.internal.entities.Member;
+import dev.pando.sql.internal.entities.Leaseholder;
+import dev.pando.sql.internal.entities.MembershipStore.Leased;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import java.time.Duration;
@@ -31,7 +31,7 @@ final class ShardTable {
     private final InstantSource clock;
     private final Map<Integer, Shard> shards = new TreeMap<>();
     private final Map<Holder, Lease> leases = new LinkedHashMap<>();
-    private final Map<Holder, Member.Profile> profiles = new HashMap<>();
+    private final Map<Holder, Leaseholder.Profile> profiles = new HashMap<>();
 
     ShardTable(InstantSource clock) {
         this.clock = clock;
@@ -83,7 +83,7 @@ final class ShardTable {
         profiles.remove(holder);
     }
 
-    void announce(Holder holder, Member.Profile profile) {
+    void announce(Holder holder, Leaseholder.Profile profile) {
         if (leases.containsKey(holder)) {
             profiles.put(holder, profile);
         }
@@ -97,10 +97,10 @@ final class ShardTable {
                 .toList();
     }
 
-    List<Member> members() {
+    List<Leaseholder> members() {
         return leases.keySet().stream()
                 .filter(this::isLeased)
-                .map(holder -> new Member(holder, Optional.ofNullable(profiles.get(holder))))
+                .map(holder -> new Leaseholder(holder, Optional.ofNullable(profiles.get(holder))))
                 .toList();
     }
 

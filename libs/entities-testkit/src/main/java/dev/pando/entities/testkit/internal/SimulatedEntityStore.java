@@ -3,13 +3,15 @@ package dev.pando.entities.testkit.internal;
 import dev.pando.core.Self;
 import dev.pando.core.StateStoreException;
 import dev.pando.core.TimerStore.Position;
+import dev.pando.sql.internal.entities.AdminStore;
 import dev.pando.sql.internal.entities.Checkpoint;
 import dev.pando.sql.internal.entities.Deployment;
 import dev.pando.sql.internal.entities.EntitySnapshot;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.JobSurvey;
 import dev.pando.sql.internal.entities.Key;
-import dev.pando.sql.internal.entities.Member;
+import dev.pando.sql.internal.entities.Leaseholder;
+import dev.pando.sql.internal.entities.MembershipStore;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Packet;
 import dev.pando.sql.internal.entities.Result;
@@ -33,7 +35,7 @@ import java.util.function.UnaryOperator;
 /// @param roundTrip from the node to the database's region; empty while they are partitioned
 public record SimulatedEntityStore(
         SimulatedDatabase database, EntityStore tables, Interceptor interceptor, Supplier<Optional<Duration>> roundTrip)
-        implements EntityStore {
+        implements EntityStore, MembershipStore, AdminStore {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -61,61 +63,62 @@ public record SimulatedEntityStore(
 
     @Override
     public Renewal renew(Holder holder, Duration lease) {
-        return commit(() -> tables.renew(holder, lease));
+        return commit(() -> tables.membership().renew(holder, lease));
     }
 
     @Override
-    public void announce(Holder holder, Member.Profile profile) {
+    public void announce(Holder holder, Leaseholder.Profile profile) {
         var _ = commit(() -> {
-            tables.announce(holder, profile);
+            tables.membership().announce(holder, profile);
             return true;
         });
     }
 
     @Override
-    public List<Member> members() {
-        return read(tables::members);
+    public List<Leaseholder> members() {
+        return read(tables.membership()::members);
     }
 
     @Override
     public List<Deployment> deployments(int after) {
-        return read(() -> tables.deployments(after));
+        return read(() -> tables.membership().deployments(after));
     }
 
     @Override
     public boolean append(Deployment next) {
-        return commit(() -> tables.append(next));
+        return commit(() -> tables.membership().append(next));
     }
 
     @Override
     public List<StoredItem> items(long after, int max) {
-        return read(() -> tables.items(after, max));
+        return read(() -> tables.admin().items(after, max));
     }
 
     @Override
     public long lastItem() {
-        return read(tables::lastItem);
+        return read(tables.admin()::lastItem);
     }
 
     @Override
     public int rewrite(List<StoredItem.Rewrite> rewrites) {
-        return commit(() -> tables.rewrite(rewrites));
+        return commit(() -> tables.admin().rewrite(rewrites));
     }
 
     @Override
     public List<Packet> exchange(Holder holder, List<Packet> sent) {
-        return interceptor.exchange(sent, packets -> commit(() -> tables.exchange(holder, packets)));
+        return interceptor.exchange(
+                sent, packets -> commit(() -> tables.membership().exchange(holder, packets)));
     }
 
     @Override
     public boolean purgePackets() {
-        return commit(tables::purgePackets);
+        return commit(tables.membership()::purgePackets);
     }
 
     @Override
     public void leave(Holder holder) {
         var _ = commit(() -> {
-            tables.leave(holder);
+            tables.membership().leave(holder);
             return true;
         });
     }
@@ -132,12 +135,12 @@ public record SimulatedEntityStore(
 
     @Override
     public List<String> ids(String kind, Optional<String> after, int max) {
-        return read(() -> tables.ids(kind, after, max));
+        return read(() -> tables.admin().ids(kind, after, max));
     }
 
     @Override
     public SequencedMap<String, byte[]> states(String kind, Optional<String> after, int max) {
-        return read(() -> tables.states(kind, after, max));
+        return read(() -> tables.admin().states(kind, after, max));
     }
 
     @Override
@@ -147,52 +150,52 @@ public record SimulatedEntityStore(
 
     @Override
     public SortedSet<String> kinds() {
-        return read(tables::kinds);
+        return read(tables.admin()::kinds);
     }
 
     @Override
     public EntitySnapshot snapshot(Key entity, EntitySnapshot.Limits limits) {
-        return read(() -> tables.snapshot(entity, limits));
+        return read(() -> tables.admin().snapshot(entity, limits));
     }
 
     @Override
     public List<String> answerKeys(Key entity, String first, int max) {
-        return read(() -> tables.answerKeys(entity, first, max));
+        return read(() -> tables.admin().answerKeys(entity, first, max));
     }
 
     @Override
     public List<Dead> latestDeadLetters(int max, int payloadBytes) {
-        return read(() -> tables.latestDeadLetters(max, payloadBytes));
+        return read(() -> tables.admin().latestDeadLetters(max, payloadBytes));
     }
 
     @Override
     public List<Dead> deadLetters(long after, int max, int payloadBytes) {
-        return read(() -> tables.deadLetters(after, max, payloadBytes));
+        return read(() -> tables.admin().deadLetters(after, max, payloadBytes));
     }
 
     @Override
     public int retryDeadLetters(List<Long> numbers) {
-        return commit(() -> tables.retryDeadLetters(numbers));
+        return commit(() -> tables.admin().retryDeadLetters(numbers));
     }
 
     @Override
     public boolean discardDeadLetter(long number) {
-        return commit(() -> tables.discardDeadLetter(number));
+        return commit(() -> tables.admin().discardDeadLetter(number));
     }
 
     @Override
     public boolean purge(Instant now, Instant rowsBefore) {
-        return commit(() -> tables.purge(now, rowsBefore));
+        return commit(() -> tables.admin().purge(now, rowsBefore));
     }
 
     @Override
     public boolean sweepHeaders(Duration pause, UnaryOperator<byte[]> change) {
-        return commit(() -> tables.sweepHeaders(pause, change));
+        return commit(() -> tables.admin().sweepHeaders(pause, change));
     }
 
     @Override
     public Backlog backlog(Instant now, long deadLettersMax, Set<String> retired) {
-        return read(() -> tables.backlog(now, deadLettersMax, retired));
+        return read(() -> tables.admin().backlog(now, deadLettersMax, retired));
     }
 
     private <T> T read(Supplier<T> work) {
@@ -222,6 +225,16 @@ public record SimulatedEntityStore(
         if (time.get().isPositive()) {
             Self.sleep(time.get().dividedBy(2));
         }
+    }
+
+    @Override
+    public MembershipStore membership() {
+        return this;
+    }
+
+    @Override
+    public AdminStore admin() {
+        return this;
     }
 
     @Override

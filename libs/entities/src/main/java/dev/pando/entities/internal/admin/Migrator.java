@@ -22,7 +22,7 @@ import dev.pando.entities.internal.upgrade.Rows;
 import dev.pando.entities.internal.upgrade.StoredReader;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
-import dev.pando.sql.internal.entities.Member;
+import dev.pando.sql.internal.entities.Leaseholder;
 import dev.pando.sql.internal.entities.StoredItem;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -101,7 +101,7 @@ public final class Migrator {
     }
 
     private void requireOneBuild() {
-        List<Member> members = group.database().store().members();
+        List<Leaseholder> members = group.database().store().membership().members();
         BuildLog builds = group.builds().readLog();
         List<String> others = members.stream()
                 .filter(member -> member.profile()
@@ -151,7 +151,7 @@ public final class Migrator {
                 .gather(Gatherers.windowFixed(ITEMS_PER_TRANSACTION))
                 .forEach(some -> {
                     checkpoint();
-                    items += group.database().store().rewrite(some);
+                    items += group.database().store().admin().rewrite(some);
                 });
         checkpoint();
     }

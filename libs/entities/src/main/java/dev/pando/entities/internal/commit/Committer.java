@@ -11,7 +11,7 @@ import dev.pando.core.Self;
 import dev.pando.core.Signal;
 import dev.pando.core.Step;
 import dev.pando.entities.internal.commit.CommitQueues.Batch;
-import dev.pando.sql.internal.entities.EntityStore;
+import dev.pando.sql.internal.entities.MembershipStore;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ public record Committer(GroupDatabase database, Claimant claimant)
     private record Flush() implements Message {}
 
     /// A renewal that has started at the given time.
-    record Renewed(EntityStore.Renewal renewal, long startNanos) implements Message {}
+    record Renewed(MembershipStore.Renewal renewal, long startNanos) implements Message {}
 
     /// Sends a notice to each local shard that has asked for a token.
     public record Notify(Notice notice) implements Message {}
@@ -143,7 +143,7 @@ public record Committer(GroupDatabase database, Claimant claimant)
             flushing = false;
         }
 
-        private void apply(EntityStore.Renewal renewal, long startNanos) {
+        private void apply(MembershipStore.Renewal renewal, long startNanos) {
             if (database.restores().rewindTo(renewal.stored(), startNanos)) {
                 shards.loseAll();
             } else {

@@ -4,7 +4,7 @@ import dev.pando.core.Exit;
 import dev.pando.core.ProcessBody;
 import dev.pando.core.Self;
 import dev.pando.core.StateStoreException;
-import dev.pando.sql.internal.entities.EntityStore;
+import dev.pando.sql.internal.entities.MembershipStore;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /// shard only after the supervisor has placed it there.
 ///
 /// @param listener gets each renewal, in this process
-public record LeaseKeeper(GroupDatabase database, Consumer<EntityStore.Renewal> listener) implements ProcessBody {
+public record LeaseKeeper(GroupDatabase database, Consumer<MembershipStore.Renewal> listener) implements ProcessBody {
 
     private static final Logger log = LoggerFactory.getLogger(LeaseKeeper.class);
 
@@ -26,7 +26,7 @@ public record LeaseKeeper(GroupDatabase database, Consumer<EntityStore.Renewal> 
             renew(database.lease());
         } while (Self.receive(Exit.class, NodeLease.RENEWAL_INTERVAL).isEmpty());
         try {
-            database.store().leave(database.lease().holder());
+            database.store().membership().leave(database.lease().holder());
         } catch (StateStoreException e) {
             log.debug("the lease ends by itself: {}", e.getMessage());
         }
@@ -36,7 +36,7 @@ public record LeaseKeeper(GroupDatabase database, Consumer<EntityStore.Renewal> 
         boolean wasUnavailable = lease.outage().isPresent();
         long start = database.environment().nanos();
         try {
-            EntityStore.Renewal renewal = database.store().renew(lease.holder(), lease.duration());
+            MembershipStore.Renewal renewal = database.store().membership().renew(lease.holder(), lease.duration());
             lease.renewed(start, database.environment().nanos(), renewal.time());
             Self.cast(database.committer(), new Committer.Renewed(renewal, start));
             listener.accept(renewal);

@@ -5,8 +5,8 @@ import dev.pando.core.wire.Requires;
 import dev.pando.entities.internal.base.StoredText;
 import dev.pando.entities.internal.base.StoredValues;
 import dev.pando.entities.internal.shard.ShardGroup;
+import dev.pando.sql.internal.entities.AdminStore.Dead;
 import dev.pando.sql.internal.entities.EntityStore;
-import dev.pando.sql.internal.entities.EntityStore.Dead;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
 import java.time.Duration;
@@ -86,7 +86,7 @@ public record DeadLetterCauses(ShardGroup group) {
     public record Retried(int count, boolean complete) {}
 
     public List<Group> groups() {
-        List<Dead> sample = store().latestDeadLetters(SAMPLE_MAX, StoredValues.CLASS_BYTES_MAX);
+        List<Dead> sample = store().admin().latestDeadLetters(SAMPLE_MAX, StoredValues.CLASS_BYTES_MAX);
         Map<List<Object>, Integer> sampled = new HashMap<>();
         sample.forEach(dead -> sampled.merge(kindAndType(dead), 1, Integer::sum));
         Map<Cause, Group> groups = new LinkedHashMap<>();
@@ -101,7 +101,7 @@ public record DeadLetterCauses(ShardGroup group) {
 
     /// No index leads from a sender to its messages, so this searches the latest dead letters.
     List<String> failedReceiversOf(Key sender) {
-        return store().latestDeadLetters(SAMPLE_MAX, 0).stream()
+        return store().admin().latestDeadLetters(SAMPLE_MAX, 0).stream()
                 .filter(dead -> dead.item().type() == Item.Type.MESSAGE
                         && dead.item().name().equals(sender.toString())
                         && !dead.entity().equals(sender))
@@ -119,16 +119,17 @@ public record DeadLetterCauses(ShardGroup group) {
         long deadline = group.environment().nanos() + RETRY_TIMEOUT.toNanos();
         int count = 0;
         for (long after = 0; ; ) {
-            List<Dead> page = store().deadLetters(after, SCAN_PAGE, StoredValues.CLASS_BYTES_MAX);
+            List<Dead> page = store().admin().deadLetters(after, SCAN_PAGE, StoredValues.CLASS_BYTES_MAX);
             List<Dead> chosen = page.stream()
                     .filter(dead -> dead.entity().kind().equals(cause.kind())
                             && Cause.of(dead).equals(cause))
                     .toList();
             if (!chosen.isEmpty()) {
                 int wakeUps = Math.max(WAKE_UPS_MAX - count, 0);
-                count += store().retryDeadLetters(chosen.stream()
-                        .map(dead -> dead.item().number())
-                        .toList());
+                count += store().admin()
+                        .retryDeadLetters(chosen.stream()
+                                .map(dead -> dead.item().number())
+                                .toList());
                 chosen.stream().limit(wakeUps).map(Dead::entity).distinct().forEach(group.shards()::wake);
             }
             // Without a match, a repetition would stop at the same place.

@@ -30,7 +30,7 @@ public record EntityInspector(ShardGroup group, Key key) {
     ///
     /// @throws dev.pando.core.StateStoreException if the database is unavailable
     public Inspection inspect(boolean endsHungHandler) {
-        EntitySnapshot stored = group.database().store().snapshot(key, LIMITS);
+        EntitySnapshot stored = group.database().store().admin().snapshot(key, LIMITS);
         Optional<Value> answer =
                 stored.holder().flatMap(holder -> ask(holder, endsHungHandler ? Mode.END_IF_HUNG : Mode.INSPECT));
         Optional<RunningHandler> running = answer.map(Value::value)

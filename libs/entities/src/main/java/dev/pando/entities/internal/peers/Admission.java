@@ -4,7 +4,7 @@ import dev.pando.IncompatibleTypesException;
 import dev.pando.core.StateStoreException;
 import dev.pando.entities.internal.base.Kinds;
 import dev.pando.sql.internal.entities.EntityStore;
-import dev.pando.sql.internal.entities.Member;
+import dev.pando.sql.internal.entities.Leaseholder;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -49,9 +49,10 @@ public final class Admission {
         EntityStore store = context.database().store();
         try {
             // Of two nodes that start together, at least one then sees the other.
-            var _ = store.renew(context.holder(), context.database().lease().duration());
-            store.announce(context.holder(), context.ownProfile());
-            List<Member> members = context.readMembers();
+            var _ = store.membership()
+                    .renew(context.holder(), context.database().lease().duration());
+            store.membership().announce(context.holder(), context.ownProfile());
+            List<Leaseholder> members = context.readMembers();
             KindSurvey survey = new KindSurvey(context);
             if (!admitted && needsSharedKind) {
                 requireSharedKind(survey.kindsOf(members));
@@ -61,7 +62,7 @@ public final class Admission {
             context.peers().update(survey.survey(members));
             return true;
         } catch (IncompatibleTypesException e) {
-            store.leave(context.holder());
+            store.membership().leave(context.holder());
             throw e;
         } catch (StateStoreException e) {
             log.debug("the node starts without comparing its kinds: {}", e.getMessage());
@@ -78,7 +79,7 @@ public final class Admission {
         theirs.remove(Kinds.SCHEDULES);
         own.remove(Kinds.SCHEDULES);
         if (!own.isEmpty() && !theirs.isEmpty() && Collections.disjoint(own, theirs)) {
-            context.database().store().leave(context.holder());
+            context.database().store().membership().leave(context.holder());
             throw new IllegalStateException("the cluster '" + context.cluster().name() + "' runs " + theirs + " on "
                     + String.join(", ", running.keySet()) + ", and this node knows only " + own + ". " + remedy(own));
         }
@@ -87,7 +88,7 @@ public final class Admission {
     /// Under another name, an application would start without its entities.
     private String remedy(SortedSet<String> own) {
         String setting = "a cluster of its own with Pando.builder(…).name(…), or with pando.name in Spring Boot";
-        return Collections.disjoint(own, context.database().store().kinds())
+        return Collections.disjoint(own, context.database().store().admin().kinds())
                 ? "If this is another application, give it " + setting + ". If it is the same one, add the cluster's"
                         + " entities, or give a renamed class its former name with @WireName"
                 : "The cluster has stored entities of this node's kinds, so keep this node's name. Stop the other"

@@ -6,7 +6,7 @@ import dev.pando.entities.internal.base.RecentRequests;
 import dev.pando.entities.internal.upgrade.Builds;
 import dev.pando.entities.internal.upgrade.Handover;
 import dev.pando.sql.internal.entities.Checkpoint;
-import dev.pando.sql.internal.entities.Member;
+import dev.pando.sql.internal.entities.Leaseholder;
 import java.time.Duration;
 import java.util.List;
 import java.util.NavigableSet;
@@ -36,7 +36,7 @@ final class BuildSurvey {
     }
 
     /// @throws dev.pando.core.StateStoreException if the database is unavailable
-    void survey(List<Member> leased, List<Member> unreachable) {
+    void survey(List<Leaseholder> leased, List<Leaseholder> unreachable) {
         builds.handover().updatePeers(leased, unreachable);
         NavigableSet<String> running = leased.stream()
                 .flatMap(member -> member.build().stream())

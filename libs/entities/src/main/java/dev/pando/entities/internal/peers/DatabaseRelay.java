@@ -9,7 +9,7 @@ import dev.pando.core.Self;
 import dev.pando.entities.internal.base.ShardProtocol.Answer;
 import dev.pando.entities.internal.base.ShardProtocol.Invoke;
 import dev.pando.sql.internal.entities.EntityStore.Holder;
-import dev.pando.sql.internal.entities.Member;
+import dev.pando.sql.internal.entities.Leaseholder;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +53,7 @@ public final class DatabaseRelay {
 
     /// Notes that the database has named the holder of a shard, and returns why requests cannot be sent there.
     public Optional<String> learn(int shard, String node) {
-        Optional<Member> member = context.peers().unreachable(node);
+        Optional<Leaseholder> member = context.peers().unreachable(node);
         if (member.isEmpty()) {
             return Optional.of("the node " + node + " holds its shard, and is unreachable or handing it over");
         }

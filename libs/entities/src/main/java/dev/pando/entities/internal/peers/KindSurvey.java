@@ -3,7 +3,7 @@ package dev.pando.entities.internal.peers;
 import dev.pando.core.NodeName;
 import dev.pando.entities.internal.base.Kinds;
 import dev.pando.sql.internal.entities.EntityStore;
-import dev.pando.sql.internal.entities.Member;
+import dev.pando.sql.internal.entities.Leaseholder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,13 +32,13 @@ final class KindSurvey {
     }
 
     /// The kinds of each of these nodes that has any.
-    SortedMap<String, SortedSet<String>> kindsOf(List<Member> members) {
+    SortedMap<String, SortedSet<String>> kindsOf(List<Leaseholder> members) {
         reported.keySet()
                 .retainAll(members.stream().map(member -> member.holder().id()).toList());
         SortedMap<String, SortedSet<String>> known = new TreeMap<>();
-        for (Member member : members) {
+        for (Leaseholder member : members) {
             member.profile()
-                    .map(Member.Profile::kinds)
+                    .map(Leaseholder.Profile::kinds)
                     .or(() -> ask(member.holder()))
                     .filter(names -> !names.isEmpty())
                     .ifPresent(names -> known.put(member.holder().node(), names));
@@ -59,7 +59,7 @@ final class KindSurvey {
 
     /// @param members without this node
     /// @throws dev.pando.core.StateStoreException if the database is unavailable
-    KindCoverage survey(List<Member> members) {
+    KindCoverage survey(List<Leaseholder> members) {
         SortedMap<String, SortedSet<String>> known = kindsOf(members);
         List<String> others = List.copyOf(known.keySet());
         if (!context.ownKinds().isEmpty()) {
@@ -68,7 +68,7 @@ final class KindSurvey {
         SortedSet<String> disputed = new KindCoverage(known, used).disputed();
         used.addAll(kinds.requested());
         if (!used.containsAll(disputed)) {
-            used.addAll(context.database().store().kinds());
+            used.addAll(context.database().store().admin().kinds());
             census(others).forEach(this::addActive);
             addActive(kinds.activeByKind());
         }

@@ -9,7 +9,7 @@ import dev.pando.entities.internal.base.RecentRequests;
 import dev.pando.entities.internal.commit.GroupDatabase;
 import dev.pando.entities.internal.upgrade.Builds;
 import dev.pando.sql.internal.entities.EntityStore.Holder;
-import dev.pando.sql.internal.entities.Member;
+import dev.pando.sql.internal.entities.Leaseholder;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -53,12 +53,12 @@ public record PeerContext(
         return environment().kinds().names(regional);
     }
 
-    Member.Profile ownProfile() {
+    Leaseholder.Profile ownProfile() {
         String address = cluster.address()
                 .map(listening -> new Endpoint(listening.getAddress().getHostAddress(), listening.getPort()).toString())
                 .orElse("");
         // A node without entities runs no jobs.
-        return new Member.Profile(
+        return new Leaseholder.Profile(
                 address,
                 ownKinds(),
                 ownKinds().isEmpty()
@@ -72,8 +72,8 @@ public record PeerContext(
     }
 
     /// Reads the other nodes that have a lease.
-    List<Member> readMembers() {
-        return database.store().members().stream()
+    List<Leaseholder> readMembers() {
+        return database.store().membership().members().stream()
                 .filter(member -> member.holder().id() != holder().id())
                 .toList();
     }

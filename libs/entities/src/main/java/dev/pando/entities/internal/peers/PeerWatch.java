@@ -6,9 +6,9 @@ import dev.pando.core.GenServer;
 import dev.pando.core.StateStoreException;
 import dev.pando.core.Step;
 import dev.pando.sql.internal.entities.Checkpoint;
-import dev.pando.sql.internal.entities.EntityStore.Leased;
-import dev.pando.sql.internal.entities.EntityStore.Renewal;
-import dev.pando.sql.internal.entities.Member;
+import dev.pando.sql.internal.entities.Leaseholder;
+import dev.pando.sql.internal.entities.MembershipStore.Leased;
+import dev.pando.sql.internal.entities.MembershipStore.Renewal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -63,9 +63,9 @@ public record PeerWatch(PeerContext context) implements GenServer<PeerWatch.Rene
         private final Map<Long, Instant> endsWhenLost = new HashMap<>();
 
         /// Also those whose lease has lapsed since they were read.
-        private List<Member> members = List.of();
+        private List<Leaseholder> members = List.of();
 
-        private List<Member> surveyed = List.of();
+        private List<Leaseholder> surveyed = List.of();
         private long nextSurveyNanos;
         private long nextGapNanos;
         private long epoch = Checkpoint.NO_EPOCH;
@@ -94,11 +94,11 @@ public record PeerWatch(PeerContext context) implements GenServer<PeerWatch.Rene
                 ends.put(lease.holder(), lease.end());
                 readIfNew(lease);
             }
-            List<Member> leased = members.stream()
+            List<Leaseholder> leased = members.stream()
                     .filter(member -> ends.containsKey(member.holder().id()))
                     .toList();
             endsWhenLost.keySet().retainAll(ends.keySet());
-            List<Member> unreachable = leased.stream()
+            List<Leaseholder> unreachable = leased.stream()
                     .filter(member -> isUnreachable(member, ends))
                     .toList();
             report(leased, unreachable);
@@ -117,18 +117,18 @@ public record PeerWatch(PeerContext context) implements GenServer<PeerWatch.Rene
         private void readIfNew(Leased lease) {
             if (lease.holder() == context.holder().id()) {
                 if (!lease.hasProfile()) {
-                    context.database().store().announce(context.holder(), context.ownProfile());
+                    context.database().store().membership().announce(context.holder(), context.ownProfile());
                 }
             } else if (members.stream().noneMatch(member -> describes(member, lease))) {
                 members = context.readMembers();
             }
         }
 
-        private static boolean describes(Member member, Leased lease) {
+        private static boolean describes(Leaseholder member, Leased lease) {
             return member.holder().id() == lease.holder() && (member.profile().isPresent() || !lease.hasProfile());
         }
 
-        private boolean isUnreachable(Member member, Map<Long, Instant> ends) {
+        private boolean isUnreachable(Leaseholder member, Map<Long, Instant> ends) {
             long holder = member.holder().id();
             if (context.isConnected(member.holder().node())) {
                 endsWhenLost.remove(holder);
@@ -138,7 +138,7 @@ public record PeerWatch(PeerContext context) implements GenServer<PeerWatch.Rene
             return first != null && !first.equals(ends.get(holder));
         }
 
-        private void report(List<Member> leased, List<Member> unreachable) {
+        private void report(List<Leaseholder> leased, List<Leaseholder> unreachable) {
             Optional<String> before = context.peers().networkProblem();
             Optional<String> problem = unreachable.isEmpty() ? Optional.empty() : Optional.of(describe(unreachable));
             context.peers().update(leased, unreachable, problem);
@@ -153,7 +153,7 @@ public record PeerWatch(PeerContext context) implements GenServer<PeerWatch.Rene
             }
         }
 
-        private String describe(List<Member> unreachable) {
+        private String describe(List<Leaseholder> unreachable) {
             String others = unreachable.stream()
                     .map(member -> member.holder().node()
                             + member.profile().map(State::at).orElse(" (release 0.3, whose entities are unavailable)"))
@@ -164,7 +164,7 @@ public record PeerWatch(PeerContext context) implements GenServer<PeerWatch.Rene
                     + " the address to listen on";
         }
 
-        private static String at(Member.Profile profile) {
+        private static String at(Leaseholder.Profile profile) {
             return profile.address().isEmpty() ? "" : " at " + profile.address();
         }
     }

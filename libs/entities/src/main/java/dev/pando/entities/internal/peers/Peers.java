@@ -1,14 +1,14 @@
 package dev.pando.entities.internal.peers;
 
-import dev.pando.sql.internal.entities.Member;
+import dev.pando.sql.internal.entities.Leaseholder;
 import java.util.List;
 import java.util.Optional;
 
 /// One node's view of the others in a shard group. The [PeerWatch] writes it, and any thread reads it.
 public final class Peers {
 
-    private volatile List<Member> leased = List.of();
-    private volatile List<Member> unreachable = List.of();
+    private volatile List<Leaseholder> leased = List.of();
+    private volatile List<Leaseholder> unreachable = List.of();
     private volatile KindCoverage coverage = KindCoverage.UNKNOWN;
     private volatile Optional<String> networkProblem = Optional.empty();
 
@@ -18,7 +18,7 @@ public final class Peers {
     }
 
     /// The node of this name, if it is alive and not connected to this one.
-    Optional<Member> unreachable(String node) {
+    Optional<Leaseholder> unreachable(String node) {
         return unreachable.stream()
                 .filter(member -> member.holder().node().equals(node))
                 .findFirst();
@@ -40,7 +40,7 @@ public final class Peers {
     }
 
     /// The other nodes that have had a lease at the last renewal of this one.
-    public List<Member> leased() {
+    public List<Leaseholder> leased() {
         return leased;
     }
 
@@ -53,7 +53,7 @@ public final class Peers {
         return networkProblem;
     }
 
-    void update(List<Member> leased, List<Member> unreachable, Optional<String> networkProblem) {
+    void update(List<Leaseholder> leased, List<Leaseholder> unreachable, Optional<String> networkProblem) {
         this.leased = leased;
         this.unreachable = unreachable;
         this.networkProblem = networkProblem;

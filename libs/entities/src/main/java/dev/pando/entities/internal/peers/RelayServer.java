@@ -169,7 +169,11 @@ record RelayServer(PeerContext context, DatabaseRelay relay)
             try {
                 List<Packet> sent = outgoing.take(environment.nanos());
                 needsPurge |= !sent.isEmpty();
-                context.database().store().exchange(context.holder(), sent).forEach(this::receive);
+                context.database()
+                        .store()
+                        .membership()
+                        .exchange(context.holder(), sent)
+                        .forEach(this::receive);
                 calls.fail(holder -> !context.peers().hasLease(holder), "the lease of its node has ended");
             } catch (StateStoreException e) {
                 abandonAll(context.database().description() + " is unavailable: " + e.getMessage());
@@ -273,7 +277,7 @@ record RelayServer(PeerContext context, DatabaseRelay relay)
         private void purge() {
             try {
                 if (needsPurge || context.peers().hasUnreachable()) {
-                    needsPurge = context.database().store().purgePackets();
+                    needsPurge = context.database().store().membership().purgePackets();
                 }
             } catch (StateStoreException e) {
                 log.debug("expired packets stay for now: {}", e.getMessage());

@@ -15,6 +15,7 @@ import dev.pando.entities.internal.inspect.DeadLetterCauses;
 import dev.pando.entities.internal.inspect.EntityInspector;
 import dev.pando.entities.internal.shard.ShardGroup;
 import dev.pando.entities.internal.transition.Changeset;
+import dev.pando.sql.internal.entities.AdminStore;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.JobSurvey;
@@ -117,17 +118,18 @@ public sealed interface StoreQuery {
         EntityStore store = group.database().store();
         try {
             return switch (this) {
-                case Ids(String kind, Optional<String> after, int max) -> new IdPage(store.ids(kind, after, max));
+                case Ids(String kind, Optional<String> after, int max) ->
+                    new IdPage(store.admin().ids(kind, after, max));
                 case States(String kind, Optional<String> after, int max) ->
-                    new StatePage(store.states(kind, after, max).entrySet().stream()
+                    new StatePage(store.admin().states(kind, after, max).entrySet().stream()
                             .map(state -> new State(state.getKey(), state.getValue()))
                             .toList());
                 case DeadLetters(long after, int max) ->
-                    new DeadLetterPage(store.deadLetters(after, max).stream()
+                    new DeadLetterPage(store.admin().deadLetters(after, max).stream()
                             .map(dead -> describe(group, dead))
                             .toList());
-                case Retry(long number) -> change(group, number, store::retryDeadLetter);
-                case Discard(long number) -> change(group, number, store::discardDeadLetter);
+                case Retry(long number) -> change(group, number, store.admin()::retryDeadLetter);
+                case Discard(long number) -> change(group, number, store.admin()::discardDeadLetter);
                 case Survey(long max) -> figures(group, max == 0 ? Long.MAX_VALUE : max);
                 case Inspect(String kind, String id, boolean ends) ->
                     new Inspected(new EntityInspector(
@@ -145,7 +147,7 @@ public sealed interface StoreQuery {
 
     /// Wakes the dead letter's entity, because the poller finds old items only after seconds.
     private static Changed change(ShardGroup group, long number, LongPredicate change) {
-        List<EntityStore.Dead> letter = group.database().store().deadLetters(number - 1, 1);
+        List<AdminStore.Dead> letter = group.database().store().admin().deadLetters(number - 1, 1);
         boolean existed = change.test(number);
         if (existed) {
             letter.forEach(dead -> group.shards().wake(dead.entity()));
@@ -165,8 +167,9 @@ public sealed interface StoreQuery {
 
     private static Figures figures(ShardGroup group, long deadLettersMax) {
         Instant now = group.environment().now();
-        EntityStore.Backlog backlog = group.database()
+        AdminStore.Backlog backlog = group.database()
                 .store()
+                .admin()
                 .backlog(now, deadLettersMax, group.environment().kinds().retired());
         Map<DeadLetter.Type, Duration> lateness = new TreeMap<>();
         backlog.oldest().forEach((type, due) -> {
@@ -177,7 +180,7 @@ public sealed interface StoreQuery {
         });
         Kinds known = group.environment().kinds();
         List<String> kinds = new ArrayList<>();
-        for (String name : group.database().store().kinds()) {
+        for (String name : group.database().store().admin().kinds()) {
             Kind kind = known.named(name);
             if (known.isInternal(name)) {
                 continue;
@@ -197,7 +200,7 @@ public sealed interface StoreQuery {
                 backlog.oldSnapshot().map(session -> "in " + group.database().description() + ", " + session));
     }
 
-    private static DeadLetter describe(ShardGroup group, EntityStore.Dead dead) {
+    private static DeadLetter describe(ShardGroup group, AdminStore.Dead dead) {
         Item item = dead.item();
         String content;
         try {

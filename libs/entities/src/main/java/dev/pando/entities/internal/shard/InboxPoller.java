@@ -45,7 +45,7 @@ record InboxPoller(TurnContext context, Shards shards) implements ProcessBody {
                 }
                 continues = scanner.poll(now, context.background().isCrowded());
                 if (context.environment().nanos() - purgeNanos > 0
-                        && !context.database().store().purge(now, now.minus(TOMBSTONE_RETENTION))) {
+                        && !context.database().store().admin().purge(now, now.minus(TOMBSTONE_RETENTION))) {
                     purgeNanos = context.environment().nanos() + PURGE_INTERVAL.toNanos();
                 }
             } catch (StateStoreException e) {

@@ -38,6 +38,7 @@ import dev.pando.entities.internal.upgrade.Builds;
 import dev.pando.entities.internal.upgrade.StoredReader;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Item;
+import dev.pando.sql.internal.entities.MembershipStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -150,7 +151,7 @@ public final class ShardGroup {
         return children;
     }
 
-    private void renewed(EntityStore.Renewal renewal) {
+    private void renewed(MembershipStore.Renewal renewal) {
         Self.cast(name("peers"), new PeerWatch.Renewed(renewal));
         if (renewal.hasPackets()) {
             relay.fetch();

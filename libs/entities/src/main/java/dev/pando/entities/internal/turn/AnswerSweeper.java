@@ -32,7 +32,7 @@ public record AnswerSweeper(GroupDatabase database) implements ProcessBody {
     private boolean sweepPage() {
         Instant silentSince = database.earlierTime().minus(Header.SESSION_RETENTION);
         try {
-            return database.store().sweepHeaders(PASS_PAUSE, header -> withoutAnswers(header, silentSince));
+            return database.store().admin().sweepHeaders(PASS_PAUSE, header -> withoutAnswers(header, silentSince));
         } catch (StateStoreException e) {
             // The lease keeper reports an outage.
             log.atLevel(database.lease().outage().isPresent() ? Level.DEBUG : Level.WARN)

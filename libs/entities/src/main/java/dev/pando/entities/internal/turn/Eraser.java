@@ -45,8 +45,8 @@ record Eraser(FencedTurn turn, WorkingCopy entity) {
 
     /// @param firstKey the answers under lower idempotency keys are blank already
     ErasureStep prepare(String firstKey) {
-        EntitySnapshot stored = read(store -> store.snapshot(turn.key, STEP));
-        List<String> keys = read(store -> store.answerKeys(turn.key, firstKey, STEP_ANSWERS));
+        EntitySnapshot stored = read(store -> store.admin().snapshot(turn.key, STEP));
+        List<String> keys = read(store -> store.admin().answerKeys(turn.key, firstKey, STEP_ANSWERS));
         turn.noteErased();
         List<Erasure.Dropped> dropped = new ArrayList<>();
         List<String> outcomeSenders = new ArrayList<>();

@@ -8,7 +8,7 @@ import dev.pando.entities.internal.manifest.Manifest;
 import dev.pando.entities.internal.manifest.Manifests;
 import dev.pando.sql.internal.entities.Deployment;
 import dev.pando.sql.internal.entities.EntityStore;
-import dev.pando.sql.internal.entities.Member;
+import dev.pando.sql.internal.entities.Leaseholder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -111,7 +111,9 @@ public final class Builds {
         if (registered && !hasNoKinds() && !isLast(stored)) {
             Optional<String> last = stored.last().map(BuildLog.Build::hash);
             if ((stored.build(view.own.hash()).isEmpty()
-                            || store.members().stream().map(Member::build).noneMatch(last::equals))
+                            || store.membership().members().stream()
+                                    .map(Leaseholder::build)
+                                    .noneMatch(last::equals))
                     && !append(stored)) {
                 followPeers();
             }
@@ -134,7 +136,7 @@ public final class Builds {
 
     private boolean append(BuildLog stored) {
         Deployment entry = stored.entryOf(manifest);
-        if (store.append(entry)) {
+        if (store.membership().append(entry)) {
             var _ = add(List.of(entry));
             return true;
         }
@@ -150,7 +152,7 @@ public final class Builds {
     }
 
     private List<Deployment> entriesAfter(int number) {
-        return hasNoKinds() ? List.of() : store.deployments(number);
+        return hasNoKinds() ? List.of() : store.membership().deployments(number);
     }
 
     private synchronized BuildView add(List<Deployment> entries) {

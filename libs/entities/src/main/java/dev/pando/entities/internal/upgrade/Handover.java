@@ -3,7 +3,7 @@ package dev.pando.entities.internal.upgrade;
 import static java.util.Objects.requireNonNull;
 
 import dev.pando.entities.internal.base.Environment;
-import dev.pando.sql.internal.entities.Member;
+import dev.pando.sql.internal.entities.Leaseholder;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -49,8 +49,8 @@ public final class Handover {
     private final Map<Need, Demand> demands = new LinkedHashMap<>();
     private final Map<String, Demand> queues = new HashMap<>();
 
-    private volatile List<Member> leased = List.of();
-    private volatile List<Member> unreachable = List.of();
+    private volatile List<Leaseholder> leased = List.of();
+    private volatile List<Leaseholder> unreachable = List.of();
     private volatile List<String> drained = List.of();
 
     /// @param yieldsTo whether this node may give its shards to a build
@@ -59,7 +59,7 @@ public final class Handover {
         this.yieldsTo = yieldsTo;
     }
 
-    public void updatePeers(List<Member> leased, List<Member> unreachable) {
+    public void updatePeers(List<Leaseholder> leased, List<Leaseholder> unreachable) {
         this.leased = leased;
         this.unreachable = unreachable;
     }
@@ -129,11 +129,11 @@ public final class Handover {
         return environment.nanos() - demand.lastNanos() < IN_USE_TIME.toNanos();
     }
 
-    private Stream<Member> running(Predicate<String> builds) {
+    private Stream<Leaseholder> running(Predicate<String> builds) {
         return leased.stream().filter(member -> member.build().filter(builds).isPresent());
     }
 
-    private boolean canTakeShards(Member member) {
+    private boolean canTakeShards(Leaseholder member) {
         return environment.settings().drainOutdatedNodes()
                 && !unreachable.contains(member)
                 && !drained.contains(member.holder().node())

@@ -15,9 +15,10 @@ public record Rows(EntityStore store) {
     /// By id.
     public Stream<Map.Entry<String, byte[]>> states(String kind) {
         return Stream.iterate(
-                        store.states(kind, Optional.empty(), PAGE),
+                        store.admin().states(kind, Optional.empty(), PAGE),
                         page -> !page.isEmpty(),
-                        page -> store.states(kind, Optional.of(page.lastEntry().getKey()), PAGE))
+                        page -> store.admin()
+                                .states(kind, Optional.of(page.lastEntry().getKey()), PAGE))
                 .flatMap(page -> page.entrySet().stream());
     }
 
@@ -27,10 +28,10 @@ public record Rows(EntityStore store) {
 
     /// A busy cluster has new items behind every page, so this ends after those that existed at its start.
     public Stream<List<StoredItem>> itemPages() {
-        long last = store.lastItem();
+        long last = store.admin().lastItem();
         return Stream.iterate(
-                store.items(0, PAGE),
+                store.admin().items(0, PAGE),
                 page -> !page.isEmpty() && page.getFirst().item().number() <= last,
-                page -> store.items(page.getLast().item().number(), PAGE));
+                page -> store.admin().items(page.getLast().item().number(), PAGE));
     }
 }

@@ -8,7 +8,7 @@ import dev.pando.entities.internal.manifest.Change;
 import dev.pando.entities.internal.manifest.Manifest;
 import dev.pando.entities.internal.manifest.Section;
 import dev.pando.sql.internal.entities.EntityStore;
-import dev.pando.sql.internal.entities.Member;
+import dev.pando.sql.internal.entities.Leaseholder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -54,7 +54,7 @@ record TypeCheck(Environment environment, EntityStore store, BuildView view) {
 
     private List<String> affectedNodes() {
         SequencedMap<String, String> findings = new LinkedHashMap<>();
-        for (Member member : store.members()) {
+        for (Leaseholder member : store.membership().members()) {
             String node = member.holder().node();
             member
                     .build()
@@ -76,7 +76,7 @@ record TypeCheck(Environment environment, EntityStore store, BuildView view) {
         Manifest own = view.own.manifest();
         List<String> findings = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
-        SortedSet<String> stored = store.kinds();
+        SortedSet<String> stored = store.admin().kinds();
         for (String kind : stored) {
             if (own.section(kind).isEmpty() && !own.retires(kind)) {
                 view.log
@@ -115,7 +115,8 @@ record TypeCheck(Environment environment, EntityStore store, BuildView view) {
                         .allMatch(other -> Collections.disjoint(
                                 other.manifest().sections().keySet(),
                                 build.manifest().sections().keySet()))
-                || store.members().stream().anyMatch(member -> member.build().equals(Optional.of(build.hash())));
+                || store.membership().members().stream()
+                        .anyMatch(member -> member.build().equals(Optional.of(build.hash())));
     }
 
     private static List<String> prefixed(String prefix, List<String> problems) {

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// What is stored for one entity, see [EntityStore#snapshot].
+/// What is stored for one entity, see [AdminStore#snapshot].
 ///
 /// @param holder the node that has its shard and a lease
 /// @param items by number

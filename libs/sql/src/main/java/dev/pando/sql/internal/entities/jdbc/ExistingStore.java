@@ -22,7 +22,7 @@ public final class ExistingStore {
         var database = new ReadOnlyDatabase(source);
         return database.hasTable(Scripts.ENTITIES, BuildTable.NAME)
                 ? database.run(Database.Mode.READ, connection -> productIfDeployed(connection, cluster))
-                        .map(product -> new JdbcEntityStore(database, product, cluster))
+                        .map(product -> new JdbcEntityStore(new ClusterDatabase(database, product, cluster)))
                 : Optional.empty();
     }
 

@@ -1,6 +1,6 @@
 package dev.pando.sql.internal.entities.jdbc;
 
-import dev.pando.sql.internal.entities.EntityStore.Dead;
+import dev.pando.sql.internal.entities.AdminStore.Dead;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
 import java.sql.ResultSet;

@@ -2,8 +2,8 @@ package dev.pando.sql.internal.entities.jdbc;
 
 import dev.pando.sql.internal.entities.Checkpoint;
 import dev.pando.sql.internal.entities.EntityStore.Holder;
-import dev.pando.sql.internal.entities.EntityStore.Leased;
-import dev.pando.sql.internal.entities.EntityStore.Renewal;
+import dev.pando.sql.internal.entities.MembershipStore.Leased;
+import dev.pando.sql.internal.entities.MembershipStore.Renewal;
 import dev.pando.sql.internal.jdbc.Sql;
 import dev.pando.sql.internal.jdbc.StalledSessions;
 import java.sql.Connection;

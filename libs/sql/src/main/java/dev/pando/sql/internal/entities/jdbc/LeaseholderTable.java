@@ -1,8 +1,8 @@
 package dev.pando.sql.internal.entities.jdbc;
 
 import dev.pando.sql.internal.entities.EntityStore.Holder;
-import dev.pando.sql.internal.entities.EntityStore.Leased;
-import dev.pando.sql.internal.entities.Member;
+import dev.pando.sql.internal.entities.Leaseholder;
+import dev.pando.sql.internal.entities.MembershipStore.Leased;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -13,12 +13,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// The leases of a cluster as a list of its running nodes, with their profiles.
-record MemberTable(Statements sql, int cluster) {
+record LeaseholderTable(Statements sql, int cluster) {
 
     private static final String CURRENT = " from pando_entity_lease l where l.cluster = ? and " + ShardTable.LEASED;
     private static final String SEPARATOR = "/";
 
-    void announce(Holder holder, Member.Profile profile) throws SQLException {
+    void announce(Holder holder, Leaseholder.Profile profile) throws SQLException {
         var _ = sql.update(
                 "update pando_entity_lease set address = ?, kinds = ?, queues = ?, build = ?"
                         + " where cluster = ? and holder = ?",
@@ -37,20 +37,20 @@ record MemberTable(Statements sql, int cluster) {
                 cluster);
     }
 
-    List<Member> members() throws SQLException {
+    List<Leaseholder> members() throws SQLException {
         return sql.list(
                 "select holder, node, address, kinds, build, coalesce(queues, '') as queues" + CURRENT
                         + " order by holder",
-                row -> new Member(new Holder(row.getLong("holder"), row.getString("node")), profile(row)),
+                row -> new Leaseholder(new Holder(row.getLong("holder"), row.getString("node")), profile(row)),
                 cluster);
     }
 
-    private static Optional<Member.Profile> profile(ResultSet row) throws SQLException {
+    private static Optional<Leaseholder.Profile> profile(ResultSet row) throws SQLException {
         String kinds = row.getString("kinds");
         if (kinds == null) {
             return Optional.empty();
         }
-        return Optional.of(new Member.Profile(
+        return Optional.of(new Leaseholder.Profile(
                 row.getString("address"),
                 names(kinds),
                 names(row.getString("queues")),

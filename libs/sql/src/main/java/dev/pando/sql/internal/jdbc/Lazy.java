@@ -1,4 +1,4 @@
-package dev.pando.entities.internal;
+package dev.pando.sql.internal.jdbc;
 
 import dev.pando.core.StateStoreException;
 import java.util.Optional;
@@ -7,19 +7,25 @@ import java.util.function.Supplier;
 
 /// Something that needs a database. It is opened at its first use, and again at each use until that succeeds.
 /// Thread-safe.
-final class Lazy<T> {
+public final class Lazy<T> {
 
     private final Supplier<T> opener;
     private final AtomicBoolean opening = new AtomicBoolean();
     private volatile Optional<T> opened = Optional.empty();
     private volatile String problem = "it has not answered since this node started";
 
-    Lazy(Supplier<T> opener) {
+    public Lazy(Supplier<T> opener) {
         this.opener = opener;
     }
 
+    public static <T> Lazy<T> of(T opened) {
+        var lazy = new Lazy<>(() -> opened);
+        lazy.opened = Optional.of(opened);
+        return lazy;
+    }
+
     /// @throws StateStoreException if it cannot be opened now, or another thread is trying that
-    T get() {
+    public T get() {
         if (opened.isEmpty() && opening.compareAndSet(false, true)) {
             try {
                 opened = opened.or(() -> Optional.of(opener.get()));
@@ -32,7 +38,7 @@ final class Lazy<T> {
         return opened.orElseThrow(() -> new StateStoreException(problem, true, null));
     }
 
-    Optional<T> ifOpened() {
+    public Optional<T> ifOpened() {
         return opened;
     }
 }

@@ -7,7 +7,7 @@ import java.util.SortedSet;
 /// A node that has a lease.
 ///
 /// @param profile empty for a node of release 0.3, and for a moment after a lease was created
-public record Member(Holder holder, Optional<Profile> profile) {
+public record Leaseholder(Holder holder, Optional<Profile> profile) {
 
     /// A node's description of itself. A node that has one takes [Packet]s.
     ///

@@ -1,0 +1,164 @@
+package dev.pando.sql.internal.entities.jdbc;
+
+import static dev.pando.sql.internal.entities.jdbc.JdbcEntityStore.requirePositive;
+
+import dev.pando.core.StateStoreException;
+import dev.pando.sql.internal.entities.AdminStore;
+import dev.pando.sql.internal.entities.EntitySnapshot;
+import dev.pando.sql.internal.entities.Key;
+import dev.pando.sql.internal.entities.StoredItem;
+import dev.pando.sql.internal.jdbc.ConnectionBudget;
+import dev.pando.sql.internal.jdbc.Database.Mode;
+import dev.pando.sql.internal.jdbc.Lazy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+
+/// Listings, dead letters and clean-ups in a SQL database.
+final class JdbcAdminStore implements AdminStore {
+
+    /// For each table. It keeps a purge from delaying the commits of SQLite for long.
+    static final int PURGE_ROWS_MAX = 1000;
+
+    private static final Duration CALLER_TIMEOUT = Duration.ofSeconds(15);
+
+    private final Lazy<ClusterDatabase> database;
+    private final Semaphore callers = new Semaphore(ConnectionBudget.QUERIES_MAX, true);
+
+    JdbcAdminStore(Lazy<ClusterDatabase> database) {
+        this.database = database;
+    }
+
+    @Override
+    public List<StoredItem> items(long after, int max) {
+        return runForCaller(Mode.READ, (sql, cluster) -> new ItemPayloads(sql, cluster).page(after, max));
+    }
+
+    @Override
+    public long lastItem() {
+        return database().run(Mode.READ, (sql, cluster) -> new ItemPayloads(sql, cluster).last());
+    }
+
+    @Override
+    public int rewrite(List<StoredItem.Rewrite> rewrites) {
+        return runForCaller(Mode.WRITE, (sql, cluster) -> new ItemPayloads(sql, cluster).rewrite(rewrites));
+    }
+
+    @Override
+    public List<String> ids(String kind, Optional<String> after, int max) {
+        requirePositive("the size of a page", max);
+        return runForCaller(Mode.READ, (sql, cluster) -> new EntityTable(sql, cluster).ids(kind, after, max));
+    }
+
+    @Override
+    public SequencedMap<String, byte[]> states(String kind, Optional<String> after, int max) {
+        requirePositive("the size of a page", max);
+        return runForCaller(Mode.READ, (sql, cluster) -> new EntityTable(sql, cluster).states(kind, after, max));
+    }
+
+    @Override
+    public SortedSet<String> kinds() {
+        return database().run(Mode.READ, (sql, cluster) -> {
+            SortedSet<String> kinds = new EntityTable(sql, cluster).kinds();
+            kinds.addAll(new ItemQueries(sql, cluster).kinds());
+            return kinds;
+        });
+    }
+
+    @Override
+    public EntitySnapshot snapshot(Key entity, EntitySnapshot.Limits limits) {
+        return runForCaller(Mode.READ, (sql, cluster) -> new SnapshotQuery(sql, cluster, entity, limits).read());
+    }
+
+    @Override
+    public List<String> answerKeys(Key entity, String first, int max) {
+        return runForCaller(Mode.READ, (sql, cluster) -> new EntityTable(sql, cluster).answerKeys(entity, first, max));
+    }
+
+    @Override
+    public List<Dead> latestDeadLetters(int max, int payloadBytes) {
+        return runForCaller(
+                Mode.READ, (sql, cluster) -> new ItemQueries(sql, cluster).latestDeadLetters(max, payloadBytes));
+    }
+
+    @Override
+    public List<Dead> deadLetters(long after, int max, int payloadBytes) {
+        requirePositive("the size of a page", max);
+        return runForCaller(
+                Mode.READ, (sql, cluster) -> new ItemQueries(sql, cluster).deadLetters(after, max, payloadBytes));
+    }
+
+    @Override
+    public int retryDeadLetters(List<Long> numbers) {
+        return runForCaller(Mode.WRITE, (sql, cluster) -> new ItemTable(sql, cluster).retryDeadLetters(numbers));
+    }
+
+    @Override
+    public boolean discardDeadLetter(long number) {
+        return runForCaller(Mode.WRITE, (sql, cluster) -> new ItemTable(sql, cluster).discardDeadLetter(number));
+    }
+
+    @Override
+    public boolean purge(Instant now, Instant rowsBefore) {
+        return database().run(Mode.WRITE, (sql, cluster) -> {
+            var entities = new EntityTable(sql, cluster);
+            long nodeAhead = Math.max(Columns.micros(now) - sql.clock(), 0);
+            long agreed = Columns.micros(now) - nodeAhead;
+            boolean moreAnswers = entities.purgeAnswers(agreed, PURGE_ROWS_MAX);
+            boolean moreRows = entities.purgeRows(Columns.micros(rowsBefore) - nodeAhead, PURGE_ROWS_MAX);
+            boolean moreLeases = new ShardTable(sql, cluster).purgeLeases(agreed, PURGE_ROWS_MAX);
+            boolean moreCounters = new ClusterTable(sql, cluster).purgeCounters(PURGE_ROWS_MAX);
+            return moreAnswers || moreRows || moreLeases || moreCounters;
+        });
+    }
+
+    @Override
+    public boolean sweepHeaders(Duration pause, UnaryOperator<byte[]> change) {
+        return database()
+                .run(Mode.READ, (sql, cluster) -> new HeaderSweep(sql, cluster).read(pause))
+                .filter(page ->
+                        database().run(Mode.WRITE, (sql, cluster) -> new HeaderSweep(sql, cluster).write(page, change)))
+                .isPresent();
+    }
+
+    @Override
+    public Backlog backlog(Instant now, long deadLettersMax, Set<String> retired) {
+        return database().run(Mode.READ, (sql, cluster) -> {
+            var items = new ItemQueries(sql, cluster);
+            return new Backlog(
+                    items.oldest(Columns.micros(now), retired),
+                    items.countDeadLetters(deadLettersMax),
+                    new ShardTable(sql, cluster).countByNode(),
+                    database().isPostgres() ? new OldSnapshots(sql).oldest() : Optional.empty());
+        });
+    }
+
+    /// Any number of the application's threads may call these methods, and must not take all connections.
+    private <T> T runForCaller(Mode mode, ClusterDatabase.Work<T> work) {
+        try {
+            if (!callers.tryAcquire(CALLER_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+                throw new StateStoreException(
+                        "no connection was free within " + CALLER_TIMEOUT.toSeconds() + " s", true, null);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StateStoreException("interrupted while waiting for a connection", true, e);
+        }
+        try {
+            return database().run(mode, work);
+        } finally {
+            callers.release();
+        }
+    }
+
+    private ClusterDatabase database() {
+        return database.get();
+    }
+}
