@@ -34,7 +34,8 @@ public record Scripts(String root, String group, String history, List<String> na
                     "V3__relay.sql",
                     "V4__jobs.sql",
                     "V5__traces_and_erasure.sql",
-                    "V6__builds.sql"));
+                    "V6__builds.sql",
+                    "V7__inbox_floors.sql"));
 
     public static final Scripts NODES = new Scripts("node", "pando_node_history", List.of("V1__node.sql"));
 
@@ -105,14 +106,19 @@ public record Scripts(String root, String group, String history, List<String> na
     }
 
     /// The last version that is applied although the history has no row, as after a test suite has emptied all
-    /// tables; otherwise 0. Only for the scripts of entities, each of which creates a table or adds a column.
+    /// tables; otherwise 0. Only for the scripts of entities. One that adds no table or column can run again.
     int unrecordedVersion(Connection connection, String schema) throws SQLException {
         if (!equals(ENTITIES) || finds(connection, schema, Sql.identifier(history), "select 'yes' from %s")) {
             return 0;
         }
         int version = 0;
         for (String name : names) {
-            if (!isVisible(connection, schema, text(name))) {
+            String script = text(name);
+            if (!CREATED_TABLE.matcher(script).find()
+                    && !ADDED_COLUMN.matcher(script).find()) {
+                continue;
+            }
+            if (!isVisible(connection, schema, script)) {
                 break;
             }
             version = versionOf(name);

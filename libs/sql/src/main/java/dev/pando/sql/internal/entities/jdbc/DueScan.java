@@ -16,7 +16,7 @@ import java.util.Set;
 
 /// Finds entities with available items. It merges the ready items and those whose wait is over by time, so that
 /// neither can starve the other.
-record DueScan(Statements sql, int cluster) {
+record DueScan(Statements sql, int cluster, InboxFloors floors) {
 
     /// Bounds the work for one page.
     private static final int PAGE_ITEMS_MAX = 1000;
@@ -31,6 +31,7 @@ record DueScan(Statements sql, int cluster) {
 
     Found page(Holder holder, long now, Optional<Position> after, int max) throws SQLException {
         List<Candidate> candidates = new ArrayList<>(candidates(READY, after, Long.MAX_VALUE));
+        candidates.forEach(ready -> floors.met(ready.key(), ready.number()));
         candidates.addAll(candidates(WAITING, after, now));
         candidates.sort(Comparator.comparingLong(Candidate::time).thenComparingLong(Candidate::number));
         Set<Integer> foreign = candidates.isEmpty() ? Set.of() : new ShardTable(sql, cluster).leasedToOthers(holder);

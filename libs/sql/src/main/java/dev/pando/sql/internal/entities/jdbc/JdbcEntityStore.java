@@ -27,6 +27,7 @@ public final class JdbcEntityStore implements EntityStore {
     private final Lazy<ClusterDatabase> database;
     private final MembershipStore membership;
     private final AdminStore admin;
+    private volatile InboxFloors floors = new InboxFloors();
 
     JdbcEntityStore(ClusterDatabase opened) {
         this(Lazy.of(opened));
@@ -83,6 +84,7 @@ public final class JdbcEntityStore implements EntityStore {
     @Override
     public long join(Holder holder, int shards, Checkpoint synced, long newEpoch) {
         database().register();
+        floors = new InboxFloors();
         Checkpoint stored =
                 database().run(Mode.READ, (sql, cluster) -> new ClusterTable(sql, cluster).checkpoint(holder));
         if (!stored.needsNewEpoch(synced)) {
@@ -112,7 +114,7 @@ public final class JdbcEntityStore implements EntityStore {
                     operations);
         }
         if (database().isPostgres()) {
-            var batch = new PostgresBatch(database().cluster(), holder, Columns.micros(now), operations);
+            var batch = new PostgresBatch(database().cluster(), floors, holder, Columns.micros(now), operations);
             return database().runScript(Mode.SELF_CONTAINED, batch::run);
         }
         Mode mode = operations.stream().anyMatch(Operation::writes)
@@ -128,7 +130,7 @@ public final class JdbcEntityStore implements EntityStore {
         try {
             return writes.runBefore(database().transactions(), connection -> {
                 if (database().isPostgres()) {
-                    return new PostgresBatch(database().cluster(), holder, now, operations)
+                    return new PostgresBatch(database().cluster(), floors, holder, now, operations)
                             .run(connection, database().transactions().begin());
                 }
                 List<Result> results = database()
@@ -153,10 +155,10 @@ public final class JdbcEntityStore implements EntityStore {
     @Override
     public DuePage due(Holder holder, Instant now, Optional<Position> after, int max) {
         requirePositive("the size of a page", max);
-        DueScan.Found found = database()
-                .run(
-                        Mode.READ,
-                        (sql, cluster) -> new DueScan(sql, cluster).page(holder, Columns.micros(now), after, max));
+        DueScan.Found found = database().run(Mode.READ, (sql, cluster) -> {
+            floors.raise(sql, cluster);
+            return new DueScan(sql, cluster, floors).page(holder, Columns.micros(now), after, max);
+        });
         if (!found.blocked().isEmpty()) {
             var _ = database().run(Mode.UNSYNCED_WRITE, (sql, cluster) -> {
                 new ItemTable(sql, cluster).park(found.blocked());

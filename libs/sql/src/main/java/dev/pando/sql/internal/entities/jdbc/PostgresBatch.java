@@ -81,6 +81,7 @@ final class PostgresBatch {
     private final Guards readGuards = new Guards();
     private final ArrayArguments readRows = new ArrayArguments("row", "kind text", "id text");
     private final ArrayArguments readInboxes = new ArrayArguments("inbox", "owner bytea");
+    private final ArrayArguments readMarks = InboxFloors.newMarks();
     private final ArrayArguments readAnswers = new ArrayArguments("answer", "owner bytea", "key text");
 
     private final Guards writeGuards = new Guards();
@@ -113,6 +114,7 @@ final class PostgresBatch {
             new ArrayArguments("answer", "guard int4", "owner bytea", "key text", "content bytea", "expires int8");
     private final ArrayArguments moves = new ArrayArguments("move", "shard int4", "acquires bool", "above int8");
     private final ArrayArguments peeks = new ArrayArguments("peek", "owner bytea");
+    private final ArrayArguments peekMarks = InboxFloors.newMarks();
     private final Map<Key, Integer> peekPositions = new HashMap<>();
     private final PostgresJobs jobs;
 
@@ -141,12 +143,14 @@ final class PostgresBatch {
     }
 
     private final int cluster;
+    private final InboxFloors floors;
     private final Holder holder;
     private final long now;
     private final List<Operation> operations;
     private final List<Outcome> outcomes = new ArrayList<>();
 
-    PostgresBatch(int cluster, Holder holder, long now, List<Operation> operations) {
+    PostgresBatch(int cluster, InboxFloors floors, Holder holder, long now, List<Operation> operations) {
+        this.floors = floors;
         this.cluster = cluster;
         this.holder = holder;
         this.now = now;
@@ -172,7 +176,13 @@ final class PostgresBatch {
                 int guard = writeGuards.positionOf(commit);
                 commit(guard, commit.key(), commit.changes());
                 Outcome peeked = peek(commit);
-                yield output -> output.fencedWrites.get(guard) ? new Result.Fenced() : peeked.in(output);
+                yield output -> {
+                    if (output.fencedWrites.get(guard)) {
+                        return new Result.Fenced();
+                    }
+                    floors.committed(commit);
+                    return peeked.in(output);
+                };
             }
             case Operation.Finish finish -> {
                 jobs.add(finish);
@@ -193,9 +203,15 @@ final class PostgresBatch {
 
     private Outcome peek(Operation operation) {
         for (Key receiver : operation.peeks()) {
-            peekPositions.computeIfAbsent(receiver, _ -> peeks.add((Object) Columns.owner(cluster, receiver)));
+            peekPositions.computeIfAbsent(receiver, _ -> addInbox(receiver, peeks, peekMarks));
         }
         return output -> Peek.resultOf(operation, receiver -> output.peeks.get(peekPositions.get(receiver)));
+    }
+
+    private int addInbox(Key key, ArrayArguments inboxes, ArrayArguments marks) {
+        byte[] owner = Columns.owner(cluster, key);
+        floors.addMarks(key, owner, marks);
+        return inboxes.add((Object) owner);
     }
 
     private static Outcome move(int position) {
@@ -206,7 +222,7 @@ final class PostgresBatch {
         Key key = load.key();
         int guard = readGuards.positionOf(load);
         int row = load.row() ? readRows.add(key.kind(), key.id()) : 0;
-        int inbox = load.inbox() ? readInboxes.add((Object) Columns.owner(cluster, key)) : 0;
+        int inbox = load.inbox() ? addInbox(key, readInboxes, readMarks) : 0;
         Map<String, Integer> asked = new TreeMap<>();
         for (String idempotencyKey : load.idempotencyKeys()) {
             asked.put(idempotencyKey, readAnswers.add(Columns.owner(cluster, key), idempotencyKey));
@@ -327,7 +343,7 @@ final class PostgresBatch {
 
         calls.addIfUsed(
                 "pando_entity_read", List.of(cluster, now, ITEMS_MAX, BYTES_MAX), readGuards.arguments, readRows);
-        calls.addIfUsed("pando_entity_read_inboxes", List.of(now, ITEMS_MAX, BYTES_MAX), readInboxes);
+        calls.addIfUsed("pando_entity_read_items", List.of(now, ITEMS_MAX, BYTES_MAX), readInboxes, readMarks);
         // Answers expire by the earlier clock. The first read has checked the guards, in the same snapshot.
         var earlier = new Expression("least(?, pando_entity_clock())", List.of(now));
         calls.addIfUsed(
@@ -343,7 +359,7 @@ final class PostgresBatch {
         calls.addIfUsed("pando_entity_erase", List.of(), erasures, erasedOutcomes, erasedAnswers);
         calls.addIfUsed("pando_entity_write_answers", List.of(cluster, now), answers);
         jobs.addCalls(calls, holder, now);
-        calls.addIfUsed("pando_entity_peek", List.of(now, Peek.ITEMS_MAX, Peek.BYTES_MAX), peeks);
+        calls.addIfUsed("pando_entity_peek_items", List.of(now, Peek.ITEMS_MAX, Peek.BYTES_MAX), peeks, peekMarks);
         calls.addIfUsed("pando_entity_move", List.of(cluster, holder.id()), moves);
         return calls;
     }

@@ -59,6 +59,11 @@ final class Statements implements AutoCloseable {
         return listUpTo(Long.MAX_VALUE, _ -> 0, sql, reader, values);
     }
 
+    <T> List<T> list(FunctionCalls calls, Reader<T> reader) throws SQLException {
+        calls.bind(bind(calls.query(), new Object[0]));
+        return list(calls.query(), reader);
+    }
+
     /// Stops reading once the sizes of the results add up to `max`.
     <T> List<T> listUpTo(long max, ToIntFunction<T> size, String sql, Reader<T> reader, @Nullable Object... values)
             throws SQLException {

@@ -1,0 +1,1 @@
+-- Only PostgreSQL needs floors. This script keeps the versions of all databases equal.
