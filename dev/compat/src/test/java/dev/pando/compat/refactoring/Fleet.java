@@ -80,10 +80,6 @@ final class Fleet {
         return running.stream().allMatch(instance -> instance.build().equals(build));
     }
 
-    Build oldestRunning() {
-        return running.getFirst().build();
-    }
-
     Build newest() {
         return releases.getLast().build();
     }

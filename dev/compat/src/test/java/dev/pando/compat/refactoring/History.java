@@ -41,6 +41,9 @@ final class History {
     private final List<String> log = new ArrayList<>();
     private int builds;
 
+    /// The types that all nodes had last. After a rollback, they are older than the newest build.
+    private Schema rolledOut = Schema.EMPTY;
+
     History(long seed, Platform platform) {
         this.seed = seed;
         this.platform = platform;
@@ -60,8 +63,7 @@ final class History {
             fleet.rollTo(fleet.newest(), clients::changeAll);
             for (int i = 0; i < deploys; i++) {
                 deploy(maybeMigrate()
-                        .orElseGet(() -> refactorings.next(
-                                fleet.newest().schema(), fleet.oldestRunning().schema())));
+                        .orElseGet(() -> refactorings.next(fleet.newest().schema())));
                 if (dice.oneIn(5)) {
                     log.add("  wake all entities");
                     clients.changeAll();
@@ -85,7 +87,8 @@ final class History {
     }
 
     private void deploy(Change change) {
-        Build former = fleet.oldestRunning();
+        Build former = fleet.running().getFirst().build();
+        rolledOut = former.schema();
         Strategy strategy = dice.pick(List.of(Strategy.values()));
         log.add(strategy + " from " + former);
         if (strategy == Strategy.RESTART) {
@@ -145,6 +148,11 @@ final class History {
         Optional<String> refusal = refusalOf(() -> fleet.release(compile(change), change.safety()));
         if (refusal.isEmpty()) {
             return true;
+        }
+        Optional<Change> declared =
+                MemberRefactorings.declareRemovalOfRolledBackField(change, rolledOut, refusal.get());
+        if (declared.isPresent()) {
+            return release(declared.get());
         }
         if (change.safety() != Safety.BREAKING) {
             throw new AssertionError("a build that keeps all data was refused");

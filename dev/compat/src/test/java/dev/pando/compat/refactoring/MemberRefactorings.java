@@ -10,6 +10,7 @@ import dev.pando.compat.refactoring.Type.Scalar;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -87,11 +88,9 @@ final class MemberRefactorings {
                 Safety.BREAKING);
     }
 
-    /// Adds a field with the name of a removed one, whose values must not come back. Answers are exempt: a repeated
-    /// `callOnce` gets the answer as it was first given.
+    /// Adds a field with the name of a removed one, whose values must not come back.
     static Change reuseFieldName(Draft draft) {
         Declaration owner = draft.type(type -> !type.removals().isEmpty());
-        Draft.require(draft.schema().usersOf(owner.id()).stream().noneMatch(user -> user.role() == Role.ANSWER));
         var removal = draft.pick(owner.removals().stream()
                 .filter(each -> each.isDeclared() && each.field().type().element() instanceof Scalar));
         Type former = removal.field().type();
@@ -127,6 +126,26 @@ final class MemberRefactorings {
                                 removal.isDeclared()
                                         || names.contains('"' + removal.field().storedName() + '"')))
                         .toList())));
+    }
+
+    /// A build that removes the field of a rolled-back one can have the same types as a hotfix, which must keep that
+    /// field's values. So Pando may ask for `@RemovedFields`. Empty if the refusal is another one.
+    static Optional<Change> declareRemovalOfRolledBackField(Change change, Schema running, String refusal) {
+        for (Declaration owner : change.schema().declarations()) {
+            for (Declaration.Removal removal : owner.removals()) {
+                String name = removal.field().storedName();
+                Optional<String> finding = refusal.lines()
+                        .filter(line -> line.contains("has no field `" + name + "`"))
+                        .findFirst();
+                if (finding.isPresent() && !removal.isDeclared() && !running.hasEverHad(removal.field())) {
+                    Change declared = declareRemovals(change.schema(), owner, change.safety())
+                            .follow(finding.get());
+                    return Optional.of(
+                            new Change(declared.description(), declared.schema(), change.safety(), change.remedy()));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private static Safety safetyOfRemoval(Member field) {

@@ -73,17 +73,13 @@ final class Refactorings {
     }
 
     /// Applies some refactorings. Only the last one may be breaking, so a refusal has one cause.
-    ///
-    /// @param running is older than the released build after a rollback
-    Change next(Schema released, Schema running) {
+    Change next(Schema released) {
         releasedForms.add(released.storedForms());
         Change change = applyOne(released, released);
         for (int left = dice.between(0, MAX_PER_BUILD - 1); left > 0 && change.safety() != Safety.BREAKING; left--) {
             change = change.andThen(applyOne(released, change.schema()));
         }
-        return isRevert(released, change.schema()) || looksLikeHotfix(released, running, change.schema())
-                ? next(released, running)
-                : change;
+        return isRevert(released, change.schema()) ? next(released) : change;
     }
 
     /// Adds a field both to the build that a rollback has restored and to the newest one. Empty if the drawn record
@@ -112,15 +108,6 @@ final class Refactorings {
     /// A return to earlier types is a rollback, which Pando never refuses.
     private boolean isRevert(Schema released, Schema next) {
         return releasedForms.contains(next.storedForms()) && !next.storedForms().equals(released.storedForms());
-    }
-
-    /// A build that drops a field of a rolled-back one without `@RemovedFields` looks as if it had never known it.
-    /// Pando then keeps the items with that field waiting.
-    private static boolean looksLikeHotfix(Schema released, Schema running, Schema next) {
-        return next.declarations().stream()
-                .flatMap(type -> type.removals().stream())
-                .anyMatch(removal ->
-                        !removal.isDeclared() && released.stores(removal.field()) && !running.stores(removal.field()));
     }
 
     private Change applyOne(Schema released, Schema schema) {

@@ -28,9 +28,10 @@ record Schema(
         return declarations.stream().anyMatch(type -> type.id() == id);
     }
 
-    boolean stores(Member field) {
+    boolean hasEverHad(Member field) {
         return declarations.stream()
-                .flatMap(type -> type.members().stream())
+                .flatMap(type -> Stream.concat(
+                        type.members().stream(), type.removals().stream().map(Declaration.Removal::field)))
                 .map(Member::storedName)
                 .anyMatch(field.storedName()::equals);
     }

@@ -3,6 +3,7 @@ package dev.pando.entities.testkit.runtime;
 import dev.pando.Ask;
 import dev.pando.Entity;
 import dev.pando.core.Step;
+import dev.pando.core.wire.RemovedFields;
 import dev.pando.core.wire.StateMigration;
 import dev.pando.core.wire.WireDefault;
 import dev.pando.core.wire.WireName;
@@ -10,7 +11,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 
-/// Three builds of one kind of entity.
+/// Builds of one kind of entity.
 @SuppressWarnings("SameNameButDifferent") // successive builds have the same names
 final class AccountBuilds {
 
@@ -91,6 +92,97 @@ final class AccountBuilds {
         public Step<State> handle(Add add, State state) {
             BigDecimal sum = state.euros().add(BigDecimal.valueOf(add.n(), 2));
             return Step.reply(add, sum.unscaledValue().longValue(), new State(sum));
+        }
+    }
+
+    /// May be a hotfix of [Account], or a successor of [Extended].
+    @WireName("Account")
+    record Patched(String id) implements Entity<Patched.Add, Patched.State> {
+        record State(long cents) {}
+
+        record Add(long n, boolean urgent) implements Ask<Patched, Long> {}
+
+        @Override
+        public State init() {
+            return new State(0);
+        }
+
+        @Override
+        public Step<State> handle(Add add, State state) {
+            long sum = state.cents() + add.n();
+            return Step.reply(add, sum, new State(sum));
+        }
+    }
+
+    /// Has given up the added field of [Extended].
+    @WireName("Account")
+    record Reduced(String id) implements Entity<Reduced.Add, Reduced.State> {
+        record State(long cents) {}
+
+        @RemovedFields("times")
+        record Add(long n) implements Ask<Reduced, Long> {}
+
+        @Override
+        public State init() {
+            return new State(0);
+        }
+
+        @Override
+        public Step<State> handle(Add add, State state) {
+            long sum = state.cents() + add.n();
+            return Step.reply(add, sum, new State(sum));
+        }
+    }
+
+    /// Converts a former request and a former answer.
+    @WireName("Account")
+    record Receipted(String id) implements Entity<Receipted.Add, Receipted.State> {
+        record State(long cents) {}
+
+        record Add(long n) implements Ask<Receipted, Receipt> {}
+
+        @RemovedFields("fee")
+        record Receipt(long balance) {}
+
+        record Deposit(long euros) {}
+
+        @Override
+        public List<StateMigration<?>> messageMigrations() {
+            return List.of(
+                    StateMigration.from(Deposit.class, old -> new Add(100 * old.euros())),
+                    StateMigration.from(Long.class, Receipt::new));
+        }
+
+        @Override
+        public State init() {
+            return new State(0);
+        }
+
+        @Override
+        public Step<State> handle(Add add, State state) {
+            long sum = state.cents() + add.n();
+            return Step.reply(add, new Receipt(sum), new State(sum));
+        }
+    }
+
+    /// Reuses the name of a field that the answer of [Receipted] has removed.
+    @WireName("Account")
+    record Charging(String id) implements Entity<Charging.Add, Charging.State> {
+        record State(long cents) {}
+
+        record Add(long n) implements Ask<Charging, Receipt> {}
+
+        record Receipt(long balance, long fee) {}
+
+        @Override
+        public State init() {
+            return new State(0);
+        }
+
+        @Override
+        public Step<State> handle(Add add, State state) {
+            long sum = state.cents() + add.n();
+            return Step.reply(add, new Receipt(sum, 0), new State(sum));
         }
     }
 }

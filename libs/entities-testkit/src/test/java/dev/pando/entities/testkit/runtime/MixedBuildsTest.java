@@ -12,8 +12,12 @@ import dev.pando.entities.internal.base.Problems;
 import dev.pando.entities.internal.upgrade.Handover;
 import dev.pando.entities.testkit.SimulatedEntities;
 import dev.pando.entities.testkit.runtime.AccountBuilds.Account;
+import dev.pando.entities.testkit.runtime.AccountBuilds.Charging;
 import dev.pando.entities.testkit.runtime.AccountBuilds.Converted;
 import dev.pando.entities.testkit.runtime.AccountBuilds.Extended;
+import dev.pando.entities.testkit.runtime.AccountBuilds.Patched;
+import dev.pando.entities.testkit.runtime.AccountBuilds.Receipted;
+import dev.pando.entities.testkit.runtime.AccountBuilds.Reduced;
 import dev.pando.tools.Logs;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -213,6 +217,57 @@ final class MixedBuildsTest extends RuntimeFixture {
         assertThat(cluster.callOn("n2", migrate)).isEqualTo(new MigrationReport(IDS.size(), 0, obsolete));
         assertThat(cluster.callOn("n2", migrate)).isEqualTo(new MigrationReport(0, 0, obsolete));
         assertThat(cluster.call(new Converted("0"), new Converted.Add(0))).isEqualTo(100);
+    }
+
+    @Test
+    void theMigrationOfAnAnswerIsNotObsoleteBecauseStoredAnswersStillNeedIt() {
+        startFirstBuild();
+        cluster.runOn("n1", pando -> pando.callOnce("key", new Account("0"), new Account.Add(1)));
+        replace("n1", Receipted.class);
+
+        cluster.runOn("n2", pando -> {
+            assertThat(pando.migrate(Receipted.class).obsoleteMigrations())
+                    .containsExactly("migration from " + Receipted.Deposit.class.getName());
+            assertThat(pando.callOnce("key", new Receipted("0"), new Receipted.Add(1)))
+                    .isEqualTo(new Receipted.Receipt(101));
+        });
+    }
+
+    @Test
+    void anAnswerCannotReuseTheNameOfARemovedField() {
+        startFirstBuild();
+        replace("n1", Receipted.class);
+
+        assertThatThrownBy(() -> replace("n2", Charging.class))
+                .hasMessageContainingAll("Stored answers may have `fee`", "@WireName(\"fee2\")");
+    }
+
+    @Test
+    void aNewBuildThatWouldStrandTheTimersOfARolledBackOneIsRefused() {
+        startFirstBuild();
+        replace("n1", Extended.class);
+        cluster.call(new Extended("0"), new Extended.Twice(Optional.of(new Extended.Add(5, 3))));
+        replace("n2", Account.class);
+
+        assertThatThrownBy(() -> replace("n3", Patched.class))
+                .hasMessageContainingAll("Stored timers have `times`", "Account/0", "@RemovedFields(\"times\")");
+        deploy(Reduced.class);
+        cluster.skip(HOUR);
+        drain();
+        assertThat(cluster.call(new Reduced("0"), new Reduced.Add(0))).isEqualTo(205);
+    }
+
+    @Test
+    void aHotfixStartsIfNoTimerHasSetTheRolledBackField() {
+        startFirstBuild();
+        replace("n1", Extended.class);
+        cluster.call(new Extended("0"), new Extended.Twice(Optional.of(new Extended.Add(5, 1))));
+        replace("n2", Account.class);
+
+        replace("n3", Patched.class);
+        cluster.skip(HOUR);
+        drain();
+        assertThat(cluster.call(new Patched("0"), new Patched.Add(0, false))).isEqualTo(205);
     }
 
     @Test

@@ -169,9 +169,18 @@ public final class BuildLog {
         return builds().reversed().stream()
                 .flatMap(writer -> changes(writer, reader).stream()
                         .filter(change ->
-                                change.effect() != Change.Effect.SKIPS && !isVerified(change, writer, reader)))
+                                change.effect() != Change.Effect.SKIPS || strandsItems(change, writer, reader))
+                        .filter(change -> !isVerified(change, writer, reader)))
                 .distinct()
                 .toList();
+    }
+
+    /// Types cannot show whether a build has removed the field of one that was rolled back, or has never had it. The
+    /// items with that field would wait, so the developer has to say which it is.
+    private boolean strandsItems(Change skipped, Build writer, Build reader) {
+        return skipped.scope().role() == Change.Role.MESSAGE
+                && skipped.scope().isWritten()
+                && !hasRemoved(skipped, writer, reader);
     }
 
     private boolean isVerified(Change change, Build writer, Build reader) {

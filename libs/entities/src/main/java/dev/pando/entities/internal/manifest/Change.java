@@ -51,6 +51,11 @@ public record Change(Scope scope, Effect effect, Evidence evidence, String probl
         return isBreaking() && scope.isWritten();
     }
 
+    /// Whether a stored answer would give the value of a removed field to a new field of the same name.
+    public boolean revivesFieldOfAnswer() {
+        return scope.role() == Role.ANSWER && effect == Effect.REDEFINES && evidence instanceof Evidence.Has;
+    }
+
     /// Whether a value of its kind and role may be affected.
     public boolean matches(List<Form> value) {
         return (scope.roots().isEmpty()

@@ -72,7 +72,7 @@ final class FitChanges {
                     Change.Effect.SKIPS,
                     has(slot),
                     type + " has no field `" + slot.name() + "`",
-                    "If you have removed it, " + remove);
+                    "If you have removed it, " + remove + ". Otherwise add the field");
         } else if (beside.isEmpty()) {
             add(
                     Change.Effect.MISREADS,
@@ -92,8 +92,28 @@ final class FitChanges {
                     Change.Effect.MISREADS,
                     new Evidence.Both(has(slot), lacks(gained.slot())),
                     type + " has lost `" + slot.name() + "` and gained " + Wording.code(names(beside.stream()), "and"),
-                    successors.isEmpty() ? convert : unit + Wording.renameOr(slot.name(), successors, remove));
+                    successors.isEmpty()
+                            ? convert
+                            : unit + chainedRename(lost) + Wording.renameOr(slot.name(), successors, remove));
         }
+    }
+
+    /// After `amount` becomes `net` and `total` becomes `amount`, the types look as if `total` had become `net`. The
+    /// remedy for that would swap the two values.
+    private String chainedRename(Fit.Unpaired lost) {
+        String type = lost.slot().type();
+        List<String> kept = names(fit.records.stream()
+                .filter(record -> record.type().equals(type))
+                .flatMap(record -> record.read().fields().stream()
+                        .filter(field -> record.written().field(field.name()).isPresent()))
+                .map(field -> new Fit.Unpaired(new Fit.Slot(type, field.name()), field))
+                .filter(other -> fit.couldRead(other, lost))
+                .distinct());
+        return kept.isEmpty()
+                ? ""
+                : "If `" + lost.slot().name() + "` is now called " + Wording.code(kept, "or")
+                        + ", give each renamed field a `@WireName` with its own former name, and ignore the rest of"
+                        + " this advice. ";
     }
 
     private void addFailures() {

@@ -29,6 +29,7 @@ final class RowScan {
 
     private final Environment environment;
     private final Rows rows;
+    private final BuildView view;
     private final Decoder decoder;
     private final Manifest own;
     private final List<Change> changes;
@@ -38,6 +39,7 @@ final class RowScan {
     RowScan(Environment environment, EntityStore store, BuildView view, List<Change> changes) {
         this.environment = environment;
         this.rows = new Rows(store);
+        this.view = view;
         this.decoder = view.decoder;
         this.own = view.own.manifest();
         this.changes = changes;
@@ -107,26 +109,32 @@ final class RowScan {
         }
         Map<String, String> found = new LinkedHashMap<>();
         for (Reading reading : readings) {
-            if (reading.retiredPart(own).isPresent()) {
-                continue;
-            }
-            List<Change> affecting =
-                    changes.stream().filter(reading::isAffectedBy).toList();
-            boolean isExplained = affecting.stream().anyMatch(Change::isBreaking);
-            for (Change change : affecting) {
-                if (change.isBreaking() == isExplained) {
-                    String cause = isExplained
-                            ? ""
-                            : ": "
-                                    + StoredText.error(
-                                            reading.failure().orElseThrow().toString());
-                    found.putIfAbsent(
-                            change.problem(),
-                            change.describe("Stored " + sort + " "
-                                    + change.evidence().predicate() + ", such as " + kind + "/" + id + cause));
-                }
+            for (Change change : causes(reading)) {
+                String failure = change.effect() == Change.Effect.UNCERTAIN
+                        ? ": "
+                                + StoredText.error(
+                                        reading.failure().orElseThrow().toString())
+                        : "";
+                found.putIfAbsent(
+                        change.problem(),
+                        change.describe("Stored " + sort + " "
+                                + change.evidence().predicate() + ", such as " + kind + "/" + id + failure));
             }
         }
         return found;
+    }
+
+    /// The changes that best explain why a value fails, is misread or would wait.
+    private List<Change> causes(Reading reading) {
+        if (reading.retiredPart(own).isPresent()) {
+            return List.of();
+        }
+        List<Change> affecting = changes.stream().filter(reading::isAffectedBy).toList();
+        if (affecting.isEmpty() && reading.failure().isEmpty()) {
+            return view.laterFieldOf(reading).map(BuildView.Finding::change).filter(changes::contains).stream()
+                    .toList();
+        }
+        List<Change> breaking = affecting.stream().filter(Change::isBreaking).toList();
+        return breaking.isEmpty() ? affecting : breaking;
     }
 }

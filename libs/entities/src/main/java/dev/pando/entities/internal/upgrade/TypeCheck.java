@@ -45,11 +45,23 @@ record TypeCheck(Environment environment, EntityStore store, BuildView view) {
             running = affectedNodes();
         }
         refuse(new RowScan(environment, store, view, unverified).firstFindings());
+        refuse(affectedAnswers(unverified));
         refuse(running.isEmpty() && !unverified.isEmpty() ? affectedNodes() : running);
         warnings.addAll(prefixed(
                 "this deploy is one-way. After a rollback, the former build would find that ",
                 view.log.oneWayChanges(previous.get(), view.own)));
         return List.copyOf(warnings);
+    }
+
+    /// Answers are not scanned: they expire, and the reader refuses one that it cannot convert. But it cannot notice
+    /// a reused name, so that is refused whatever is stored.
+    private static List<String> affectedAnswers(List<Change> changes) {
+        return changes.stream()
+                .filter(Change::revivesFieldOfAnswer)
+                .map(change -> change.describe(
+                        "Stored answers may " + change.evidence().predicate()))
+                .distinct()
+                .toList();
     }
 
     private List<String> affectedNodes() {

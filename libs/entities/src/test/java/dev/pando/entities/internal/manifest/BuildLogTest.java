@@ -119,6 +119,17 @@ final class BuildLogTest {
     }
 
     @Test
+    void theAdviceOnARenameFirstRulesOutAChainOfRenames() {
+        Map<String, String> row = Map.of("amount", "long", "note", "String", "total", "long");
+
+        assertThat(objections(
+                        deploy("amount long, note String, total long", "amount long, net long, note String"), row))
+                .singleElement()
+                .asString()
+                .startsWith("If `total` is now called `amount`, give each renamed field a `@WireName` with its own");
+    }
+
+    @Test
     void aDefaultMustSurviveAMigrationAndAWidening() {
         Map<String, String> row = Map.of("id", "int");
 
