@@ -12,6 +12,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
+import dev.pando.entities.internal.base.Times;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
@@ -27,12 +28,6 @@ import org.slf4j.LoggerFactory;
 public final class Lifecycle {
 
     private static final Logger log = LoggerFactory.getLogger(Lifecycle.class);
-
-    /// For calls and one-way requests that make no progress.
-    private static final Duration CALLS_TIMEOUT = Duration.ofSeconds(5);
-
-    /// With [#CALLS_TIMEOUT] and the default time for jobs, no more than the default grace period of Kubernetes.
-    private static final Duration TREE_TIMEOUT = Duration.ofSeconds(15);
 
     private static final Duration CLOSED_POLL_INTERVAL = Duration.ofMillis(10);
 
@@ -154,10 +149,10 @@ public final class Lifecycle {
             Pid tree = root;
             boolean isRunning = tree != null && node.isAlive(tree);
             runtime.stopClaimingJobs();
-            runtime.client().close(isRunning ? CALLS_TIMEOUT : Duration.ZERO);
+            runtime.client().close(isRunning ? Times.CALLS_SHUTDOWN : Duration.ZERO);
             if (tree != null && isRunning) {
                 var _ = node.stop(
-                        tree, TREE_TIMEOUT.plus(runtime.settings().jobs().shutdownTimeout()));
+                        tree, Times.TREE_SHUTDOWN.plus(runtime.settings().jobs().shutdownTimeout()));
             }
         } finally {
             runtime.closeStores();

@@ -8,6 +8,7 @@ import dev.pando.core.NodeName;
 import dev.pando.core.RemoteName;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.Problems;
+import dev.pando.entities.internal.base.Times;
 import dev.pando.entities.internal.region.Gateway;
 import dev.pando.entities.internal.region.Router;
 import dev.pando.entities.internal.region.StoreQuery;
@@ -42,9 +43,6 @@ public final class Inspector {
 
     private static final Duration PEER_TIMEOUT = Duration.ofSeconds(1);
     private static final int NAMED_DEAD_LETTERS_MAX = 3;
-
-    /// A renewal can be this late because of a pause of the JVM, or one lost connection.
-    private static final Duration SILENCE_MAX = Duration.ofSeconds(2);
 
     private static final Duration RESTORE_REPORT_LIFETIME = Duration.ofHours(1);
 
@@ -288,7 +286,7 @@ public final class Inspector {
 
     private Optional<String> problem(ShardGroup group) {
         Duration silence = silence(group);
-        if (silence.compareTo(SILENCE_MAX) < 0) {
+        if (silence.compareTo(Times.LEASE_NOTICE) < 0) {
             return Optional.empty();
         }
         return Optional.of(group.database().description() + " has been unavailable for " + silence.toSeconds() + " s: "

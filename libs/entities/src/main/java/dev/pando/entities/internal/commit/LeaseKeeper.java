@@ -4,6 +4,7 @@ import dev.pando.core.Exit;
 import dev.pando.core.ProcessBody;
 import dev.pando.core.Self;
 import dev.pando.core.StateStoreException;
+import dev.pando.entities.internal.base.Times;
 import dev.pando.sql.internal.entities.MembershipStore;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -24,7 +25,7 @@ public record LeaseKeeper(GroupDatabase database, Consumer<MembershipStore.Renew
         Self.trapExits(true);
         do {
             renew(database.lease());
-        } while (Self.receive(Exit.class, NodeLease.RENEWAL_INTERVAL).isEmpty());
+        } while (Self.receive(Exit.class, Times.RENEWAL_INTERVAL).isEmpty());
         try {
             database.store().membership().leave(database.lease().holder());
         } catch (StateStoreException e) {

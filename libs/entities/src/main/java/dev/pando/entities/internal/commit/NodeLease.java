@@ -1,5 +1,6 @@
 package dev.pando.entities.internal.commit;
 
+import dev.pando.entities.internal.base.Times;
 import dev.pando.sql.internal.entities.EntityStore.Holder;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,9 +16,6 @@ import org.jspecify.annotations.Nullable;
 /// a failover.
 public final class NodeLease {
 
-    static final Duration RENEWAL_INTERVAL = Duration.ofMillis(250);
-
-    private static final Duration DURATION_MIN = Duration.ofSeconds(1);
     private static final Duration DURATION_MAX = Duration.ofSeconds(30);
     private static final int RECENT_RENEWALS = 16;
 
@@ -30,7 +28,7 @@ public final class NodeLease {
     private final AtomicLong outages = new AtomicLong();
     private final long[] latencyNanos = new long[RECENT_RENEWALS];
     private int nextLatency;
-    private volatile Duration duration = DURATION_MIN;
+    private volatile Duration duration = Times.LEASE;
     private volatile Renewed renewed;
     private volatile @Nullable Long earliestEndNanos;
     private volatile long unsteadyNanos;
@@ -98,8 +96,10 @@ public final class NodeLease {
         nextLatency = (nextLatency + 1) % RECENT_RENEWALS;
         long secondSlowest = Arrays.stream(latencyNanos).sorted().toArray()[RECENT_RENEWALS - 2];
         duration = Duration.ofNanos(Math.clamp(
-                RENEWAL_INTERVAL.toNanos() + HEADROOM * secondSlowest, DURATION_MIN.toNanos(), DURATION_MAX.toNanos()));
-        if (nowNanos - startNanos > DURATION_MIN.toNanos()) {
+                Times.RENEWAL_INTERVAL.toNanos() + HEADROOM * secondSlowest,
+                Times.LEASE.toNanos(),
+                DURATION_MAX.toNanos()));
+        if (nowNanos - startNanos > Times.LEASE.toNanos()) {
             unsteadyNanos = nowNanos;
         }
         renewed = new Renewed(nowNanos, databaseTime);

@@ -8,12 +8,13 @@ import dev.pando.core.Protocols;
 import dev.pando.core.Self;
 import dev.pando.entities.internal.base.ShardProtocol.Answer;
 import dev.pando.entities.internal.base.ShardProtocol.Invoke;
+import dev.pando.entities.internal.base.Times;
 import dev.pando.sql.internal.entities.EntityStore.Holder;
 import dev.pando.sql.internal.entities.Leaseholder;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 
 /*
@@ -29,15 +30,15 @@ import java.util.function.IntFunction;
 /// Carries calls through the database to shards whose holder is alive, but not connected to this node. Thread-safe.
 public final class DatabaseRelay {
 
-    /// After this time a wake-up asks the database for the shard again.
-    private static final Duration ROUTE_TRUST = Duration.ofSeconds(1);
-
     private record Route(Holder holder, long learnedNanos) {}
 
     private final PeerContext context;
     private final Name server;
     private final IntFunction<Optional<Pid>> localShards;
     private final Map<Integer, Route> routes = new ConcurrentHashMap<>();
+
+    /// Whether the table may hold packets that nobody will fetch.
+    private final AtomicBoolean needsPurge = new AtomicBoolean();
 
     /// @param localShards finds the process of a shard, if that runs on this node
     public DatabaseRelay(PeerContext context, Name server, IntFunction<Optional<Pid>> localShards) {
@@ -86,7 +87,7 @@ public final class DatabaseRelay {
     /// Whether the database has just named an unreachable holder of this shard. That node polls the inboxes itself.
     public boolean isHeldElsewhere(int shard) {
         Route route = routes.get(shard);
-        return route != null && context.environment().nanos() - route.learnedNanos() < ROUTE_TRUST.toNanos();
+        return route != null && context.environment().nanos() - route.learnedNanos() < Times.LEASE.toNanos();
     }
 
     /// Sends one attempt of a request. Only processes call this.
@@ -97,6 +98,22 @@ public final class DatabaseRelay {
     /// Makes the server fetch the packets that wait for this node. Only processes call this.
     public void fetch() {
         Self.cast(server, new RelayServer.Fetch());
+    }
+
+    void notePackets() {
+        needsPurge.set(true);
+    }
+
+    /// Deletes expired packets. Nodes that are all connected have no reason for this statement.
+    public void purge() {
+        boolean anyLeft = needsPurge.getAndSet(false) || context.peers().hasUnreachable();
+        try {
+            anyLeft = anyLeft && context.database().store().membership().purgePackets();
+        } finally {
+            if (anyLeft) {
+                notePackets();
+            }
+        }
     }
 
     /// The shard that answers a request from another node. One that would forward it again does not.

@@ -15,6 +15,7 @@ import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.ShardProtocol.Answer;
 import dev.pando.entities.internal.base.ShardProtocol.Invoke;
 import dev.pando.entities.internal.base.ShardProtocol.Unavailable;
+import dev.pando.entities.internal.base.Times;
 import dev.pando.entities.internal.peers.RelayProtocol.Probe;
 import dev.pando.entities.internal.peers.RelayProtocol.Reply;
 import dev.pando.entities.internal.peers.RelayProtocol.Request;
@@ -41,9 +42,6 @@ record RelayServer(PeerContext context, DatabaseRelay relay)
 
     private static final Duration POLL_INTERVAL_MIN = Duration.ofMillis(8);
 
-    /// Like the interval of the lease's renewals, which take over from here on.
-    private static final Duration POLL_INTERVAL_MAX = Duration.ofMillis(250);
-
     /// The interval grows with the time since the last packet, and so adds at most this fraction to it.
     private static final int SILENCE_PER_INTERVAL = 16;
 
@@ -55,8 +53,6 @@ record RelayServer(PeerContext context, DatabaseRelay relay)
     /// A packet with more time left was stored before the database's clock was set back. It may have expired so
     /// long ago that its entity has forgotten the request.
     private static final Duration REVIVED_LIFETIME = OutgoingPackets.LIFETIME_MAX.multipliedBy(2);
-
-    private static final Duration PURGE_INTERVAL = Duration.ofMinutes(1);
 
     sealed interface Message extends Cast {}
 
@@ -72,8 +68,6 @@ record RelayServer(PeerContext context, DatabaseRelay relay)
 
     private record Poll() implements Notice {}
 
-    private record Purge() implements Notice {}
-
     /// Identifies a request of another node.
     private record Origin(long sender, long number) {}
 
@@ -81,7 +75,6 @@ record RelayServer(PeerContext context, DatabaseRelay relay)
     public State init() {
         // A shutdown then waits for the running transaction. An interrupt would break its connection.
         Self.trapExits(true);
-        var _ = Self.sendEvery(PURGE_INTERVAL, new Purge());
         return new State(context, relay);
     }
 
@@ -98,10 +91,8 @@ record RelayServer(PeerContext context, DatabaseRelay relay)
 
     @Override
     public Step<State> handleInfo(Signal signal, State state) {
-        switch (signal) {
-            case Poll _ -> state.exchangeSoon();
-            case Purge _ -> state.purge();
-            default -> {}
+        if (signal instanceof Poll) {
+            state.exchangeSoon();
         }
         return Step.noReply(state);
     }
@@ -118,9 +109,6 @@ record RelayServer(PeerContext context, DatabaseRelay relay)
         private Self.@Nullable Timer poll;
         private long lastPacketNanos;
         private long lastProbeNanos;
-
-        /// Whether the table may hold packets that nobody will fetch.
-        private boolean needsPurge;
 
         private State(PeerContext context, DatabaseRelay relay) {
             this.context = context;
@@ -168,7 +156,9 @@ record RelayServer(PeerContext context, DatabaseRelay relay)
             exchanging = false;
             try {
                 List<Packet> sent = outgoing.take(environment.nanos());
-                needsPurge |= !sent.isEmpty();
+                if (!sent.isEmpty()) {
+                    relay.notePackets();
+                }
                 context.database()
                         .store()
                         .membership()
@@ -212,15 +202,15 @@ record RelayServer(PeerContext context, DatabaseRelay relay)
         private void pollLater() {
             var _ = poll != null && poll.cancel();
             long interval = (environment.nanos() - lastPacketNanos) / SILENCE_PER_INTERVAL;
-            if (interval < POLL_INTERVAL_MAX.toNanos() || !calls.isEmpty()) {
-                long nanos = Math.clamp(interval, POLL_INTERVAL_MIN.toNanos(), POLL_INTERVAL_MAX.toNanos());
+            if (interval < Times.RENEWAL_INTERVAL.toNanos() || !calls.isEmpty()) {
+                long nanos = Math.clamp(interval, POLL_INTERVAL_MIN.toNanos(), Times.RENEWAL_INTERVAL.toNanos());
                 poll = Self.sendAfter(Duration.ofNanos(nanos), new Poll());
             }
         }
 
         private void receive(Packet packet) {
             // The sender may crash before it purges what this node has not fetched in time.
-            needsPurge = true;
+            relay.notePackets();
             if (packet.lifetime().compareTo(REVIVED_LIFETIME) > 0) {
                 return;
             }
@@ -270,17 +260,6 @@ record RelayServer(PeerContext context, DatabaseRelay relay)
                 return Self.call(shard, invoke, Duration.ofNanos(invoke.timeoutNanos()));
             } catch (ExitException e) {
                 return new Unavailable("its shard cannot be reached (" + e.reason() + ")", true);
-            }
-        }
-
-        /// Nodes that are all connected have no reason for this statement.
-        private void purge() {
-            try {
-                if (needsPurge || context.peers().hasUnreachable()) {
-                    needsPurge = context.database().store().membership().purgePackets();
-                }
-            } catch (StateStoreException e) {
-                log.debug("expired packets stay for now: {}", e.getMessage());
             }
         }
     }

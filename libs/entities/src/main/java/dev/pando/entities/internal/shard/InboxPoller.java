@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// Wakes the entities that have available items, and purges expired data.
+/// Wakes the entities that have available items.
 ///
 /// A sender wakes its receiver directly, so the poller only finds timers, retries, and messages whose wake-up was
 /// lost. A wake-up too many costs one read.
@@ -25,17 +25,11 @@ record InboxPoller(TurnContext context, Shards shards) implements ProcessBody {
     private static final Duration PAGE_INTERVAL = Duration.ofMillis(10);
     private static final int PAGE_MAX = 1000;
 
-    private static final Duration PURGE_INTERVAL = Duration.ofMinutes(1);
-
-    /// The row of a deleted entity stays this long, so that a late retry does not revive it.
-    private static final Duration TOMBSTONE_RETENTION = Duration.ofDays(1);
-
     @Override
     public void run() {
         Self.trapExits(true);
         var scanner = new DueScanner(this::scan, context.environment()::nanos);
         boolean continues;
-        long purgeNanos = context.environment().nanos() + PURGE_INTERVAL.toNanos();
         do {
             try {
                 Instant now = context.environment().now();
@@ -44,10 +38,6 @@ record InboxPoller(TurnContext context, Shards shards) implements ProcessBody {
                     scanner.restart();
                 }
                 continues = scanner.poll(now, context.background().isCrowded());
-                if (context.environment().nanos() - purgeNanos > 0
-                        && !context.database().store().admin().purge(now, now.minus(TOMBSTONE_RETENTION))) {
-                    purgeNanos = context.environment().nanos() + PURGE_INTERVAL.toNanos();
-                }
             } catch (StateStoreException e) {
                 // The lease keeper reports an outage.
                 log.atLevel(e.isTemporary() ? Level.DEBUG : Level.ERROR)

@@ -13,6 +13,7 @@ import dev.pando.core.Supervisable;
 import dev.pando.entities.internal.base.Address;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.StartGate;
+import dev.pando.entities.internal.base.Times;
 import dev.pando.entities.internal.commit.CommitFailures;
 import dev.pando.entities.internal.commit.Committer;
 import dev.pando.entities.internal.commit.GroupDatabase;
@@ -26,7 +27,6 @@ import dev.pando.entities.internal.peers.PeerContext;
 import dev.pando.entities.internal.peers.PeerWatch;
 import dev.pando.entities.internal.peers.Peers;
 import dev.pando.entities.internal.turn.Activation;
-import dev.pando.entities.internal.turn.AnswerSweeper;
 import dev.pando.entities.internal.turn.Attempts;
 import dev.pando.entities.internal.turn.BackgroundTurns;
 import dev.pando.entities.internal.turn.FencedTurn;
@@ -39,7 +39,6 @@ import dev.pando.entities.internal.upgrade.StoredReader;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.MembershipStore;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,9 +49,6 @@ import java.util.Optional;
 /// Groups share no process and no transaction, so one works while the database of another is unavailable.
 /// Thread-safe.
 public final class ShardGroup {
-
-    /// These processes may be waiting for a database that does not answer.
-    private static final Duration POLLER_SHUTDOWN = Duration.ofSeconds(2);
 
     /// Makes the turns of the runtime's own kinds.
     @FunctionalInterface
@@ -130,20 +126,20 @@ public final class ShardGroup {
                         new StartGate(() -> (essential || builds().isChecked()) && admission.admit(essential))),
                 ChildSpec.of(id + "committer", new Committer(database(), jobs))
                         .name(database().committer())
-                        .shutdown(POLLER_SHUTDOWN),
+                        .shutdown(Times.POLLER_SHUTDOWN),
                 ChildSpec.of(id + "peer-watch", new PeerWatch(peerContext))
                         .name(name("peers"))
-                        .shutdown(POLLER_SHUTDOWN),
-                relay.childSpec(id + "relay").shutdown(POLLER_SHUTDOWN),
+                        .shutdown(Times.POLLER_SHUTDOWN),
+                relay.childSpec(id + "relay").shutdown(Times.POLLER_SHUTDOWN),
                 ChildSpec.of(id + "lease", new LeaseKeeper(database(), this::renewed))
-                        .shutdown(POLLER_SHUTDOWN)));
+                        .shutdown(Times.POLLER_SHUTDOWN),
+                ChildSpec.of(id + "cleaner", new Cleaner(database(), relay)).shutdown(Times.POLLER_SHUTDOWN)));
         if (takesShards()) {
             children.addAll(List.of(
                     shards.supervisor(),
                     ChildSpec.of(id + "members", new StartGate(() -> shards.awaitMembers(this::peers))),
                     ChildSpec.of(id + "inboxes", new InboxPoller(context, shards))
-                            .shutdown(POLLER_SHUTDOWN),
-                    ChildSpec.of(id + "answers", new AnswerSweeper(database())).shutdown(POLLER_SHUTDOWN),
+                            .shutdown(Times.POLLER_SHUTDOWN),
                     ChildSpec.of(id + "maintenance", new Maintenance(this)).name(maintenance()),
                     // It stops first, so that the entities work while its jobs finish.
                     jobs.childSpec(id + "jobs")));

@@ -15,6 +15,7 @@ import dev.pando.entities.internal.base.ShardProtocol.Invoke;
 import dev.pando.entities.internal.base.ShardProtocol.Mode;
 import dev.pando.entities.internal.base.ShardProtocol.Unavailable;
 import dev.pando.entities.internal.base.ShardProtocol.Value;
+import dev.pando.entities.internal.base.Times;
 import dev.pando.entities.internal.commit.Abort;
 import dev.pando.entities.internal.commit.Committer;
 import dev.pando.entities.internal.turn.Activation;
@@ -45,9 +46,6 @@ import org.jspecify.annotations.Nullable;
 /// The supervisor has only proposed this node. The shard asks the database for a token when it has work and no token,
 /// and answers "unavailable" if it gets none. If an unreachable node has the token, the shard forwards its requests.
 final class ShardState {
-
-    /// Below the shutdown timeout of a child.
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(4);
 
     /// Each expiry reads all queues of the shard.
     private static final Duration EXPIRY_INTERVAL_MIN = Duration.ofMillis(10);
@@ -389,7 +387,7 @@ final class ShardState {
                 Self.exit(pid, ExitReason.killed());
             }
         }
-        long deadline = environment.nanos() + STOP_TIMEOUT.toNanos();
+        long deadline = environment.nanos() + Times.HANDLER_GRACE.toNanos();
         while (!turns.isEmpty()) {
             Duration left = Duration.ofNanos(Math.max(deadline - environment.nanos(), 0));
             Exit exit = Self.receive(Exit.class, found -> turns.containsKey(found.from()), left)

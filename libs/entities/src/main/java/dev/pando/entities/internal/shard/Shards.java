@@ -11,6 +11,7 @@ import dev.pando.core.Protocols;
 import dev.pando.core.Self;
 import dev.pando.entities.internal.base.Address;
 import dev.pando.entities.internal.base.ShardProtocol;
+import dev.pando.entities.internal.base.Times;
 import dev.pando.entities.internal.turn.CarriedMessage;
 import dev.pando.entities.internal.turn.TurnContext;
 import dev.pando.horde.DistributedSupervisor;
@@ -53,7 +54,8 @@ public final class Shards implements TurnContext.Waker {
         this.supervisor = DistributedSupervisor.of(
                 cluster, name, region.equals(Address.GLOBAL) ? options : options.scope(Location.REGION));
         this.specs = IntStream.range(0, count)
-                .mapToObj(number -> ChildSpec.of("shard-" + number, new Shard(region, number)))
+                .mapToObj(number -> ChildSpec.of("shard-" + number, new Shard(region, number))
+                        .shutdown(Times.SHARD_SHUTDOWN))
                 .toList();
     }
 

@@ -5,6 +5,7 @@
 /// - `InboxPoller` wakes entities that have messages or timers, at the pace of the `DueScanner`. Such an entity then
 ///   waits for one of the `ShardTickets`.
 /// - `Maintenance` passivates idle entities, and drains a node that has no database.
+/// - `Cleaner` removes expired data from the database.
 @NullMarked
 package dev.pando.entities.internal.shard;
 

@@ -2,6 +2,7 @@ package dev.pando.entities.internal.turn;
 
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.Origin;
+import dev.pando.entities.internal.base.Times;
 import dev.pando.entities.internal.transition.Changeset;
 import dev.pando.entities.internal.upgrade.Handover;
 import dev.pando.entities.internal.upgrade.UnreadableException;
@@ -24,9 +25,6 @@ final class InboxDelivery {
 
     /// An older message may be a retried dead letter. The poller would be slow to find those that it has held back.
     private static final Duration OLD_MESSAGE_AGE = Duration.ofSeconds(5);
-
-    /// A node notices a new peer within this time, and until then cannot know that an item has a reader.
-    private static final Duration PEER_DELAY = Duration.ofSeconds(2);
 
     /// The escaped name of a user's kind never begins like this.
     private static final String RETIRED_SENDER = "%retired ";
@@ -176,7 +174,7 @@ final class InboxDelivery {
     private Next postpone(Item item, UnreadableException cause, boolean isCounted) {
         Instant now = environment.now();
         boolean isBrief = cause.outlook() == Handover.Outlook.MOVES
-                || Duration.between(item.due(), now).abs().compareTo(PEER_DELAY) < 0;
+                || Duration.between(item.due(), now).abs().compareTo(Times.LEASE_NOTICE) < 0;
         if (isCounted || !isBrief) {
             entity.pending()
                     .settled

@@ -2,6 +2,7 @@ package dev.pando.entities.internal.upgrade;
 
 import dev.pando.IncompatibleTypesException;
 import dev.pando.entities.internal.base.Environment;
+import dev.pando.entities.internal.base.Times;
 import dev.pando.entities.internal.manifest.AddressChanges;
 import dev.pando.entities.internal.manifest.BuildLog.Build;
 import dev.pando.entities.internal.manifest.Change;
@@ -9,7 +10,6 @@ import dev.pando.entities.internal.manifest.Manifest;
 import dev.pando.entities.internal.manifest.Section;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Leaseholder;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -20,9 +20,6 @@ import java.util.SortedSet;
 
 /// Decides whether a build may start on one database. It reads rows only for a breaking change or a new migration.
 record TypeCheck(Environment environment, EntityStore store, BuildView view) {
-
-    /// The lease of a node that was just killed lasts a second, unless its database was slow.
-    private static final Duration LEASE_WAIT = Duration.ofSeconds(2);
 
     /// @return warnings
     /// @throws IncompatibleTypesException if a row or a running node is affected
@@ -41,7 +38,7 @@ record TypeCheck(Environment environment, EntityStore store, BuildView view) {
         List<Change> unverified = view.log.unverifiedChanges(view.own);
         // A writer that stops during the scan may have stored a row behind it, so the nodes come first.
         List<String> running = affectedNodes();
-        if (!running.isEmpty() && environment.sleep(LEASE_WAIT)) {
+        if (!running.isEmpty() && environment.sleep(Times.LEASE_NOTICE)) {
             running = affectedNodes();
         }
         refuse(new RowScan(environment, store, view, unverified).firstFindings());

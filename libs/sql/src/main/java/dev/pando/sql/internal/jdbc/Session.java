@@ -19,17 +19,17 @@ import org.jspecify.annotations.Nullable;
 /// with, or is dropped. For one thread.
 public final class Session implements AutoCloseable {
 
-    /// For a connection, and for each answer of the database.
+    /// The maximum wait to open a connection or receive a response.
     static final Duration NETWORK_TIMEOUT = Duration.ofSeconds(10);
 
     /// The server ends a statement or a commit after this long. Later, the driver would only close its socket, and
     /// the server would keep the connection's place and its locks until it next writes to that socket.
-    static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(9);
+    static final Duration STATEMENT_TIMEOUT = NETWORK_TIMEOUT.minusSeconds(1);
 
     static final String QUERY_CANCELED = "57014";
 
     /// The network timeout covers only reads. Sending to a silent peer blocks once the socket's buffer is full.
-    private static final Duration TRANSACTION_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TRANSACTION_TIMEOUT = NETWORK_TIMEOUT.multipliedBy(2);
 
     /// A session that is borrowed for only a few transactions would not earn back the check for a pooler.
     private static final int RUNS_BEFORE_NAMED_STATEMENTS = 8;
