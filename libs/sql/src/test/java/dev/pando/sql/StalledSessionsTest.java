@@ -12,6 +12,8 @@ import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Write;
+import dev.pando.sql.internal.jdbc.Migration;
+import dev.pando.sql.internal.jdbc.Scripts;
 import dev.pando.sql.internal.jdbc.Sql;
 import dev.pando.sql.internal.jdbc.Transactions;
 import dev.pando.tools.Jdbc;
@@ -119,6 +121,18 @@ final class StalledSessionsTest {
             assertThat(store.open("a", new Token(2, NodeName.of("bob"), 1), TIMEOUT))
                     .isInstanceOf(StateStore.Opening.Opened.class);
         }
+    }
+
+    @Test
+    void aStartingNodeEndsAStalledMigration() throws Exception {
+        var migration =
+                new Migration(new Scripts("stalling/", "migration", "history", List.of("V1__lost_from_here.sql")));
+        var _ = threads.submit(() -> migration.run(stalling));
+        awaitStalled(1);
+
+        migration.run(healthy);
+
+        assertThat(Jdbc.number(healthy::getConnection, "select n from stock")).isOne();
     }
 
     private boolean stallAfter(String sql) throws SQLException {

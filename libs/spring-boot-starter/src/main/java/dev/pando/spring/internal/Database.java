@@ -3,6 +3,7 @@ package dev.pando.spring.internal;
 import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.pando.Pando;
+import dev.pando.sql.internal.jdbc.ConnectionBudget;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,8 +25,6 @@ public final class Database implements AutoCloseable {
     private static final boolean HAS_HIKARI =
             ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource", Database.class.getClassLoader());
 
-    private static final int DEFAULT_RESERVE = 2;
-
     private record Pool(DataSource source, Runnable close) {}
 
     private final Pool shared;
@@ -37,7 +36,7 @@ public final class Database implements AutoCloseable {
     }
 
     public static Database of(ListableBeanFactory beans, PandoProperties properties) {
-        int reserve = Objects.requireNonNullElse(properties.poolSize(), DEFAULT_RESERVE);
+        int reserve = Objects.requireNonNullElse(properties.poolSize(), ConnectionBudget.DEFAULT_RESERVE);
         DataSource shared = find(beans, properties.dataSource());
         Optional<DataSource> regional =
                 Optional.ofNullable(properties.regionalDataSource()).map(name -> findRegional(beans, name));
@@ -97,11 +96,14 @@ public final class Database implements AutoCloseable {
             HikariDataSource pool =
                     DataSourceUnwrapper.unwrap(source, HikariConfigMXBean.class, HikariDataSource.class);
             // Before HikariCP 6, a pool that has not started reports its default size as -1.
-            if (pool == null || pool.getMaximumPoolSize() < 0 || pool.getMaximumPoolSize() >= 2 * reserve) {
+            if (pool == null || pool.getMaximumPoolSize() < 0) {
                 return () -> {};
             }
             int size = pool.getMaximumPoolSize();
-            int larger = Math.max(size + reserve, 2 * reserve);
+            int larger = ConnectionBudget.poolSizeFor(reserve, size);
+            if (larger == size) {
+                return () -> {};
+            }
             log.info(
                     "the connection pool grows from {} to {}, because Pando reserves {}; see pando.pool-size",
                     size,

@@ -11,7 +11,7 @@ import java.util.OptionalInt;
 public record ConnectionBudget(int capacity, OptionalInt configured, boolean runsApplicationSql) {
 
     /// One for leases, and one for commits.
-    private static final int DEFAULT_RESERVE = 2;
+    public static final int DEFAULT_RESERVE = 2;
 
     /// For the queries of the application's threads, of which there may be any number.
     public static final int QUERIES_MAX = 2;
@@ -21,6 +21,11 @@ public record ConnectionBudget(int capacity, OptionalInt configured, boolean run
 
     /// A larger pool gets the same reserve.
     static final int AMPLE_CAPACITY = 2 * (DEFAULT_RESERVE + 1);
+
+    /// The size to which a pool must grow to spare a reserve; its own size if it can.
+    public static int poolSizeFor(int reserve, int size) {
+        return size >= 2 * reserve ? size : Math.max(size, reserve) + reserve;
+    }
 
     ConnectionBudget withCapacityOfAtLeast(int seen) {
         return new ConnectionBudget(Math.max(capacity, seen), configured, runsApplicationSql);

@@ -28,10 +28,9 @@ record ScriptRun(Scripts scripts, DataSource source, int baseline) {
         set transaction isolation level read committed;
         set local idle_in_transaction_session_timeout = '30s';
         set local statement_timeout = 0;
-        set local lock_timeout = 0;
-        select pg_advisory_xact_lock(KEY);
-        set local lock_timeout = '5s'
-        """;
+        set local lock_timeout = '5s';
+        select pg_advisory_xact_lock(KEY),
+        """ + StalledSessions.MARK;
 
     @FunctionalInterface
     private interface Step {
@@ -111,8 +110,25 @@ record ScriptRun(Scripts scripts, DataSource source, int baseline) {
                 Grants.INSUFFICIENT_PRIVILEGE);
     }
 
+    /// Waits for as long as another node migrates, unless that node has stalled.
+    private void lock(Connection connection) throws SQLException {
+        while (true) {
+            try {
+                Sql.execute(connection, LOCK.replace("KEY", Integer.toString(scripts.lock())));
+                return;
+            } catch (SQLException e) {
+                if (!SqlErrors.isConflict(e)) {
+                    throw e;
+                }
+                connection.rollback();
+                Sql.execute(connection, StalledSessions.endStatement(Optional.empty()));
+                connection.rollback();
+            }
+        }
+    }
+
     private void runInOneTransaction(Connection connection, String schema) throws SQLException {
-        Sql.execute(connection, LOCK.replace("KEY", Integer.toString(scripts.lock())));
+        lock(connection);
         if (!scripts.areApplied(connection, schema)) {
             // Flyway sets the search path of the session, so a local setting would outlast the transaction.
             String setPath = "select set_config('search_path', ?, false)";
