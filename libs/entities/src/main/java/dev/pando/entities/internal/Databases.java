@@ -13,6 +13,7 @@ import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Row;
 import dev.pando.sql.internal.entities.jdbc.JdbcEntityStore;
 import dev.pando.sql.internal.entities.jdbc.StoredKinds;
+import dev.pando.sql.internal.jdbc.Lazy;
 import dev.pando.sql.internal.jdbc.NodeDatabase;
 import java.util.ArrayList;
 import java.util.HexFormat;
