@@ -1,5 +1,6 @@
 package dev.pando.core;
 
+import dev.pando.core.internal.WireAccess;
 import dev.pando.core.wire.Codec;
 import dev.pando.core.wire.TypeArguments;
 import dev.pando.core.wire.ValueCodec;
@@ -57,20 +58,20 @@ public record Protocols(List<Class<?>> types, List<ValueCodec<?>> values) {
                 .union(Behaviour.class)
                 .follow(Call.class, 0);
         // These types are listed last, so that all other types keep their numbers on the wire.
-        return add(builder)
-                .build()
+        return build(builder)
                 .extended()
                 .roots(Traced.Sent.class, StoredAnswer.Header.class, NoValue.class, ConfirmedCast.class)
                 .build();
     }
 
     Codec addTo(Codec codec) {
-        return add(codec.extended()).build();
+        return build(codec.extended());
     }
 
-    private Codec.Builder add(Codec.Builder builder) {
+    private Codec build(Codec.Builder builder) {
         Set<Class<?>> roots = new LinkedHashSet<>();
         for (Class<?> type : types) {
+            WireAccess.get().takeArgumentsFrom(builder, type);
             if (GenServer.class.isAssignableFrom(type)) {
                 roots.add(protocol(type));
                 roots.addAll(TypeArguments.classesOf(type, Handoff.class, 1));
@@ -80,7 +81,32 @@ public record Protocols(List<Class<?>> types, List<ValueCodec<?>> values) {
                 roots.add(type);
             }
         }
-        return builder.roots(roots.toArray(Class<?>[]::new)).values(values.toArray(ValueCodec<?>[]::new));
+        Codec codec = builder.roots(roots.toArray(Class<?>[]::new))
+                .values(values.toArray(ValueCodec<?>[]::new))
+                .build();
+        types.stream()
+                .filter(GenServer.class::isAssignableFrom)
+                .forEach(server -> requireSelfDescribing(codec, server));
+        return codec;
+    }
+
+    /// A node reads the messages, replies and handed-off states of servers without their declared types.
+    private static void requireSelfDescribing(Codec codec, Class<?> server) {
+        Stream.concat(
+                        Stream.of(
+                                new WireAccess.Argument(server, GenServer.class, 0),
+                                new WireAccess.Argument(server, Handoff.class, 1)),
+                        WireAccess.get()
+                                .casesOf(codec, protocol(server))
+                                .map(call -> new WireAccess.Argument(call, Call.class, 0)))
+                .filter(type -> WireAccess.get().needsDeclaredType(codec, type))
+                .findFirst()
+                .ifPresent(type -> {
+                    throw new WireException(
+                            type.owner().getName() + " as " + type.ancestor().getSimpleName()
+                                    + ": a server can send a sorted or enum collection only as the field of a record;"
+                                    + " wrap it in one, or declare it as Set or Map");
+                });
     }
 
     private static Class<?> protocol(Class<?> server) {

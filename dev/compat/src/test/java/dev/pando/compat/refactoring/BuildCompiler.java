@@ -22,6 +22,7 @@ import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import org.jspecify.annotations.Nullable;
 
 /// Compiles a [Schema] in memory.
 final class BuildCompiler {
@@ -36,7 +37,7 @@ final class BuildCompiler {
             "--limit-modules",
             "java.base",
             "--class-path",
-            Stream.of(Entity.class, Step.class, Callbacks.class)
+            Stream.of(Entity.class, Step.class, Callbacks.class, Nullable.class)
                     .map(BuildCompiler::origin)
                     .collect(joining(File.pathSeparator)));
 

@@ -1,5 +1,7 @@
 package dev.pando.compat.refactoring;
 
+import java.time.Period;
+import java.util.List;
 import dev.pando.compat.refactoring.Type.Declared;
 import dev.pando.compat.refactoring.Type.Many;
 import dev.pando.compat.refactoring.Type.Maybe;
@@ -42,14 +44,18 @@ record ContentGenerator(Schema schema, Dice dice) {
             case Scalar.BOOLEAN -> Boolean.toString(dice.oneIn(2));
             case Scalar.TEXT -> number == 0 ? "" : "text" + number;
             case Scalar.DATE -> LocalDate.ofEpochDay(number).toString();
-            case Reference _ -> Integer.toString(number % Address.PER_KIND);
+            case Scalar.PERIOD -> Period.ofDays(number).toString();
+case Scalar.ZONE -> dice.pick(List.of("Europe/Berlin", "UTC", "Z", "+05:30"));
+case Scalar.CURRENCY -> dice.pick(List.of("EUR", "JPY", "CHF"));
+case Scalar.LOCALE -> dice.pick(List.of("de-DE", "und", "zh-Hant-TW"));
+case Reference _ -> Integer.toString(number % Address.PER_KIND);
             case Declared(int id) ->
                 switch (schema.get(id).role()) {
                     case ENUM -> Content.constant(dice.pick(schema.get(id).members()));
                     case SEALED -> draw(dice.pick(schema.get(id).members()).type());
                     default -> Content.record(id);
                 };
-            case Maybe(Type element) -> dice.oneIn(4) ? Content.ABSENT : draw(element);
+            case Maybe(Type element, _) -> dice.oneIn(4) ? Content.ABSENT : draw(element);
             case Many _ -> Integer.toString(number % MAX_ELEMENTS);
         };
     }

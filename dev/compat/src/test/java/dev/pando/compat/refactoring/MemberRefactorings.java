@@ -93,8 +93,7 @@ final class MemberRefactorings {
         Declaration owner = draft.type(type -> !type.removals().isEmpty());
         var removal = draft.pick(owner.removals().stream()
                 .filter(each -> each.isDeclared() && each.field().type().element() instanceof Scalar));
-        Type former = removal.field().type();
-        Type type = former.implicitDefault().isPresent() ? former : new Maybe(former);
+        Type type = draft.generator().withImplicitDefault(removal.field().type());
         Member field = Member.of(draft.generator().nextId(), removal.field().storedName(), type)
                 .withInitial(type.implicitDefault().orElseThrow());
         var others =
@@ -213,8 +212,8 @@ final class MemberRefactorings {
     private static Change retype(Draft draft, Draft.Site site, Scalar element, Safety safety) {
         Type former = site.member().type();
         Type type = switch (former) {
-            case Maybe _ -> new Maybe(element);
-            case Many many -> new Many(element, many.isMap());
+            case Maybe maybe -> new Maybe(element, maybe.style());
+            case Many many -> new Many(element, many.style());
             default -> element;
         };
         return new Change(
@@ -228,9 +227,10 @@ final class MemberRefactorings {
                 Role::isData,
                 field -> field.type().equals(field.type().element())
                         && field.initial().isEmpty());
-        Member optional = site.member().withType(new Maybe(site.member().type()));
+        Member optional =
+                site.member().withType(draft.generator().optional(site.member().type()));
         return new Change(
-                "make " + draft.name(site) + " optional",
+                "make " + draft.name(site) + " " + optional.type(),
                 draft.with(site.owner().replacing(optional)),
                 Safety.ONE_WAY);
     }

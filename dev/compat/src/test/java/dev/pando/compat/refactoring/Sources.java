@@ -19,8 +19,8 @@ final class Sources {
     private static final String FILE = """
         package %s;
         import dev.pando.*; import dev.pando.core.Step; import dev.pando.core.wire.*;
-        import dev.pando.compat.refactoring.Callbacks;
-        import java.math.BigDecimal; import java.time.LocalDate; import java.util.*;
+        import dev.pando.compat.refactoring.*; import org.jspecify.annotations.Nullable;
+        import java.math.BigDecimal; import java.time.*; import java.util.*;
 
         %s\
         """;
@@ -129,11 +129,27 @@ final class Sources {
             case Scalar.DECIMAL -> "BigDecimal";
             case Scalar.TEXT -> "String";
             case Scalar.DATE -> "LocalDate";
+            case Scalar.PERIOD -> "Period";
+            case Scalar.ZONE -> "ZoneId";
+            case Scalar.CURRENCY -> "Currency";
+            case Scalar.LOCALE -> "Locale";
             case Declared(int id) -> names.apply(id);
             case Reference(int kind) -> schema.packageOf(kind) + "." + schema.sourceName(schema.get(kind));
-            case Maybe(Type element) -> "Optional<" + type(element, true, names) + ">";
-            case Many(Type element, boolean isMap) ->
-                (isMap ? "Map<Integer, " : "List<") + type(element, true, names) + ">";
+            case Maybe(Type element, Maybe.Style style) ->
+                switch (style) {
+                    case OPTIONAL -> "Optional<" + type(element, true, names) + ">";
+                    case CHOICE -> "Choice<" + type(element, true, names) + ">";
+                    case NULLABLE -> type(element, true, names).replaceFirst("\\w+$", "@Nullable $0");
+                };
+            case Many(Type element, Many.Style style) ->
+                switch (style) {
+                            case LIST -> "List<";
+                            case PAGE -> "Page<";
+                            case MAP -> "Map<Integer, ";
+                            case SORTED_MAP -> "SortedMap<Integer, ";
+                            case ENUM_MAP -> "EnumMap<Month, ";
+                        }
+                        + type(element, true, names) + ">";
         };
     }
 

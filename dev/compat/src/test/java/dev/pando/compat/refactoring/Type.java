@@ -15,8 +15,8 @@ sealed interface Type {
         return switch (this) {
             case Scalar.INT, Scalar.LONG -> Optional.of("0");
             case Scalar.BOOLEAN -> Optional.of("false");
-            case Many _ -> Optional.of("0");
-            case Maybe _ -> Optional.of(Content.ABSENT);
+            case Many many when many.style() != Many.Style.PAGE -> Optional.of("0");
+            case Maybe maybe when maybe.style() != Maybe.Style.CHOICE -> Optional.of(Content.ABSENT);
             default -> Optional.empty();
         };
     }
@@ -27,7 +27,11 @@ sealed interface Type {
         DECIMAL,
         BOOLEAN,
         TEXT,
-        DATE
+        DATE,
+        PERIOD,
+        ZONE,
+        CURRENCY,
+        LOCALE
     }
 
     /// A [Declaration].
@@ -36,9 +40,27 @@ sealed interface Type {
     /// The address of an entity.
     record Reference(int kind) implements Type {}
 
-    /// An `Optional`.
-    record Maybe(Type element) implements Type {}
+    /// A value that may be absent.
+    record Maybe(Type element, Maybe.Style style) implements Type {
+        enum Style {
+            OPTIONAL,
+            NULLABLE,
+            CHOICE
+        }
+    }
 
-    /// A `List`, or a `Map` whose keys are the indexes.
-    record Many(Type element, boolean isMap) implements Type {}
+    /// A list, or a map whose keys stand for the indexes.
+    record Many(Type element, Many.Style style) implements Type {
+        enum Style {
+            LIST,
+            PAGE,
+            MAP,
+            SORTED_MAP,
+            ENUM_MAP
+        }
+
+        boolean isMap() {
+            return style != Style.LIST && style != Style.PAGE;
+        }
+    }
 }

@@ -109,14 +109,22 @@ final class TypeGenerator {
     }
 
     Scalar scalar() {
-        return dice.pick(List.of(Scalar.values()));
+        // Numbers have the most refactorings.
+        return dice.pick(dice.oneIn(3) ? List.of(Scalar.INT, Scalar.LONG, Scalar.BOOLEAN) : List.of(Scalar.values()));
     }
 
     /// A field that a record can gain without an annotation.
     Member fieldWithImplicitDefault(int kind) {
-        Type drawn = type(kind, MAX_DEPTH - 1);
-        Type type = drawn.implicitDefault().isPresent() ? drawn : new Maybe(drawn);
+        Type type = withImplicitDefault(type(kind, MAX_DEPTH - 1));
         return field(type).withInitial(type.implicitDefault().orElseThrow());
+    }
+
+    Type withImplicitDefault(Type type) {
+        return type.implicitDefault().isPresent() ? type : optional(type.element());
+    }
+
+    Maybe optional(Type element) {
+        return new Maybe(element, dice.oneIn(2) ? Maybe.Style.OPTIONAL : Maybe.Style.NULLABLE);
     }
 
     private List<Member> rootFields(int kind) {
@@ -147,7 +155,10 @@ final class TypeGenerator {
 
     private Type maybeInContainer(Type element) {
         return dice.oneIn(element instanceof Declared ? 2 : 4)
-                ? dice.pick(List.of(new Maybe(element), new Many(element, false), new Many(element, true)))
+                ? dice.pick(List.of(
+                        new Maybe(element, dice.pick(List.of(Maybe.Style.values()))),
+                        new Many(element, dice.pick(List.of(Many.Style.LIST, Many.Style.PAGE))),
+                        new Many(element, dice.pick(List.of(Many.Style.values())))))
                 : element;
     }
 

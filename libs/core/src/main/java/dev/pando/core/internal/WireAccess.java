@@ -16,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Gives the module of entities what `core.wire` keeps out of its public API. [Codec] registers it when it is
@@ -39,10 +40,11 @@ public abstract class WireAccess {
     /// A stored field that its record does not have.
     ///
     /// @param isZero whether it is zero, false or empty
+    /// @param isNull whether it is null or an empty `Optional`
     /// @param literal its value as a `@WireDefault` would spell it, if one could
     /// @param missing the fields that the same stored record lacks
     public record UnknownField(
-            String type, String name, boolean isZero, Optional<String> literal, List<String> missing) {}
+            String type, String name, boolean isZero, boolean isNull, Optional<String> literal, List<String> missing) {}
 
     /// Describes types of one codec, and collects their declarations.
     public interface Describer {
@@ -95,4 +97,17 @@ public abstract class WireAccess {
     public abstract OptionalLong heapIfReusable(Codec codec, StateFormat<Object> format, Object state);
 
     public abstract Describer describer(Codec codec, Naming naming);
+
+    /// Lets a generic root have the type arguments with which `owner` passes it to a supertype.
+    public abstract void takeArgumentsFrom(Codec.Builder builder, Class<?> owner);
+
+    /// The classes that a value of a listed type can have.
+    public abstract Stream<Class<?>> casesOf(Codec codec, Class<?> type);
+
+    /// Whether the type has a sorted or enum collection outside of a record's fields. [Codec#decode] would return a
+    /// plain set or map for it.
+    public abstract boolean needsDeclaredType(Codec codec, Argument type);
+
+    /// As [Codec#encode(Object)], and refuses a value that would change when it is read as this type.
+    public abstract byte[] encodeAs(Codec codec, Argument type, Object value);
 }

@@ -3,12 +3,7 @@ package dev.pando.core.wire;
 import dev.pando.core.internal.CoreAccess;
 import dev.pando.core.internal.WireAccess;
 import dev.pando.core.internal.schema.Naming;
-import java.net.URI;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.OffsetDateTime;
-import java.time.ZonedDateTime;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -28,14 +23,6 @@ import java.util.Set;
 /// releases, see [RecordShape].
 public final class Codec {
 
-    private static final List<ValueCodec<?>> BUILT_IN = List.of(
-            ValueCodec.of(LocalDate.class, LocalDate::toString, LocalDate::parse),
-            ValueCodec.of(LocalTime.class, LocalTime::toString, LocalTime::parse),
-            ValueCodec.of(LocalDateTime.class, LocalDateTime::toString, LocalDateTime::parse),
-            ValueCodec.of(OffsetDateTime.class, OffsetDateTime::toString, OffsetDateTime::parse),
-            ValueCodec.of(ZonedDateTime.class, ZonedDateTime::toString, ZonedDateTime::parse),
-            ValueCodec.of(URI.class, URI::toString, URI::create));
-
     static {
         WireAccess.register(new WireInternals());
         CoreAccess.registerValueDescriber(JsonView.DESCRIBER);
@@ -50,9 +37,9 @@ public final class Codec {
     private Codec(Builder source) {
         this.source = source;
         // Several protocols may list the same value codec.
-        Set<ValueCodec<?>> values = new LinkedHashSet<>(BUILT_IN);
+        Set<ValueCodec<?>> values = new LinkedHashSet<>(JdkValues.LISTED);
         values.addAll(source.values);
-        shapes = new Shapes(source.roots, source.unions, source.followed, values);
+        shapes = new Shapes(source.roots, source.fixed, source.unions, source.followed, values);
         any = shapes.any();
         definitions = shapes.definitions(source.numbers);
         naming = Naming.EXACT;
@@ -82,6 +69,7 @@ public final class Codec {
     public Builder extended() {
         Builder copy = new Builder(source.numbers);
         copy.roots.addAll(source.roots);
+        copy.fixed.addAll(source.fixed);
         copy.unions.addAll(source.unions);
         copy.followed.putAll(source.followed);
         copy.values.addAll(source.values);
@@ -131,6 +119,16 @@ public final class Codec {
             throw new WireException(key.getClass().getName()
                     + " has a set or a map in it, which can be written in several ways; use a list");
         }
+        return out.toBytes();
+    }
+
+    /// As [#encode(Object)], for a value that will be read as this type.
+    byte[] encodeAs(Type declared, Object value) {
+        if (value == null || !shapes.needsDeclaredType(declared)) {
+            return encode(value);
+        }
+        WireWriter out = new WireWriter();
+        shapes.declared(declared).write(out, value);
         return out.toBytes();
     }
 
@@ -216,6 +214,7 @@ public final class Codec {
     public static final class Builder {
 
         private final Set<Class<?>> roots = new LinkedHashSet<>();
+        private final Set<GenericType> fixed = new LinkedHashSet<>();
         private final Set<Class<?>> unions = new LinkedHashSet<>();
         private final Map<Class<?>, Integer> followed = new LinkedHashMap<>();
         private final List<ValueCodec<?>> values = new ArrayList<>();
@@ -230,6 +229,10 @@ public final class Codec {
         public Builder roots(Class<?>... types) {
             Collections.addAll(roots, types);
             return this;
+        }
+
+        void takeArgumentsFrom(Class<?> owner) {
+            Generics.passedBy(owner).forEach(fixed::add);
         }
 
         /// Allows record components whose type is this interface, although it is not sealed. Such a component can

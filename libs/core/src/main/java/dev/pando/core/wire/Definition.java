@@ -152,9 +152,9 @@ final class Definition {
         return indexes[position];
     }
 
-    @SuppressWarnings("ReferenceEquality") // a codec has one shape for a type
+    @SuppressWarnings("ReferenceEquality") // only a generic record has several shapes
     boolean isOf(NamedShape expected) {
-        return shape == expected;
+        return shape == expected || (shape != null && shape.type() == expected.type());
     }
 
     /// Whether it names an allow-listed type among these.

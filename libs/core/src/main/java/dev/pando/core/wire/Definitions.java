@@ -86,7 +86,7 @@ final class Definitions {
         if (!in.atEnd()) {
             throw new WireException("definition of " + WireException.cut(type) + " goes on after its members");
         }
-        NamedShape shape = byName.get(type);
+        NamedShape shape = byName.containsKey(type) ? byName.get(type) : JdkValues.unlisted(type);
         return Definition.foreign(tag, type, members, shape == null || shape.tag() != tag ? null : shape);
     }
 

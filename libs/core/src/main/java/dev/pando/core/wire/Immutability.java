@@ -2,7 +2,9 @@ package dev.pando.core.wire;
 
 import java.net.URI;
 import java.util.Collection;
+import java.util.Currency;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -38,7 +40,7 @@ final class Immutability {
         bytes += REFERENCE_BYTES + (value instanceof Enum<?> ? 0 : OBJECT_BYTES);
         return switch (value) {
             case null -> true;
-            case Enum<?> _, URI _ -> true;
+            case Enum<?> _, URI _, Currency _, Locale _ -> true;
             case String text -> {
                 bytes += OBJECT_BYTES + 2L * text.length();
                 yield true;

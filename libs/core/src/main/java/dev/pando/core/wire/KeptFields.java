@@ -71,9 +71,9 @@ final class KeptFields {
 
     /// The frame of the state's next value, with the unknown fields.
     ///
+    /// @param plain the frame without them
     /// @throws WireException if they cannot be kept; the call then has no effect
-    byte[] write(Codec codec, Object state) {
-        byte[] plain = codec.encode(state);
+    byte[] write(Codec codec, Object state, byte[] plain) {
         if (Arrays.equals(plain, current.plain()) && (current.isOf(state) || !homeless.isEmpty())) {
             return current.complete();
         }

@@ -21,10 +21,12 @@ interface NamedShape extends Shape {
 
     @Override
     default Object read(WireReader in) {
-        Definition definition = in.definition(tag());
-        if (!definition.isOf(this)) {
-            definition = in.resolve(definition, Stream.of(this));
-        }
+        return readAfter(in, in.definition(tag()));
+    }
+
+    /// As [#readBody], and refuses the definition of another type.
+    default Object readAfter(WireReader in, Definition read) {
+        Definition definition = read.isOf(this) ? read : in.resolve(read, Stream.of(this));
         if (!definition.isOf(this)) {
             throw new WireException("expected " + type().getName() + ", got " + WireException.cut(definition.type()));
         }

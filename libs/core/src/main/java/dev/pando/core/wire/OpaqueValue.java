@@ -34,4 +34,8 @@ record OpaqueValue(List<byte[]> pieces, List<Definition> definitions) {
             default -> false;
         };
     }
+
+    boolean isNull() {
+        return definitions.isEmpty() && pieces.getFirst()[0] == Tag.EMPTY;
+    }
 }

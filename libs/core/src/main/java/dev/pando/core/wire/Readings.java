@@ -2,6 +2,7 @@ package dev.pando.core.wire;
 
 import dev.pando.core.internal.WireAccess;
 import dev.pando.core.internal.schema.Naming;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,7 +17,7 @@ final class Readings {
     /// The type to read.
     ///
     /// @param accepts the classes that its values may have
-    record Target(Shape shape, Predicate<Class<?>> accepts) {}
+    record Target(Type type, Shape shape, Predicate<Class<?>> accepts) {}
 
     /// The result of reading the bytes as one type.
     ///

@@ -51,4 +51,21 @@ abstract class RecordCode {
     static Object read(WireReader in, Shape[] shapes, int field) {
         return shapes[field].read(in);
     }
+
+    /// Null has the bytes of an empty `Optional`. Any other value has the same bytes as without `@Nullable`.
+    static void writeNullable(WireWriter out, @Nullable Object value, Shape[] shapes, int field) {
+        if (value == null) {
+            out.tag(Tag.EMPTY);
+        } else {
+            shapes[field].write(out, value);
+        }
+    }
+
+    static @Nullable Object readNullable(WireReader in, Shape[] shapes, int field) {
+        if (in.peek() != Tag.EMPTY) {
+            return shapes[field].read(in);
+        }
+        in.tag();
+        return null;
+    }
 }

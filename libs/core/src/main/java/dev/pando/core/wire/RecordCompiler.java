@@ -45,9 +45,11 @@ final class RecordCompiler {
     /// The types that have specialized methods, and the names of those methods.
     private static final Map<Class<?>, String> DIRECT = direct();
 
+    private final List<RecordParts.Component> components;
     private final List<Class<?>> fields;
 
-    private RecordCompiler(List<Class<?>> fields) {
+    private RecordCompiler(List<RecordParts.Component> components, List<Class<?>> fields) {
+        this.components = components;
         this.fields = fields;
     }
 
@@ -69,12 +71,14 @@ final class RecordCompiler {
 
     /// @param accessors handles that read each field of the record
     /// @param constructor a handle that builds the record from all its fields
-    static RecordCode compile(List<MethodHandle> accessors, MethodHandle constructor)
+    static RecordCode compile(
+            List<RecordParts.Component> components, List<MethodHandle> accessors, MethodHandle constructor)
             throws ReflectiveOperationException {
         List<Class<?>> fields = new ArrayList<>();
         List<MethodHandle> handles = new ArrayList<>();
         for (MethodHandle accessor : accessors) {
             Class<?> field = DIRECT.containsKey(accessor.type().returnType())
+                            && !components.get(fields.size()).isNullable()
                     ? accessor.type().returnType()
                     : Object.class;
             fields.add(field);
@@ -82,7 +86,8 @@ final class RecordCompiler {
         }
         handles.add(constructor.asType(MethodType.methodType(Object.class, fields)));
         MethodHandles.Lookup made = MethodHandles.lookup()
-                .defineHiddenClassWithClassData(new RecordCompiler(fields).bytes(), List.copyOf(handles), true);
+                .defineHiddenClassWithClassData(
+                        new RecordCompiler(components, fields).bytes(), List.copyOf(handles), true);
         return (RecordCode) made.lookupClass().getDeclaredConstructor().newInstance();
     }
 
@@ -115,7 +120,10 @@ final class RecordCompiler {
                         SCALARS, "write" + DIRECT.get(fields.get(i)), MethodTypeDesc.of(CD_void, WRITER, field));
             } else if (field.equals(CD_Object)) {
                 code.aload(3).loadConstant(i);
-                code.invokestatic(CODE, "write", MethodTypeDesc.of(CD_void, WRITER, CD_Object, SHAPES, CD_int));
+                code.invokestatic(
+                        CODE,
+                        components.get(i).isNullable() ? "writeNullable" : "write",
+                        MethodTypeDesc.of(CD_void, WRITER, CD_Object, SHAPES, CD_int));
             } else {
                 code.invokestatic(CODE, "write", MethodTypeDesc.of(CD_void, WRITER, field));
             }
@@ -134,7 +142,10 @@ final class RecordCompiler {
             code.aload(1);
             if (field.equals(CD_Object)) {
                 code.aload(2).loadConstant(i);
-                code.invokestatic(CODE, "read", MethodTypeDesc.of(CD_Object, READER, SHAPES, CD_int));
+                code.invokestatic(
+                        CODE,
+                        components.get(i).isNullable() ? "readNullable" : "read",
+                        MethodTypeDesc.of(CD_Object, READER, SHAPES, CD_int));
             } else {
                 code.invokestatic(SCALARS, "read" + DIRECT.get(fields.get(i)), MethodTypeDesc.of(field, READER));
             }

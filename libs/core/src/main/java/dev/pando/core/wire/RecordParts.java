@@ -4,14 +4,18 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.ref.SoftReference;
+import java.lang.reflect.AnnotatedArrayType;
+import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The components of a record class, with their accessors and the constructor.
 ///
@@ -22,7 +26,11 @@ import java.util.Optional;
 /// @param components in the order of the constructor
 /// @param code the generated code that writes and reads them in that order
 /// @param constructor builds the record from an array of their values
-record RecordParts(List<Component> components, RecordCode code, MethodHandle constructor) {
+record RecordParts(
+        List<Component> components,
+        RecordCode code,
+        MethodHandle constructor,
+        Optional<KotlinDefaults> kotlinDefaults) {
 
     private static final ClassValue<SoftReference<RecordParts>> KNOWN = new ClassValue<>() {
         @Override
@@ -34,7 +42,13 @@ record RecordParts(List<Component> components, RecordCode code, MethodHandle con
     /// @param accessor reads the component from the record; both are typed as `Object`
     /// @param literal its [WireDefault]
     record Component(
-            String name, String wireName, Type type, MethodHandle accessor, Field field, Optional<String> literal) {}
+            String name,
+            String wireName,
+            Type type,
+            MethodHandle accessor,
+            Field field,
+            Optional<String> literal,
+            boolean isNullable) {}
 
     /// The parts of a class.
     ///
@@ -53,7 +67,10 @@ record RecordParts(List<Component> components, RecordCode code, MethodHandle con
             MethodHandles.Lookup lookup = MethodHandles.lookup();
             List<Component> components = new ArrayList<>();
             List<MethodHandle> accessors = new ArrayList<>();
-            List<Class<?>> parameters = new ArrayList<>();
+            Class<?>[] parameters = Stream.of(type.getRecordComponents())
+                    .map(RecordComponent::getType)
+                    .toArray(Class<?>[]::new);
+            Constructor<?> canonical = type.getDeclaredConstructor(parameters);
             for (RecordComponent component : type.getRecordComponents()) {
                 Method accessor = component.getAccessor();
                 accessor.setAccessible(true);
@@ -70,19 +87,33 @@ record RecordParts(List<Component> components, RecordCode code, MethodHandle con
                         accessors.getLast().asType(MethodType.genericMethodType(1)),
                         field,
                         Optional.ofNullable(field.getAnnotation(WireDefault.class))
-                                .map(WireDefault::value)));
-                parameters.add(component.getType());
+                                .map(WireDefault::value),
+                        isNullable(component, field, canonical.getParameters()[components.size()])));
             }
-            Constructor<?> canonical = type.getDeclaredConstructor(parameters.toArray(Class<?>[]::new));
             canonical.setAccessible(true);
             MethodHandle build = lookup.unreflectConstructor(canonical);
             return new RecordParts(
                     List.copyOf(components),
-                    RecordCompiler.compile(accessors, build),
+                    RecordCompiler.compile(components, accessors, build),
                     build.asSpreader(Object[].class, components.size())
-                            .asType(MethodType.methodType(Object.class, Object[].class)));
+                            .asType(MethodType.methodType(Object.class, Object[].class)),
+                    KotlinDefaults.of(type, List.of(parameters)));
         } catch (ReflectiveOperationException | RuntimeException e) {
             throw new WireException(type.getName() + " cannot be read or built by the codec: " + e, e);
         }
+    }
+
+    /// Each library's `@Nullable` has other targets. An `Optional` is never null, because null has the bytes of an
+    /// empty one.
+    private static boolean isNullable(RecordComponent component, Field field, Parameter parameter) {
+        AnnotatedType type = field.getAnnotatedType();
+        AnnotatedType element =
+                type instanceof AnnotatedArrayType array ? array.getAnnotatedGenericComponentType() : type;
+        return !component.getType().isPrimitive()
+                && component.getType() != Optional.class
+                && Stream.of(component, component.getAccessor(), field, parameter, type, element)
+                        .flatMap(target -> Stream.of(target.getAnnotations()))
+                        .anyMatch(annotation ->
+                                annotation.annotationType().getSimpleName().equals("Nullable"));
     }
 }

@@ -2,19 +2,20 @@ package dev.pando.core.wire;
 
 import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// A record on the wire: a [Definition] of its type with the names of the fields, then the value of each.
 ///
 /// Names make rolling upgrades possible. A field that the receiver does not know is skipped; a field that the
-/// sender did not have gets its [WireDefault], or that of its type (empty, zero, false). Without either, the frame is
-/// refused. The unknown fields of a stored state go to the reader's [Differences], unless they are
+/// sender did not have gets its [WireDefault], or that of its type (null, empty, zero, false). Without either, the
+/// frame is refused. The unknown fields of a stored state go to the reader's [Differences], unless they are
 /// [RemovedFields].
 final class RecordShape implements NamedShape {
 
@@ -23,6 +24,7 @@ final class RecordShape implements NamedShape {
     private final Definition definition;
     private final RecordCode code;
     private final MethodHandle constructor;
+    private final Optional<KotlinDefaults> kotlinDefaults;
     private final Map<String, Integer> indexes = new HashMap<>();
     private final Optional<RecordInterner> lastRead;
     private final List<String> removed;
@@ -30,10 +32,16 @@ final class RecordShape implements NamedShape {
     private Shape[] fields = {};
 
     RecordShape(Class<?> type) {
+        this(type, null);
+    }
+
+    /// @param shared the definition of another serializer of the same class
+    private RecordShape(Class<?> type, @Nullable Definition shared) {
         this.type = type;
         RecordParts parts = RecordParts.of(type);
         components = parts.components();
         constructor = parts.constructor();
+        kotlinDefaults = parts.kotlinDefaults();
         code = parts.code();
         lastRead = RecordInterner.of(components);
         for (int i = 0; i < components.size(); i++) {
@@ -50,11 +58,18 @@ final class RecordShape implements NamedShape {
                         + " is both a field and one of the @RemovedFields; take it out of one of them");
             }
         }
-        definition = Definition.own(
-                this,
-                0,
-                components.stream().map(RecordParts.Component::wireName).toList(),
-                type);
+        definition = shared != null
+                ? shared
+                : Definition.own(
+                        this,
+                        0,
+                        components.stream().map(RecordParts.Component::wireName).toList(),
+                        type);
+    }
+
+    /// A serializer of the same generic record, whose fields are still to be set for other type arguments.
+    RecordShape forOtherArguments() {
+        return new RecordShape(type, definition);
     }
 
     /// Sets the serializers of the fields. This is separate from the constructor because types may be recursive.
@@ -95,12 +110,13 @@ final class RecordShape implements NamedShape {
         return components;
     }
 
-    /// The values of a record's fields.
+    /// The values of a record's fields, with an empty `Optional` for null.
     List<Object> values(Object record) {
         List<Object> values = new ArrayList<>(components.size());
         for (RecordParts.Component component : components) {
             try {
-                values.add((Object) component.accessor().invokeExact(record));
+                values.add(Objects.requireNonNullElse(
+                        (Object) component.accessor().invokeExact(record), Optional.empty()));
             } catch (VirtualMachineError e) {
                 throw e;
             } catch (Throwable e) {
@@ -183,6 +199,8 @@ final class RecordShape implements NamedShape {
     private Object readOther(WireReader in, Definition stored) throws Throwable {
         Definition read = in.naming().isId(type) ? stored.byPosition(definition) : stored;
         @Nullable Object[] values = new @Nullable Object[fields.length];
+        var missing = new BitSet();
+        missing.set(0, fields.length);
         Differences differences = in.differences();
         Map<String, OpaqueValue> unknown = differences == null ? Map.of() : new LinkedHashMap<>();
         for (int i = 0; i < read.size(); i++) {
@@ -199,24 +217,21 @@ final class RecordShape implements NamedShape {
                 }
             } else {
                 in.at(index);
-                values[index] = fields[index].read(in);
+                values[index] = components.get(index).isNullable()
+                        ? RecordCode.readNullable(in, fields, index)
+                        : fields[index].read(in);
+                missing.clear(index);
             }
         }
-        List<String> missing = unknown.isEmpty() ? List.of() : missing(values);
-        complete(in, values);
-        in.at(RecordCode.BUILDING);
-        Object record = (Object) constructor.invokeExact(values);
+        Object record = construct(in, values, missing);
         if (differences != null && !unknown.isEmpty()) {
-            differences.unknown(record, definition, unknown, missing);
+            differences.unknown(
+                    record,
+                    definition,
+                    unknown,
+                    missing.stream().mapToObj(definition::member).toList());
         }
         return record;
-    }
-
-    private List<String> missing(@Nullable Object[] values) {
-        return IntStream.range(0, values.length)
-                .filter(i -> values[i] == null)
-                .mapToObj(definition::member)
-                .toList();
     }
 
     private WireException unread(int at, @Nullable String why, Throwable cause) {
@@ -226,18 +241,27 @@ final class RecordShape implements NamedShape {
                 : new WireException(path(at) + ": " + why, cause);
     }
 
-    /// Gives each field that the sender did not write its default.
-    private void complete(WireReader in, @Nullable Object[] values) {
-        for (int i = 0; i < values.length; i++) {
-            if (values[i] == null) {
-                in.at(i);
-                in.converted();
-                values[i] = declaredDefault(definition.member(i))
-                        .or(fields[i]::absent)
-                        .orElseThrow(() -> new WireException("missing, and has no default; make a field that was added"
-                                + " later Optional or a collection, or give it a @WireDefault"));
-            }
+    /// Gives each field that the sender did not write its default, and builds the record.
+    private Object construct(WireReader in, @Nullable Object[] values, BitSet missing) throws Throwable {
+        var undeclared = new BitSet();
+        for (int i = missing.nextSetBit(0); i >= 0; i = missing.nextSetBit(i + 1)) {
+            in.at(i);
+            in.converted();
+            Object declared = defaults.get(definition.member(i));
+            undeclared.set(i, declared == null);
+            values[i] = declared != null || components.get(i).isNullable() ? declared : absent(i);
         }
+        in.at(RecordCode.BUILDING);
+        return kotlinDefaults.isPresent()
+                ? kotlinDefaults.get().construct(values, undeclared)
+                : (Object) constructor.invokeExact(values);
+    }
+
+    private Object absent(int field) {
+        return fields[field]
+                .absent()
+                .orElseThrow(() -> new WireException("missing, and has no default; make a field that was added"
+                        + " later Optional or a collection, or give it a @WireDefault"));
     }
 
     private String path(int index) {

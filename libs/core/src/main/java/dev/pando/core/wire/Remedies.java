@@ -26,7 +26,9 @@ final class Remedies {
     /// Fits both entry points, because the codec does not know which one the application uses.
     static final String WHERE_TO_LIST = "to the types of Pando.start(…) or Protocols.of(…)";
 
-    static final String NULL = "null is not serializable; use Optional for a value that may be absent";
+    static final String NULL =
+            "null is not serializable; use Optional for a value that may be absent, or mark the record component"
+                    + " @Nullable";
 
     private static final List<Class<?>> SERVICES = List.of(AutoCloseable.class, Executor.class, Clock.class);
     private static final List<String> SERVICE_SUFFIXES =
@@ -44,7 +46,7 @@ final class Remedies {
         if (type == Object.class) {
             return "java.lang.Object could be anything; hold a Payload, or a sealed interface of records";
         }
-        if (TypeArguments.isContainer(type)) {
+        if (Generics.needsArguments(type)) {
             return type.getName() + " is a raw type; give it type arguments";
         }
         return type.getTypeName() + " is not serializable; " + remedy(type);
@@ -56,7 +58,14 @@ final class Remedies {
     }
 
     static String ofTypeVariable(String name) {
-        return "type variable " + name + " could be anything; write a record for each type, or hold a Payload";
+        return "type variable " + name
+                + " could be anything; use the record with fixed type arguments, write a record for each type, or hold"
+                + " a Payload";
+    }
+
+    static String ofUnordered(Type sorted) {
+        return sorted.getTypeName()
+                + " has no natural order; use a Comparable class or a fixed enum in it, or declare a Set or Map";
     }
 
     /// For the class of a value that is being serialized.
@@ -126,10 +135,7 @@ final class Remedies {
             return Optional.empty();
         }
         if (TemporalAccessor.class.isAssignableFrom(type) || TemporalAmount.class.isAssignableFrom(type)) {
-            return Optional.of("use Instant, LocalDate or Duration, or register "
-                    + (hasParse(type)
-                            ? "ValueCodec.of(%1$s.class, %1$s::toString, %1$s::parse)".formatted(type.getSimpleName())
-                            : "a ValueCodec"));
+            return Optional.of("use a class of java.time, such as Instant or LocalDate, or register a ValueCodec");
         }
         if (type == OptionalInt.class || type == OptionalLong.class || type == OptionalDouble.class) {
             return Optional.of("use Optional");
@@ -179,10 +185,5 @@ final class Remedies {
 
     private static boolean isOfJdk(Class<?> type) {
         return type.getName().startsWith("java.") || type.getName().startsWith("javax.");
-    }
-
-    private static boolean hasParse(Class<?> type) {
-        return Arrays.stream(type.getMethods())
-                .anyMatch(method -> method.getName().equals("parse"));
     }
 }

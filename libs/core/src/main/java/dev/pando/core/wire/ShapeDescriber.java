@@ -6,7 +6,6 @@ import dev.pando.core.internal.schema.Naming;
 import dev.pando.core.internal.schema.Schema;
 import dev.pando.core.internal.schema.TypeRef;
 import java.lang.reflect.Type;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +24,7 @@ final class ShapeDescriber implements WireAccess.Describer {
 
     private final Shapes shapes;
     private final Naming naming;
-    private final Map<Class<?>, String> keys = new HashMap<>();
+    private final Map<Shape, String> keys = new HashMap<>();
     private final Map<String, Class<?>> classes = new HashMap<>();
     private final SortedMap<String, Declaration> declarations = new TreeMap<>();
 
@@ -68,8 +67,12 @@ final class ShapeDescriber implements WireAccess.Describer {
             case Containers.ListOf(Shape element) -> container("List", element);
             case Containers.SetOf(Shape element) -> container("Set", element);
             case Containers.MapOf(Shape key, Shape value) -> container("Map", key, value);
-            case NamedShape named -> cases(List.of(named.type()));
-            case Shapes.OneOf sealed -> cases(isOfLibrary(sealed.type()) ? List.of(sealed.type()) : sealed.members());
+            case SortedShape sorted -> describe(sorted.plain());
+            case NamedShape named -> new TypeRef.Named(List.of(declare(named.type(), named)));
+            case OneOf sealed ->
+                isOfLibrary(sealed.type())
+                        ? new TypeRef.Named(List.of(declare(sealed.type(), sealed)))
+                        : cases(sealed.cases());
             default -> TypeRef.Scalar.ANY;
         };
     }
@@ -79,16 +82,17 @@ final class ShapeDescriber implements WireAccess.Describer {
                 name, Stream.of(arguments).map(this::describe).toList());
     }
 
-    private TypeRef cases(Collection<Class<?>> types) {
-        return new TypeRef.Named(types.stream()
-                .sorted(Comparator.comparing(WireNames::of))
-                .map(this::declare)
+    private TypeRef cases(Map<Class<?>, Shape> cases) {
+        return new TypeRef.Named(cases.entrySet().stream()
+                .sorted(Comparator.comparing(each -> WireNames.of(each.getKey())))
+                .map(each -> declare(each.getKey(), each.getValue()))
                 .sorted()
                 .toList());
     }
 
-    private String declare(Class<?> type) {
-        String known = keys.get(type);
+    /// Each use of a generic record has its own declaration.
+    private String declare(Class<?> type, Shape shape) {
+        String known = keys.get(shape);
         if (known != null) {
             return known;
         }
@@ -97,9 +101,9 @@ final class ShapeDescriber implements WireAccess.Describer {
         for (int count = 2; classes.containsKey(key); count++) {
             key = name + TypeRef.DUPLICATE_MARK + count;
         }
-        keys.put(type, key);
+        keys.put(shape, key);
         classes.put(key, type);
-        declarations.put(key, isOfLibrary(type) ? new Declaration.Opaque() : members(shapes.declared(type)));
+        declarations.put(key, isOfLibrary(type) ? new Declaration.Opaque() : members(shape));
         return key;
     }
 
@@ -123,7 +127,9 @@ final class ShapeDescriber implements WireAccess.Describer {
                     Shape shape = record.field(record.index(name));
                     return new Declaration.Field(
                             name,
-                            describe(shape),
+                            record.components().get(record.index(name)).isNullable()
+                                    ? container(TypeRef.NULLABLE, shape)
+                                    : describe(shape),
                             record.declaredDefault(name).flatMap(value -> Literals.spell(shape, value)));
                 })
                 .toList();

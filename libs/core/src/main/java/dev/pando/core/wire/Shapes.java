@@ -2,13 +2,12 @@ package dev.pando.core.wire;
 
 import dev.pando.core.internal.WireAccess;
 import dev.pando.core.internal.schema.Naming;
-import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
-import java.lang.reflect.WildcardType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,30 +21,60 @@ import org.jspecify.annotations.Nullable;
 
 /// Derives a serializer ([Shape]) for each allow-listed type and all types that those contain. Refuses types that
 /// cannot be decoded safely.
+///
+/// The bytes have no type arguments. A generic record has a serializer for each use, such as `Page<Item>`, and an
+/// erased one for a value whose declared type is unknown. All of them write the same bytes.
 final class Shapes {
 
     /// Reads any value that has no named type in it.
     static final Shape JDK_VALUE = new AnyShape(Map.of(), Map.of(), _ -> true);
 
+    /// Ends the derivation of a record that holds itself with ever larger type arguments.
+    private static final int ARGUMENT_DEPTH_MAX = 8;
+
+    /// A record whose fields have no serializers yet.
+    private record Unfinished(RecordShape shape, Type type) {}
+
     private final Map<Class<?>, Shape> byClass = Scalars.byClass();
+    private final Map<GenericType, Shape> byArguments = new HashMap<>();
     private final Map<String, NamedShape> byName = new LinkedHashMap<>();
     private final Shape any = anyOf(_ -> true);
     private final Set<Class<?>> unions;
     private final Set<Class<?>> roots;
     private final Map<Class<?>, Integer> followed;
-    private final Deque<RecordShape> unfinished = new ArrayDeque<>();
+    private final Deque<Unfinished> unfinished = new ArrayDeque<>();
     private final Map<Type, Shapes> withFormer = new ConcurrentHashMap<>();
     private final Map<WireAccess.Argument, Readings.Target> arguments = new ConcurrentHashMap<>();
 
-    Shapes(Set<Class<?>> roots, Set<Class<?>> unions, Map<Class<?>, Integer> followed, Set<ValueCodec<?>> values) {
+    /// @param fixed the uses of generic roots
+    Shapes(
+            Set<Class<?>> roots,
+            Set<GenericType> fixed,
+            Set<Class<?>> unions,
+            Map<Class<?>, Integer> followed,
+            Set<ValueCodec<?>> values) {
         this.roots = roots;
         this.unions = unions;
         this.followed = followed;
         values.forEach(this::addValue);
-        add(new RecordShape(Payload.class));
+        ofClass(Payload.class, Payload.class.getName());
+        List<Class<?>> raw = new ArrayList<>();
         for (Class<?> root : roots) {
-            of(root, root.getName());
+            List<GenericType> uses =
+                    fixed.stream().filter(use -> use.raw() == root).toList();
+            if (!needsArguments(root)) {
+                of(root, root.getName());
+            } else if (uses.isEmpty()) {
+                raw.add(root);
+            } else {
+                uses.forEach(use -> of(use, use.getTypeName()));
+            }
         }
+        finishAll();
+        // A generic root that nothing has used with arguments is refused at its first type variable.
+        raw.stream()
+                .filter(root -> byArguments.keySet().stream().noneMatch(use -> use.raw() == root))
+                .forEach(root -> of(root, root.getName()));
         finishAll();
     }
 
@@ -54,6 +83,7 @@ final class Shapes {
         unions = today.unions;
         followed = Map.of();
         byClass.putAll(today.byClass);
+        byArguments.putAll(today.byArguments);
         TypeArguments.elements(former).stream()
                 .filter(type -> !TypeArguments.isContainer(type))
                 .forEach(type -> of(type, "the migration from " + former.getTypeName()));
@@ -69,7 +99,8 @@ final class Shapes {
 
     private void finishAll() {
         while (!unfinished.isEmpty()) {
-            finish(unfinished.remove());
+            Unfinished next = unfinished.remove();
+            finish(next.shape(), next.type());
         }
     }
 
@@ -82,17 +113,26 @@ final class Shapes {
     /// The serializer that reads a declared type. For a type variable or a class that is not on the allow-list,
     /// the result accepts a value of any allowed type.
     Shape declared(Type type) {
-        return switch (type) {
+        return switch (Generics.normal(type)) {
             case Class<?> plain -> byClass.getOrDefault(plain, any);
-            case ParameterizedType generic -> ofGeneric(generic, this::declared);
-            case WildcardType wildcard -> declared(wildcard.getUpperBounds()[0]);
+            case GenericType generic ->
+                container(generic, this::declared)
+                        .orElseGet(() -> byArguments.getOrDefault(generic, declared(generic.raw())));
             default -> any;
         };
     }
 
+    /// Whether [#any] would read a value of this type as another: it knows a [SortedShape] only from a record's field.
+    boolean needsDeclaredType(Type type) {
+        return type instanceof GenericType generic
+                && (isSorted(generic.raw())
+                        || ((TypeArguments.isContainer(generic.raw()) || byArguments.containsKey(generic))
+                                && generic.arguments().stream().anyMatch(this::needsDeclaredType)));
+    }
+
     Readings.Target target(Type type) {
         Class<?> raw = TypeArguments.raw(type).orElse(Object.class);
-        return new Readings.Target(declared(type), actual -> raw.isPrimitive() || raw.isAssignableFrom(actual));
+        return new Readings.Target(type, declared(type), actual -> raw.isPrimitive() || raw.isAssignableFrom(actual));
     }
 
     Readings.Target target(WireAccess.Argument argument) {
@@ -138,31 +178,73 @@ final class Shapes {
     }
 
     private Shape of(Type type, String where) {
-        return switch (type) {
-            case Class<?> plain -> ofClass(plain, where);
-            case ParameterizedType generic -> ofGeneric(generic, part -> of(part, where));
-            case WildcardType wildcard -> of(wildcard.getUpperBounds()[0], where);
+        return switch (Generics.normal(type)) {
+            case Class<?> plain
+            when needsArguments(plain) && (plain.isRecord() || plain.isSealed()) && !isSorted(plain) ->
+                ofArguments(Generics.open(plain), where);
+            case Class<?> plain -> plain == Generics.Erased.class ? any : ofClass(plain, where);
+            case GenericType generic -> ofGeneric(generic, where);
             case TypeVariable<?> variable -> throw refused(where, Remedies.ofTypeVariable(variable.getName()));
             default -> throw refused(where, Remedies.ofGenericArray(type));
         };
     }
 
-    private static Shape ofGeneric(ParameterizedType type, Function<Type, Shape> shapes) {
-        Class<?> raw = (Class<?>) type.getRawType();
-        Type[] arguments = type.getActualTypeArguments();
+    private Shape ofGeneric(GenericType type, String where) {
+        Shape shape = container(type, part -> of(part, where))
+                .orElseGet(() -> needsArguments(type.raw()) ? ofArguments(type, where) : ofClass(type.raw(), where));
+        if (shape instanceof SortedShape sorted && !sorted.hasNaturalOrder()) {
+            throw refused(where, Remedies.ofUnordered(type));
+        }
+        return shape;
+    }
+
+    private Optional<Shape> container(GenericType type, Function<Type, Shape> shapes) {
+        Class<?> raw = type.raw();
+        if (!TypeArguments.isContainer(raw) && !isSorted(raw)) {
+            return Optional.empty();
+        }
+        Shape first = shapes.apply(type.arguments().getFirst());
         if (raw == Optional.class) {
-            return new Containers.Maybe(shapes.apply(arguments[0]));
+            return Optional.of(new Containers.Maybe(first));
         }
         if (raw == List.class) {
-            return new Containers.ListOf(shapes.apply(arguments[0]));
+            return Optional.of(new Containers.ListOf(first));
         }
-        if (raw == Set.class) {
-            return new Containers.SetOf(shapes.apply(arguments[0]));
+        Shape plain = Set.class.isAssignableFrom(raw)
+                ? new Containers.SetOf(first)
+                : new Containers.MapOf(first, shapes.apply(type.arguments().getLast()));
+        Class<?> key = TypeArguments.raw(type.arguments().getFirst()).orElse(Object.class);
+        return Optional.of(isSorted(raw) ? new SortedShape(raw, key, plain) : plain);
+    }
+
+    private boolean isSorted(Class<?> type) {
+        return SortedShape.TYPES.contains(type) && !hasValueCodec(type);
+    }
+
+    private boolean needsArguments(Class<?> type) {
+        return !hasValueCodec(type) && !unions.contains(type) && Generics.needsArguments(type);
+    }
+
+    private boolean hasValueCodec(Class<?> type) {
+        return byClass.get(type) instanceof TextShape;
+    }
+
+    private Shape ofArguments(GenericType type, String where) {
+        Shape known = byArguments.get(type);
+        if (known != null) {
+            return known;
         }
-        if (raw == Map.class) {
-            return new Containers.MapOf(shapes.apply(arguments[0]), shapes.apply(arguments[1]));
+        if (Generics.depth(type) > ARGUMENT_DEPTH_MAX) {
+            throw refused(
+                    where,
+                    "its type arguments nest deeper than " + ARGUMENT_DEPTH_MAX
+                            + " levels; write a record without type parameters");
         }
-        return shapes.apply(raw);
+        Shape shape = type.raw().isRecord()
+                ? finishLater(((RecordShape) ofClass(type.raw(), where)).forOtherArguments(), type)
+                : oneOf(type, type.raw(), where);
+        byArguments.put(type, shape);
+        return shape;
     }
 
     private Shape ofClass(Class<?> type, String where) {
@@ -174,27 +256,36 @@ final class Shapes {
             return add(new EnumShape(type));
         }
         if (type.isRecord()) {
-            return add(new RecordShape(type));
+            return add(finishLater(new RecordShape(type), needsArguments(type) ? Generics.erased(type) : type));
         }
-        if (unions.contains(type)) {
-            Set<Class<?>> members = new LinkedHashSet<>();
-            roots.stream()
-                    .filter(root -> root.isRecord() && type.isAssignableFrom(root))
-                    .forEach(members::add);
-            return oneOf(type, members, where);
+        Optional<ValueCodec<?>> builtIn = JdkValues.codecOf(type);
+        if (builtIn.isPresent()) {
+            return add(new TextShape(builtIn.get()));
         }
-        if (type.isSealed()) {
-            Set<Class<?>> members = new LinkedHashSet<>();
-            leaves(type, members, where);
-            return oneOf(type, members, where);
+        if (unions.contains(type) || (type.isSealed() && !isSorted(type))) {
+            Shape shape = oneOf(type, type, where);
+            byClass.put(type, shape);
+            return shape;
         }
         throw refused(where, Remedies.ofDeclared(type));
     }
 
-    private Shape oneOf(Class<?> type, Set<Class<?>> members, String where) {
-        Shape shape = new OneOf(type, members, byClass);
-        byClass.put(type, shape);
-        members.forEach(member -> of(member, where));
+    private Shape oneOf(Type type, Class<?> raw, String where) {
+        Set<Class<?>> members = new LinkedHashSet<>();
+        if (unions.contains(raw)) {
+            roots.stream()
+                    .filter(root -> root.isRecord() && raw.isAssignableFrom(root))
+                    .forEach(members::add);
+        } else {
+            leaves(raw, members, where);
+        }
+        Map<Class<?>, Shape> cases = new LinkedHashMap<>();
+        members.forEach(member -> cases.put(member, of(Generics.caseOf(type, member), where)));
+        return new OneOf(raw, cases);
+    }
+
+    private RecordShape finishLater(RecordShape shape, Type type) {
+        unfinished.add(new Unfinished(shape, type));
         return shape;
     }
 
@@ -207,18 +298,20 @@ final class Shapes {
                     "has the same name on the wire as " + other.type().getName() + ", '" + WireNames.of(shape.type())
                             + "'; give one of them another @WireName");
         }
-        if (shape instanceof RecordShape unready) {
-            unfinished.add(unready);
-        }
+
         return shape;
     }
 
-    private void finish(RecordShape shape) {
+    private void finish(RecordShape shape, Type use) {
         Class<?> type = shape.type();
         List<Shape> fields = new ArrayList<>();
         for (RecordParts.Component component : shape.components()) {
-            boolean open = type == Payload.class;
-            fields.add(open ? any : of(component.type(), type.getName() + "." + component.name()));
+            String where = type.getName() + "." + component.name();
+            Shape field = type == Payload.class ? any : of(Generics.within(use, component.type()), where);
+            if (component.isNullable() && field instanceof Containers.Maybe) {
+                throw refused(where, "is both @Nullable and an Optional in " + use.getTypeName() + "; use one of them");
+            }
+            fields.add(field);
         }
         shape.fields(fields);
         followed.forEach((ancestor, index) -> {
@@ -226,7 +319,7 @@ final class Shapes {
                 Type reached = TypeArguments.typeOf(type, ancestor, index)
                         .orElseThrow(() -> refused(type.getName(), ancestor.getSimpleName() + " without a type"));
                 if (reached != Void.class) {
-                    of(reached, type.getName() + " as " + ancestor.getSimpleName());
+                    of(Generics.within(use, reached), type.getName() + " as " + ancestor.getSimpleName());
                 }
             }
         });
@@ -246,103 +339,5 @@ final class Shapes {
 
     private static WireException refused(String where, String why) {
         return new WireException(where + ": " + why);
-    }
-
-    /// The serializer for a value of any allow-listed or built-in type. The tag on the wire identifies the type.
-    private record AnyShape(Map<Class<?>, Shape> byClass, Map<String, NamedShape> byName, Predicate<Class<?>> expected)
-            implements Shape {
-        @Override
-        public void write(WireWriter out, Object value) {
-            shapeOf(value).write(out, value);
-        }
-
-        private Shape shapeOf(Object value) {
-            Shape exact = byClass.get(value.getClass());
-            return exact != null ? exact : shapeOfKind(value);
-        }
-
-        private Shape shapeOfKind(Object value) {
-            return switch (value) {
-                case Optional<?> _ -> new Containers.Maybe(this);
-                case List<?> _ -> new Containers.ListOf(this);
-                case Set<?> _ -> new Containers.SetOf(this);
-                case Map<?, ?> _ -> new Containers.MapOf(this, this);
-                case Enum<?> constant -> listed(constant.getDeclaringClass());
-                default -> listed(value.getClass());
-            };
-        }
-
-        private Shape listed(Class<?> type) {
-            Shape shape = byClass.get(type);
-            if (shape == null) {
-                throw new WireException(Remedies.ofValue(type));
-            }
-            return shape;
-        }
-
-        @Override
-        public Object read(WireReader in) {
-            int tag = in.peek();
-            return switch (tag) {
-                case Tag.FALSE, Tag.TRUE -> Scalars.BOOL.read(in);
-                case Tag.BYTE -> Scalars.BYTE.read(in);
-                case Tag.SHORT -> Scalars.SHORT.read(in);
-                case Tag.INT -> Scalars.INT.read(in);
-                case Tag.LONG -> Scalars.LONG.read(in);
-                case Tag.FLOAT -> Scalars.FLOAT.read(in);
-                case Tag.DOUBLE -> Scalars.DOUBLE.read(in);
-                case Tag.CHAR -> Scalars.CHAR.read(in);
-                case Tag.TEXT -> Scalars.TEXT.read(in);
-                case Tag.BYTES -> Scalars.BYTES.read(in);
-                case Tag.BIG_INTEGER -> Scalars.BIG_INTEGER.read(in);
-                case Tag.DECIMAL -> Scalars.DECIMAL.read(in);
-                case Tag.EMPTY, Tag.PRESENT -> new Containers.Maybe(this).read(in);
-                case Tag.LIST -> new Containers.ListOf(this).read(in);
-                case Tag.SET -> new Containers.SetOf(this).read(in);
-                case Tag.MAP -> new Containers.MapOf(this, this).read(in);
-                case Tag.BIG_DECIMAL -> Scalars.DECIMAL.read(in);
-                case Tag.INSTANT -> Scalars.INSTANT.read(in);
-                case Tag.DURATION -> Scalars.DURATION.read(in);
-                case Tag.ID -> Scalars.ID.read(in);
-                default -> readNamed(in);
-            };
-        }
-
-        private Object readNamed(WireReader in) {
-            Definition definition = in.definition();
-            if (!definition.isAmong(expected)) {
-                definition =
-                        in.resolve(definition, byName.values().stream().filter(shape -> expected.test(shape.type())));
-            }
-            return definition.listed().readBody(in, definition);
-        }
-    }
-
-    /// The serializer for a value whose type is one of a fixed set, such as the cases of a sealed interface.
-    record OneOf(Class<?> type, Set<Class<?>> members, Map<Class<?>, Shape> byClass) implements Shape {
-        @Override
-        public void write(WireWriter out, Object value) {
-            Class<?> actual = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
-            Shape shape = members.contains(actual) ? byClass.get(actual) : null;
-            if (shape == null) {
-                throw new WireException(Remedies.ofCase(type, actual));
-            }
-            shape.write(out, value);
-        }
-
-        @Override
-        public Object read(WireReader in) {
-            Definition definition = in.definition();
-            if (!definition.isAmong(type::isAssignableFrom)) {
-                definition = in.resolve(
-                        definition, members.stream().map(byClass::get).map(NamedShape.class::cast));
-            }
-            Object value = definition.listed().readBody(in, definition);
-            if (!type.isInstance(value)) {
-                throw new WireException("expected " + type.getName() + ", got "
-                        + value.getClass().getName());
-            }
-            return value;
-        }
     }
 }

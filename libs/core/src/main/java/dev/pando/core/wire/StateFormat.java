@@ -61,7 +61,8 @@ public final class StateFormat<S> {
     ///
     /// @throws WireException if the state is not serializable, or if stored fields would be lost
     public byte[] write(Codec codec, S state) {
-        return kept == null ? codec.encode(state) : kept.write(codec, state);
+        byte[] plain = codec.encodeAs(declared, state);
+        return kept == null ? plain : kept.write(codec, state, plain);
     }
 
     boolean keepsFields() {

@@ -40,6 +40,15 @@ final class TextShape implements NamedShape {
         out.text(attempt(codec::text, value));
     }
 
+    /// Without its declared type, a value is written as its own class, such as a `ZoneOffset` in a `ZoneId` field.
+    @Override
+    public Object read(WireReader in) {
+        Definition read = in.definition(Tag.VALUE);
+        return !read.isOf(this) && read.isAmong(type()::isAssignableFrom)
+                ? read.listed().readBody(in, read)
+                : readAfter(in, read);
+    }
+
     @Override
     public Object readBody(WireReader in, Definition read) {
         return parse(in.text());

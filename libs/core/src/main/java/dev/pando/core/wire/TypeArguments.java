@@ -77,7 +77,7 @@ public final class TypeArguments {
         return parent == null ? Optional.empty() : resolve(parent, ancestor, index, bound);
     }
 
-    private static Map<TypeVariable<?>, Type> bindings(Type type, Class<?> raw, Map<TypeVariable<?>, Type> outer) {
+    static Map<TypeVariable<?>, Type> bindings(Type type, Class<?> raw, Map<TypeVariable<?>, Type> outer) {
         Map<TypeVariable<?>, Type> bound = new HashMap<>();
         if (type instanceof ParameterizedType generic) {
             TypeVariable<?>[] names = raw.getTypeParameters();
@@ -89,7 +89,7 @@ public final class TypeArguments {
         return bound;
     }
 
-    private static Type substitute(Type type, Map<TypeVariable<?>, Type> bound) {
+    static Type substitute(Type type, Map<TypeVariable<?>, Type> bound) {
         return switch (type) {
             case TypeVariable<?> name -> bound.getOrDefault(name, name);
             case ParameterizedType generic ->

@@ -29,6 +29,7 @@ record UnknownFields(Definition definition, List<OpaqueValue> values) {
                     definition.type(),
                     definition.member(known + i),
                     values.get(i).isDefault(),
+                    values.get(i).isNull(),
                     Literals.spell(out),
                     missing);
         });

@@ -15,8 +15,9 @@ import java.lang.annotation.Target;
 /// It works for text, numbers, booleans, enums, JDK values and classes with a [ValueCodec]. Write the value as its
 /// `toString` or its codec does, such as `PT5M` for a `Duration`. A node refuses to start with an invalid one.
 ///
-/// Without it, a missing primitive is zero or `false`, a missing `Optional` or collection is empty, and any other
-/// missing field makes the value unreadable. Keep it unchanged for as long as stored data may lack the field.
+/// Without it, a missing primitive is zero or `false`, a missing `Optional` or collection is empty, a `@Nullable`
+/// field is null, and any other missing field makes the value unreadable. Keep it unchanged
+/// for as long as stored data may lack the field.
 ///
 /// @since 0.5
 @Documented

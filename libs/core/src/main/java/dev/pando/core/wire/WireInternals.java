@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Implements [WireAccess].
 final class WireInternals extends WireAccess {
@@ -20,7 +21,8 @@ final class WireInternals extends WireAccess {
             Supplier<List<StateMigration<?>>> migrations) {
         Shapes shapes = codec.shapes();
         Readings.Target target = switch (expected) {
-            case AnyOf(Predicate<Class<?>> classes) -> new Readings.Target(shapes.anyOf(classes), classes);
+            case AnyOf(Predicate<Class<?>> classes) ->
+                new Readings.Target(Object.class, shapes.anyOf(classes), classes);
             case Argument argument -> shapes.target(argument);
         };
         return new Readings(codec, naming, stored, target, migrations).best().decoded();
@@ -49,5 +51,25 @@ final class WireInternals extends WireAccess {
     @Override
     public Describer describer(Codec codec, Naming naming) {
         return new ShapeDescriber(codec.shapes(), naming);
+    }
+
+    @Override
+    public void takeArgumentsFrom(Codec.Builder builder, Class<?> owner) {
+        builder.takeArgumentsFrom(owner);
+    }
+
+    @Override
+    public boolean needsDeclaredType(Codec codec, Argument type) {
+        return codec.shapes().needsDeclaredType(Shapes.typeOf(type));
+    }
+
+    @Override
+    public byte[] encodeAs(Codec codec, Argument type, Object value) {
+        return codec.encodeAs(codec.shapes().target(type).type(), value);
+    }
+
+    @Override
+    public Stream<Class<?>> casesOf(Codec codec, Class<?> type) {
+        return codec.shapes().known(type) instanceof OneOf sealed ? sealed.cases().keySet().stream() : Stream.of(type);
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 /// One build of a program whose state is an `S`. An anonymous subclass gives the type: `new Build<Cart>() {}`.
 abstract class Build<S> {
 
-    private final Codec codec = Codec.builder()
+    private final Codec codec = builder()
             .roots(TypeArguments.classesOf(getClass(), Build.class, 0).toArray(Class<?>[]::new))
             .build();
     private final StateFormat<S> format = new StateFormat<>(getClass(), Build.class, 0);
@@ -32,5 +32,11 @@ abstract class Build<S> {
     /// Reads a state as a message, or as release 0.2 does.
     Object decode(byte[] frame) {
         return codec.decode(Object.class, frame);
+    }
+
+    private Codec.Builder builder() {
+        Codec.Builder builder = Codec.builder();
+        builder.takeArgumentsFrom(getClass());
+        return builder;
     }
 }

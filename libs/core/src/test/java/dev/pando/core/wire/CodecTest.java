@@ -18,6 +18,7 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Date;
 import java.util.LinkedHashMap;
@@ -445,7 +446,7 @@ final class CodecTest {
         refused(() -> codec.encode(new Question())).hasMessageContainingAll("Question", "Protocols");
         refused(() -> codec.encode(new Payload(List.of(Optional.of(new Question())))))
                 .hasMessageContaining("Question");
-        refused(() -> codec.encode(Locale.ROOT)).hasMessageContaining("java.util.Locale");
+        refused(() -> codec.encode(new BitSet())).hasMessageContaining("java.util.BitSet");
         refused(() -> codec.encode(new int[1])).hasMessageContaining("int[]");
     }
 

@@ -3,19 +3,19 @@ package dev.pando.core.wire;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import java.time.YearMonth;
+import java.time.chrono.JapaneseDate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Date;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.OptionalInt;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import kotlin.Metadata;
@@ -46,20 +46,20 @@ final class RemediesTest {
 
     record OfHashMap(HashMap<String, String> field) {}
 
-    record OfTreeSet(TreeSet<String> field) {}
+    record OfHashSet(HashSet<String> field) {}
 
     @SuppressWarnings("ArrayRecordComponent") // the mistake under test
     record OfArray(int[] field) {}
 
     record OfDate(Date field) {}
 
-    record OfYearMonth(List<YearMonth> field) {}
+    record OfOtherCalendar(List<JapaneseDate> field) {}
 
     record OfOptionalInt(OptionalInt field) {}
 
     record OfAtomic(AtomicLong field) {}
 
-    record OfLocale(Locale field) {}
+    record OfPattern(Pattern field) {}
 
     record OfException(Exception field) {}
 
@@ -86,13 +86,13 @@ final class RemediesTest {
                 arguments(OfCollection.class, "declare it as List"),
                 arguments(OfArrayList.class, "declare it as List"),
                 arguments(OfHashMap.class, "declare it as Map"),
-                arguments(OfTreeSet.class, "declare it as Set"),
+                arguments(OfHashSet.class, "declare it as Set"),
                 arguments(OfArray.class, "int[] is not serializable; use List"),
                 arguments(OfDate.class, "use Instant"),
-                arguments(OfYearMonth.class, "ValueCodec.of(YearMonth.class, YearMonth::toString, YearMonth::parse)"),
+                arguments(OfOtherCalendar.class, "use a class of java.time"),
                 arguments(OfOptionalInt.class, "use Optional"),
                 arguments(OfAtomic.class, "use int, long"),
-                arguments(OfLocale.class, "use a String or a record"),
+                arguments(OfPattern.class, "use a String or a record"),
                 arguments(OfException.class, "send its message"),
                 arguments(OfFunction.class, "send a record"),
                 arguments(OfDataSource.class, "get it with Self.resource(DataSource.class)"),

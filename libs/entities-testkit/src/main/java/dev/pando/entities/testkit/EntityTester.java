@@ -156,7 +156,7 @@ public final class EntityTester<E extends Entity<M, S>, M, S> {
                 case Changeset.Code(Runnable code) -> code.run();
             }
         }
-        return entity.answerOf(changes);
+        return entity.answerOf(request, changes);
     }
 
     /// The current state; that of [Entity#init] if the entity does not exist.

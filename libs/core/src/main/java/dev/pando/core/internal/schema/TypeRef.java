@@ -3,12 +3,16 @@ package dev.pando.core.internal.schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The type of a field or of a whole value, as far as it decides about the bytes.
 public sealed interface TypeRef {
 
     /// Follows the name of a type, with a number, if another type of its [Schema] has the same name.
     char DUPLICATE_MARK = '#';
+
+    /// The [Container] around the type of a `@Nullable` field.
+    String NULLABLE = "Nullable";
 
     /// A primitive or a JDK value with a tag of its own. A box has the name of its primitive.
     record Scalar(String name) implements TypeRef {
@@ -18,7 +22,7 @@ public sealed interface TypeRef {
         public static final Scalar ANY = new Scalar("Object");
     }
 
-    /// An `Optional`, a `List`, a `Set` or a `Map`.
+    /// An `Optional`, a `List`, a `Set`, a `Map` or [#NULLABLE].
     record Container(String name, List<TypeRef> arguments) implements TypeRef {}
 
     /// One declared type, or the cases of a sealed one, whose own name is never stored.
@@ -32,9 +36,14 @@ public sealed interface TypeRef {
         return mark < 0 ? key : key.substring(0, mark);
     }
 
-    /// The content of an `Optional`; empty for any other type.
+    default boolean isNullable() {
+        return this instanceof Container container && container.name().equals(NULLABLE);
+    }
+
+    /// The content of an `Optional` or a nullable type; empty for any other type.
     default Optional<TypeRef> optional() {
-        return this instanceof Container(String name, List<TypeRef> arguments) && name.equals("Optional")
+        return this instanceof Container(String name, List<TypeRef> arguments)
+                        && (name.equals("Optional") || isNullable())
                 ? Optional.of(arguments.getFirst())
                 : Optional.empty();
     }
@@ -43,6 +52,11 @@ public sealed interface TypeRef {
     default List<String> labels() {
         return switch (this) {
             case Scalar(String name) -> List.of(name);
+            // Null has the bytes of an empty Optional.
+            case Container nullable
+            when isNullable() ->
+                Stream.concat(Stream.of("Optional"), nullable.arguments().getFirst().labels().stream())
+                        .toList();
             case Container(String name, List<TypeRef> arguments) -> {
                 List<String> labels = new ArrayList<>(List.of(name));
                 for (String first : arguments.getFirst().labels()) {

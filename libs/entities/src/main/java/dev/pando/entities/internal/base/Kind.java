@@ -30,6 +30,7 @@ public final class Kind {
     public final LongAdder activations = new LongAdder();
 
     private final Class<?> requests;
+    private final boolean hasGenericRequests;
     private final StateFormat<Object> format;
     private volatile @Nullable Prototype prototype;
 
@@ -43,6 +44,7 @@ public final class Kind {
         this.regional = false;
         this.id = new EntityId(type);
         this.requests = Void.class;
+        this.hasGenericRequests = false;
         this.format = new StateFormat<>(type, Entity.class, 1);
     }
 
@@ -60,6 +62,8 @@ public final class Kind {
         this.requests = TypeArguments.classOf(type, Entity.class, 0)
                 .orElseThrow(() -> new IllegalArgumentException(
                         type.getName() + " does not name the type of its requests. Implement Entity<Request, State>"));
+        this.hasGenericRequests =
+                requests.getTypeParameters().length > 0 && (requests.isRecord() || requests.isSealed());
         this.format = new StateFormat<>(type, Entity.class, 1);
     }
 
@@ -104,6 +108,11 @@ public final class Kind {
             prototype = known;
         }
         return known;
+    }
+
+    /// Whether only the entity's declaration says what its requests hold, as for `Command<Item>`.
+    public boolean hasGenericRequests() {
+        return hasGenericRequests;
     }
 
     public boolean handlesClass(Class<?> request) {

@@ -93,6 +93,10 @@ public final class Kinds {
         }
         byType.put(kind.type, kind);
         protocols.addAll(kind.protocols());
+        if (kind.protocols().stream().anyMatch(type -> type.getTypeParameters().length > 0)) {
+            // The codec finds their type arguments in the entity's declaration.
+            protocols.add(kind.type);
+        }
         declared.addAll(kind.protocols());
     }
 

@@ -2,6 +2,7 @@ package dev.pando.entities.internal.base;
 
 import dev.pando.core.Call;
 import dev.pando.core.Node;
+import dev.pando.core.internal.WireAccess;
 import dev.pando.core.wire.TypeArguments;
 import java.util.Locale;
 
@@ -31,6 +32,14 @@ public final class Payloads {
     /// @throws IllegalArgumentException if it is too large
     public static byte[] write(Node node, Object value) {
         return bounded(value, node.encode(value), BYTES_MAX);
+    }
+
+    /// As [#write], for a value that will be read as the answer type of its request.
+    public static byte[] writeAnswer(Node node, Class<?> ask, Object answer) {
+        return bounded(
+                answer,
+                WireAccess.get().encodeAs(node.codec(), new WireAccess.Argument(ask, Call.class, 0), answer),
+                BYTES_MAX);
     }
 
     /// Reads what any build has written, even one that had the type in another package.

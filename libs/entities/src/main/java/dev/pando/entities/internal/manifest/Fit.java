@@ -151,7 +151,10 @@ final class Fit {
         if (from.equals(TypeRef.Scalar.ANY) || to.equals(TypeRef.Scalar.ANY) || to.equals(TypeRef.Scalar.VOID)) {
             return;
         }
-        if (from.optional().isPresent() != to.optional().isPresent()) {
+        if (to.isNullable() && from.optional().isEmpty()) {
+            // A value has the same bytes in a nullable field.
+            walk(field, from, to.optional().orElseThrow());
+        } else if (from.optional().isPresent() != to.optional().isPresent() || from.isNullable() != to.isNullable()) {
             (to.optional().isPresent() ? widened : narrowed).add(field);
             walk(field, from.optional().orElse(from), to.optional().orElse(to));
         } else if (from instanceof TypeRef.Container a

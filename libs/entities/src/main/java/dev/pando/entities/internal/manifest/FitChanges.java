@@ -198,7 +198,10 @@ final class FitChanges {
                 if (!haveSameDefault(former, field)) {
                     String restore = former.literal()
                             .map(literal -> "write `@WireDefault(\"" + literal + "\")` on `")
-                            .orElse("remove the `@WireDefault` of `");
+                            .orElse(
+                                    field.literal().isPresent()
+                                            ? "remove the `@WireDefault` of `"
+                                            : "restore the type of `");
                     addRedefined(evidence, problem, "Until `pando.migrate` has run, " + restore + field.name() + "`");
                 } else if (!Fit.hasDefault(field)) {
                     String remedy = Wording.wireDefault(field, fit.read)
@@ -210,8 +213,15 @@ final class FitChanges {
         }
     }
 
-    /// A number is spelled differently once it is widened, and a primitive's default is zero anyway.
+    /// A number is spelled differently once it is widened, and a primitive's default is zero anyway. That of a nullable
+    /// field is not.
     private static boolean haveSameDefault(Declaration.Field former, Declaration.Field field) {
+        boolean becomesNull = field.type().isNullable()
+                && field.literal().isEmpty()
+                && former.type().optional().isEmpty();
+        if (becomesNull) {
+            return false;
+        }
         return former.literal().equals(field.literal()) || normalDefault(former).equals(normalDefault(field));
     }
 

@@ -72,7 +72,7 @@ public record Manifests(Codec codec, Kinds kinds) {
                         kind.protocols().stream(),
                         kinds.listed().stream()
                                 .filter(type -> kind.handlesClass(type) || !kinds.isDeclaredByKind(type)))
-                .filter(type -> isMessage(kind, type))
+                .filter(type -> isMessage(kind, type) && !(kind.hasGenericRequests() && kind.handlesClass(type)))
                 .map(types::describe);
         Prototype prototype = kind.prototype();
         return new Section(

@@ -22,6 +22,8 @@ final class Wording {
     static String type(TypeRef type) {
         return switch (type) {
             case TypeRef.Scalar(String name) -> name;
+            case TypeRef.Container nullable
+            when type.isNullable() -> "@Nullable " + type(nullable.arguments().getFirst());
             case TypeRef.Container(String name, List<TypeRef> arguments) ->
                 arguments.stream().map(Wording::type).collect(Collectors.joining(", ", name + "<", ">"));
             case TypeRef.Named(List<String> cases) ->
@@ -75,6 +77,14 @@ final class Wording {
                     case "LocalTime" -> "00:00";
                     case "LocalDateTime" -> "1970-01-01T00:00";
                     case "Instant", "OffsetDateTime", "ZonedDateTime" -> "1970-01-01T00:00:00Z";
+                    case "OffsetTime" -> "00:00Z";
+                    case "Year" -> "1970";
+                    case "YearMonth" -> "1970-01";
+                    case "MonthDay" -> "--01-01";
+                    case "Period" -> "P0D";
+                    case "ZoneId", "ZoneOffset" -> "Z";
+                    case "Currency" -> "XXX";
+                    case "Locale" -> "und";
                     default -> null;
                 });
     }

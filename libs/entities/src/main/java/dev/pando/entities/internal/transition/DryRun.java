@@ -1,8 +1,11 @@
 package dev.pando.entities.internal.transition;
 
 import dev.pando.Entity;
+import dev.pando.core.Call;
 import dev.pando.core.Node;
 import dev.pando.core.Protocols;
+import dev.pando.core.internal.WireAccess;
+import dev.pando.core.internal.schema.Naming;
 import dev.pando.core.wire.ValueCodec;
 import dev.pando.entities.internal.base.Address;
 import dev.pando.entities.internal.base.Kind;
@@ -62,16 +65,23 @@ public final class DryRun implements Transition.Destinations {
     /// @param isCall whether the request needs an answer
     public Changeset handle(Object request, boolean isCall, Instant now) {
         kind.requireHandles(request);
-        var received = new Transition.Request(node.decode(Payloads.write(node, request)), isCall, now);
+        Object copy = read(Payloads.write(node, request), new WireAccess.Argument(kind.type, Entity.class, 0));
+        var received = new Transition.Request(copy, isCall, now);
         Changeset changes = unchecked(() -> new Transition(node, reader, this).apply(kind, entity, stored, received));
         stored = changes.state();
         return changes;
     }
 
     /// Null if there is no answer.
-    public @Nullable Object answerOf(Changeset changes) {
+    public @Nullable Object answerOf(Object request, Changeset changes) {
         byte[] answer = changes.answer().value();
-        return answer.length == 0 ? null : node.decode(answer);
+        return answer.length == 0 ? null : read(answer, new WireAccess.Argument(request.getClass(), Call.class, 0));
+    }
+
+    private Object read(byte[] bytes, WireAccess.Argument type) {
+        return WireAccess.get()
+                .readMessage(node.codec(), Naming.EXACT, bytes, type, List::of)
+                .value();
     }
 
     @Override

@@ -111,7 +111,7 @@ public record Transition(Node node, StateReader reader, Destinations destination
             throw new IllegalStateException(
                     "handle has not answered this request. Return Step.reply(request, answer, state)");
         }
-        return new Value(Payloads.write(node, reply.value()));
+        return new Value(Payloads.writeAnswer(node, request.getClass(), reply.value()));
     }
 
     private static Object stateOf(@Nullable Step<?> step) {

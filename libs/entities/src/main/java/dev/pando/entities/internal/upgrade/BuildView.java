@@ -125,10 +125,14 @@ final class BuildView {
                 .manifest()
                 .section(finding.change().scope().kind())
                 .orElseThrow();
-        Optional<String> literal = section.declarations().get(type) instanceof Declaration.Fields record
-                ? record.field(field.name()).flatMap(Declaration.Field::literal)
+        Optional<Declaration.Field> declared = section.declarations().get(type) instanceof Declaration.Fields record
+                ? record.field(field.name())
                 : Optional.empty();
-        return literal.isPresent() ? !literal.equals(field.literal()) : !field.isZero();
+        Optional<String> literal = declared.flatMap(Declaration.Field::literal);
+        if (literal.isPresent()) {
+            return !literal.equals(field.literal());
+        }
+        return declared.filter(each -> each.type().isNullable()).isPresent() ? !field.isNull() : !field.isZero();
     }
 
     /// Whether another build can read a value that this one cannot.

@@ -78,7 +78,9 @@ public final class Decoder {
                 Optional.of(kind.name),
                 Change.Role.MESSAGE,
                 payload,
-                new WireAccess.AnyOf(kind::handlesClass),
+                kind.hasGenericRequests()
+                        ? new WireAccess.Argument(kind.type, Entity.class, 0)
+                        : new WireAccess.AnyOf(kind::handlesClass),
                 entity::messageMigrations);
     }
 

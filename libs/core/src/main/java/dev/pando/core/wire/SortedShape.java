@@ -1,0 +1,92 @@
+package dev.pando.core.wire;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// A sorted collection, an `EnumSet` or an `EnumMap`. It has the bytes of a plain set or map, so a field can change
+/// between them, and only the declared type restores it.
+///
+/// @param key the class of the elements or keys
+record SortedShape(Class<?> type, Class<?> key, Shape plain) implements Shape {
+    static final List<Class<?>> TYPES = List.of(
+            SortedSet.class,
+            NavigableSet.class,
+            TreeSet.class,
+            EnumSet.class,
+            SortedMap.class,
+            NavigableMap.class,
+            TreeMap.class,
+            EnumMap.class);
+
+    /// Whether the reader can sort the keys.
+    boolean hasNaturalOrder() {
+        return type == EnumSet.class || type == EnumMap.class
+                ? key.isEnum()
+                : Comparable.class.isAssignableFrom(key) || key == Generics.Erased.class;
+    }
+
+    @Override
+    public void write(WireWriter out, Object value) {
+        Comparator<?> order = switch (value) {
+            case SortedSet<?> set -> set.comparator();
+            case SortedMap<?, ?> map -> map.comparator();
+            default -> null;
+        };
+        if (order != null && !order.equals(Comparator.naturalOrder())) {
+            throw new WireException("the comparator of a " + type.getSimpleName()
+                    + " is not serializable; use the natural order, or declare a List, Set or Map, which keeps"
+                    + " its order");
+        }
+        plain.write(out, value);
+    }
+
+    @Override
+    public Object read(WireReader in) {
+        Object read = plain.read(in);
+        Object sorted = sorted(read);
+        if (size(sorted) != size(read)) {
+            throw new WireException("a " + type.getSimpleName()
+                    + " would merge elements that differ but compare as equal; declare a Set or Map");
+        }
+        return sorted;
+    }
+
+    @Override
+    public Optional<Object> absent() {
+        return plain.absent().map(this::sorted);
+    }
+
+    private Object sorted(Object collection) {
+        return collection instanceof Map<?, ?> entries ? sortedMap(entries) : sortedSet((Set<?>) collection);
+    }
+
+    @SuppressWarnings({"unchecked", "rawtypes"}) // the enum is known only at run time
+    private Set<?> sortedSet(Set<?> elements) {
+        Set<Object> set = type == EnumSet.class ? EnumSet.noneOf((Class) key) : new TreeSet<>();
+        set.addAll(elements);
+        return type.isInterface() ? Collections.unmodifiableNavigableSet((NavigableSet<?>) set) : set;
+    }
+
+    @SuppressWarnings({"unchecked", "rawtypes"}) // the enum is known only at run time
+    private Map<?, ?> sortedMap(Map<?, ?> entries) {
+        Map<Object, Object> map = type == EnumMap.class ? new EnumMap(key) : new TreeMap<>();
+        map.putAll(entries);
+        return type.isInterface() ? Collections.unmodifiableNavigableMap((NavigableMap<?, ?>) map) : map;
+    }
+
+    private static int size(Object collection) {
+        return collection instanceof Map<?, ?> entries ? entries.size() : ((Set<?>) collection).size();
+    }
+}
