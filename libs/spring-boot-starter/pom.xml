@@ -75,6 +75,17 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Traces, if the application brings OpenTelemetry. -->
+    <dependency>
+      <groupId>dev.pando</groupId>
+      <artifactId>pando-opentelemetry</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>io.opentelemetry</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- The DataSource, and HikariCP for a pool of Pando's own. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -82,6 +93,11 @@
     </dependency>
 
     <!-- Each of these switches a part on if the application has it. -->
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-api</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-data-jpa</artifactId>

@@ -257,16 +257,20 @@ public final class Rules {
         }
         // The entities and the ledger talk to their databases as the module `sql` does.
         if (internal.getName()
-                        .matches(
-                                "dev\\.pando\\.sql\\.internal\\.(jdbc\\..*|entities\\.jdbc\\.(StoredKinds|ExistingStore))")
+                        .matches("dev\\.pando\\.sql\\.internal\\.(jdbc\\..*|entities\\.jdbc\\."
+                                + "(StoredKinds|ExistingStore|JdbcEntityStore))")
                 && user.matches("dev\\.pando\\.(entities\\.internal|donations)")) {
             return true;
         }
         // The starter joins Spring's transactions to those of entities.
         if (user.equals("dev.pando.spring.internal.transaction")
                 && internal.getName()
-                        .matches(
-                                ".*\\.(WriteContext.*|ConnectionOutbox|ImmediateTransactions|EntityRuntime|Settings)")) {
+                        .matches(".*\\.(WriteContext.*|ConnectionOutbox|ImmediateTransactions|EntityRuntime|Settings"
+                                + "|RequestWrites|Proxies.*)")) {
+            return true;
+        }
+        // The starter makes room for the reserve in a small pool.
+        if (user.equals("dev.pando.spring.internal") && internal.getSimpleName().equals("ConnectionBudget")) {
             return true;
         }
         // The starter offers its schedules to the console.

@@ -6,7 +6,8 @@ package dev.pando;
 /// try (Connection connection = pando.dataSource().getConnection()) {
 ///     connection.setAutoCommit(false);
 ///     connection.createStatement().execute("insert into visits (name) values ('ada')");
-///     pando.outbox(connection).send(new Counter("ada"), new Counter.Add(1));
+///     Outbox outbox = pando.outbox(connection);
+///     outbox.send(new Counter("ada"), new Counter.Add(1));
 ///     connection.commit();
 /// }
 /// ```

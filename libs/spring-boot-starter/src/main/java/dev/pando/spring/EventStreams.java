@@ -83,12 +83,13 @@ public final class EventStreams {
 
         private Builder() {}
 
-        /// Sends the current state first, and again whenever a topic of this stream may have missed messages.
+        /// Sends the current state first. Whenever a topic may have missed messages, the stream ends, so that the
+        /// browser reconnects and gets the state again.
         ///
         /// The state is read after subscribing, so no change falls between it and the messages. A message that
         /// follows may repeat a change that the state contains already.
         ///
-        /// @param state runs first in [#open], and later on virtual threads, outside of the request
+        /// @param state runs once, in [#open], and so with the tenant and the user of the request
         public Builder snapshot(String event, Supplier<?> state) {
             requireNonNull(state, "state");
             return add(event, stream -> stream.snapshot(event, state));

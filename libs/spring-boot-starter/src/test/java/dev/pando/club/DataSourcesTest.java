@@ -7,12 +7,17 @@ import dev.pando.Ask;
 import dev.pando.Outbox;
 import dev.pando.Pando;
 import dev.pando.RegionalEntity;
+import dev.pando.SqlWork;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
 import dev.pando.spring.internal.PandoLifecycle;
+import dev.pando.tools.Poll;
+import jakarta.persistence.EntityManager;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -31,6 +36,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// Whole applications with JPA on SQLite, as the guide sets them up.
@@ -104,6 +112,68 @@ final class DataSourcesTest {
                 assertThatThrownBy(() -> club.getBean(Outbox.class).send(journal, new Journal.Note("lost")))
                         .hasMessageContainingAll("app.db", "pando.db");
             });
+        }
+    }
+
+    private static final ScopedValue<String> TENANT = ScopedValue.newInstance();
+
+    @Test
+    void aWriteThatSelectsAnotherTenantsDatabaseIsRefusedOnEachPath() {
+        var router = new AbstractRoutingDataSource() {
+            @Override
+            protected Object determineCurrentLookupKey() {
+                return TENANT.orElse("north");
+            }
+        };
+        Consumer<GenericApplicationContext> tenants = beans -> {
+            beans.registerBean("north", DataSource.class, () -> pool("north.db"));
+            beans.registerBean(
+                    "router",
+                    DataSource.class,
+                    () -> {
+                        router.setTargetDataSources(Map.of("north", beans.getBean("north"), "south", pool("south.db")));
+                        return router;
+                    },
+                    bean -> bean.setPrimary(true));
+        };
+        try (var club = start(tenants)) {
+            Pando pando = club.getBean(Pando.class);
+            List<SqlWork> paths = List.of(
+                    _ -> club.getBean(EntityManager.class).persist(new Member("a", "a")),
+                    _ -> club.getBean(JdbcClient.class)
+                            .sql("delete from member")
+                            .update(),
+                    connection -> connection.createStatement().execute("delete from member"));
+            for (SqlWork path : paths) {
+                assertThatThrownBy(() -> journal.write(pando, as("south", path)))
+                        .hasMessageContaining("has selected another target");
+                journal.write(pando, as("north", path));
+            }
+        }
+    }
+
+    private static SqlWork as(String tenant, SqlWork work) {
+        return connection -> ScopedValue.where(TENANT, tenant).call(() -> {
+            work.run(connection);
+            return true;
+        });
+    }
+
+    @Test
+    void aMessageFromAfterCommitArrivesAlsoIfThePoolHasNoAutoCommit() {
+        try (var club = start(
+                _ -> {}, "spring.datasource.url=" + url("app.db"), "spring.datasource.hikari.auto-commit=false")) {
+            var late = new TransactionSynchronization() {
+                @Override
+                public void afterCommit() {
+                    club.getBean(Outbox.class).send(journal, new Journal.Note("late"));
+                }
+            };
+
+            club.getBean(TransactionTemplate.class)
+                    .executeWithoutResult(_ -> TransactionSynchronizationManager.registerSynchronization(late));
+
+            Poll.untilEqual("the notes", List.of("late"), () -> journal.notes(club.getBean(Pando.class)));
         }
     }
 

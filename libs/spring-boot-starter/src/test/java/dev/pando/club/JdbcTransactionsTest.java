@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pando.Outbox;
 import dev.pando.Pando;
 import dev.pando.SqlWork;
+import dev.pando.core.Self;
 import dev.pando.spring.test.AutoConfigurePandoDatabase;
 import dev.pando.spring.test.PandoTest;
 import dev.pando.tools.Poll;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.transaction.IllegalTransactionStateException;
@@ -109,6 +111,13 @@ final class JdbcTransactionsTest {
                 assertThatThrownBy(() -> send("alone")).isInstanceOf(IllegalTransactionStateException.class);
             });
         }
+    }
+
+    @Test
+    void aWriteFindsTheEventPublisherAsInjectionDoes(@Autowired ApplicationEventPublisher injected) {
+        journal.write(
+                pando,
+                _ -> assertThat(Self.resource(ApplicationEventPublisher.class)).isSameAs(injected));
     }
 
     @Test

@@ -4,6 +4,8 @@ import static dev.pando.spring.Instance.as;
 import static dev.pando.spring.Instance.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pando.Pando;
+import dev.pando.cluster.internal.TopicAccess;
 import dev.pando.shop.Counter;
 import dev.pando.shop.Mailer;
 import dev.pando.shop.ShopController;
@@ -115,6 +117,18 @@ final class ApplicationTest {
             ada.awaitText("event:sum\ndata: {\"value\":7}\n\n");
             assertThat(ada.text()).startsWith("retry:1000\n\nevent:counter\ndata: {\"value\":5}\n\n");
             ada.awaitText("\n:\n\n");
+        }
+    }
+
+    @Test
+    void aGapEndsTheStreamBecauseASnapshotRunsOnlyInItsRequest() throws Exception {
+        try (EventClient ada = EventClient.open(shop.request("/shop/watch/gap/ada"))) {
+            ada.awaitText("event:counter");
+
+            TopicAccess.publishGap(shop.bean(Pando.class).topics(), "sums/gap");
+
+            ada.awaitEnd();
+            assertThat(ada.text()).containsOnlyOnce("event:counter");
         }
     }
 

@@ -43,8 +43,7 @@ public final class Builders {
             ApplicationContext context, PandoProperties properties, Consumer<ExitReason> onFailure) {
         requireUnits(context.getEnvironment());
         Pando.Builder builder = Pando.builder(EntityScanner.scan(context, properties.packages()))
-                .resources(Resources.from(type ->
-                        Optional.ofNullable(context.getBeanProvider(type).getIfAvailable())))
+                .resources(Resources.from(type -> resource(context, type)))
                 // Spring's hook closes the node, once the requests have drained.
                 .shutdownHook(false)
                 .deferEntities()
@@ -68,6 +67,12 @@ public final class Builders {
         builder.cluster(defaults -> configure(defaults, properties.cluster()));
         context.getBeanProvider(PandoCustomizer.class).orderedStream().forEach(one -> one.customize(builder));
         return builder;
+    }
+
+    /// The context is no bean, but Spring injects it as the `ApplicationEventPublisher` or the `ResourceLoader`.
+    private static Optional<?> resource(ApplicationContext context, Class<?> type) {
+        return Optional.<Object>ofNullable(context.getBeanProvider(type).getIfAvailable())
+                .or(() -> Optional.of(context).filter(type::isInstance));
     }
 
     /// Spring reads a bare number as milliseconds or bytes, so `call-timeout=15` would fail every call, and

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,11 @@ final class DataSources {
 
     /// Whether a data source reaches the database of the regional entities, or else that of the others.
     boolean reaches(DataSource source, boolean isRegional) {
-        return identity(source).equals(identity(isRegional ? regional : shared));
+        return identity(source).equals(identity(own(isRegional)));
+    }
+
+    DataSource own(boolean isRegional) {
+        return isRegional ? regional : shared;
     }
 
     boolean isShared(boolean isRegional) {
@@ -52,6 +57,10 @@ final class DataSources {
             layers.add(proxy.getTargetDataSource());
         }
         return layers;
+    }
+
+    static Optional<AbstractRoutingDataSource> routerOf(DataSource source) {
+        return Optional.ofNullable(DataSourceUnwrapper.unwrap(source, AbstractRoutingDataSource.class));
     }
 
     static boolean mayBeSqlite(DataSource source) {

@@ -25,7 +25,8 @@ final class PersistenceUnits {
     private PersistenceUnits() {}
 
     /// Returns those that have joined. The others throw when they are used.
-    static List<Participant> bind(ListableBeanFactory beans, Predicate<DataSource> joins, Connection connection) {
+    static List<Participant> bind(
+            ListableBeanFactory beans, Predicate<DataSource> joins, Connection connection, RoutingGuard routing) {
         List<Participant> joined = new ArrayList<>();
         SpringWriteContext.singletons(beans, EntityManagerFactory.class).forEach((name, factory) -> {
             EntityManager manager;
@@ -45,7 +46,7 @@ final class PersistenceUnits {
                         name, "that needs Hibernate, without JTA or a connection for each tenant. Use JdbcClient");
             }
             if (!TransactionSynchronizationManager.hasResource(factory)) {
-                TransactionSynchronizationManager.bindResource(factory, new JpaTransaction(manager));
+                TransactionSynchronizationManager.bindResource(factory, new JpaTransaction(manager, routing));
             }
         });
         return joined;
@@ -65,10 +66,20 @@ final class PersistenceUnits {
 
     private static final class JpaTransaction extends EntityManagerHolder {
 
-        JpaTransaction(EntityManager manager) {
+        private final RoutingGuard routing;
+
+        JpaTransaction(EntityManager manager, RoutingGuard routing) {
             super(manager);
+            this.routing = routing;
             setTransactionActive(true);
             setSynchronizedWithTransaction(true);
+        }
+
+        /// Hibernate makes its statements at the flush, when the code has cleared its selection again.
+        @Override
+        public EntityManager getEntityManager() {
+            routing.check();
+            return super.getEntityManager();
         }
     }
 }

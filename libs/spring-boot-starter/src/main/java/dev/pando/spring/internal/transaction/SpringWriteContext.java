@@ -53,9 +53,11 @@ final class SpringWriteContext implements WriteContext {
     }
 
     @Override
-    public void run(SqlWork code, Connection connection, boolean regional, Consumer<Completion> onCompletion)
+    public void run(SqlWork code, Connection lent, boolean regional, Consumer<Completion> onCompletion)
             throws SQLException {
-        List<Participant> participants = bind(connection, regional);
+        RoutingGuard routing = RoutingGuard.of(sources.obtain().own(regional));
+        Connection connection = routing.guard(lent);
+        List<Participant> participants = bind(connection, regional, routing);
         TransactionSynchronizationManager.initSynchronization();
         TransactionSynchronizationManager.setActualTransactionActive(true);
         TransactionSynchronizationManager.registerSynchronization(new NoSuspension());
@@ -75,12 +77,12 @@ final class SpringWriteContext implements WriteContext {
         }
     }
 
-    private List<Participant> bind(Connection connection, boolean regional) {
+    private List<Participant> bind(Connection connection, boolean regional, RoutingGuard routing) {
         Predicate<DataSource> joins = source -> sources.obtain().reaches(source, regional);
         List<Participant> participants = new ArrayList<>();
         // First, because a lazy factory runs SQL of its own when it is created.
         if (HAS_JPA) {
-            participants.addAll(PersistenceUnits.bind(beans, joins, connection));
+            participants.addAll(PersistenceUnits.bind(beans, joins, connection, routing));
         }
         var joined = new JdbcTransaction(() -> connection);
         participants.add(joined);

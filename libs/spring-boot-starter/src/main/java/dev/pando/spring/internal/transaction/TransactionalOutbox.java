@@ -6,11 +6,15 @@ import dev.pando.Outbox;
 import dev.pando.Pando;
 import dev.pando.RegionalEntity;
 import dev.pando.entities.internal.client.ConnectionOutbox;
+import dev.pando.entities.internal.turn.RequestWrites;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.function.SingletonSupplier;
@@ -69,19 +73,61 @@ final class TransactionalOutbox implements Outbox {
         return !holder.isSynchronizedWithTransaction() || new JdbcProbe(source).hasTransaction();
     }
 
-    private Outbox bind(Key key) {
-        ConnectionOutbox outbox = pando.runtime().outbox(key.transaction().getConnection());
+    private static Outbox bind(Key key) {
+        var outbox = new Bound(key);
         TransactionSynchronizationManager.bindResource(key, outbox);
-        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-            @Override
-            public void afterCompletion(int status) {
-                TransactionSynchronizationManager.unbindResourceIfPossible(key);
-                if (status == STATUS_COMMITTED) {
-                    outbox.wakeReceivers();
-                }
-            }
-        });
+        TransactionSynchronizationManager.registerSynchronization(outbox);
         return outbox;
+    }
+
+    /// The outbox of one transaction.
+    private static final class Bound implements Outbox, TransactionSynchronization {
+
+        private final Key key;
+        private final Connection connection;
+        private final ConnectionOutbox outbox;
+
+        /// Whether a message was sent after the last callback before the commit. Spring does not show whether it has
+        /// committed, and a message from `afterCommit` begins a transaction that the pool would roll back.
+        private boolean mayBeUncommitted;
+
+        Bound(Key key) {
+            this.key = key;
+            this.connection = key.transaction().getConnection();
+            this.outbox = key.pando().runtime().outbox(connection);
+        }
+
+        @Override
+        public <E extends Entity<?, ?>> void send(E receiver, Ask<E, ?> message) {
+            outbox.send(receiver, message);
+            mayBeUncommitted = !RequestWrites.isRunning();
+        }
+
+        @Override
+        public void beforeCompletion() {
+            mayBeUncommitted = false;
+        }
+
+        @Override
+        public void afterCompletion(int status) {
+            TransactionSynchronizationManager.unbindResourceIfPossible(key);
+            if (status == STATUS_COMMITTED) {
+                commitLateMessages();
+                outbox.wakeReceivers();
+            }
+        }
+
+        /// Spring logs the exception as an error.
+        private void commitLateMessages() {
+            try {
+                if (mayBeUncommitted && !connection.getAutoCommit()) {
+                    connection.commit();
+                }
+            } catch (SQLException e) {
+                throw new TransactionSystemException(
+                        "messages that were sent to the Outbox after the commit may be lost. Send them before it", e);
+            }
+        }
     }
 
     /// Only a manager can ask whether a bound connection is in a transaction.

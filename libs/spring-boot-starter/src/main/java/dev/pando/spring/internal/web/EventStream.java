@@ -118,12 +118,13 @@ public final class EventStream extends SseEmitter implements OpenStreams.Stream 
         }
     }
 
+    /// A snapshot may depend on the tenant or the user of its request, so the client has to make a new one.
     private void catchUp() {
         order.lock();
         try {
-            sendSnapshots();
-        } catch (IOException e) {
-            end();
+            if (!snapshots.isEmpty()) {
+                end();
+            }
         } finally {
             order.unlock();
         }

@@ -10,22 +10,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Intercepts calls of JDBC's interfaces, which have up to 200 methods each.
-final class Proxies {
+public final class Proxies {
 
     @FunctionalInterface
-    interface Interceptor {
+    public interface Interceptor {
         @Nullable
         Object intercept(Call call) throws Throwable;
     }
 
     /// One call of a method of the target.
-    record Call(Object target, Method method, List<@Nullable Object> arguments) {
+    public record Call(Object target, Method method, List<@Nullable Object> arguments) {
 
         String name() {
             return method.getName();
         }
 
-        Class<?> resultType() {
+        public Class<?> resultType() {
             return method.getReturnType();
         }
 
@@ -35,8 +35,7 @@ final class Proxies {
             return arguments.isEmpty() ? null : arguments.getFirst();
         }
 
-        @Nullable
-        Object proceed() throws Throwable {
+        public @Nullable Object proceed() throws Throwable {
             try {
                 return method.invoke(target, arguments.toArray());
             } catch (InvocationTargetException e) {
@@ -49,7 +48,7 @@ final class Proxies {
 
     /// The proxy equals only itself.
     @SuppressWarnings("ReferenceEquality")
-    static <T> T of(Class<T> type, Object target, Interceptor interceptor) {
+    public static <T> T of(Class<T> type, Object target, Interceptor interceptor) {
         InvocationHandler handler = (proxy, method, arguments) -> {
             var call = new Call(target, method, arguments == null ? new ArrayList<>() : Arrays.asList(arguments));
             return switch (call.name()) {
