@@ -10,6 +10,7 @@ import dev.pando.core.wire.ValueCodec;
 import dev.pando.core.wire.WireException;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.BitSet;
 import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
@@ -150,10 +151,10 @@ final class ProtocolsTest {
     @Test
     void withoutProtocolsANodeSerializesJdkValues() {
         Codec none = Protocols.none().codec();
-        List<Object> values = List.of("text", 1, Duration.ZERO, List.of(2L));
+        List<Object> values = List.of("text", 1, Duration.ZERO, List.of(2L), ZoneId.of("Europe/Paris"));
 
         assertThat(none.decode(Object.class, none.encode(values))).isEqualTo(values);
-        assertThatThrownBy(() -> none.encode(ZoneId.of("Europe/Paris"))).isInstanceOf(WireException.class);
+        assertThatThrownBy(() -> none.encode(new BitSet())).isInstanceOf(WireException.class);
     }
 
     @Test

@@ -2,15 +2,6 @@ package dev.pando.compat.refactoring;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.stream.Collectors;
-import java.time.ZoneId;
-import java.util.TreeMap;
-import java.util.Locale;
-import java.util.EnumMap;
-import org.jspecify.annotations.Nullable;
-import java.time.Month;
-import java.util.Currency;
-import java.time.Period;
 import dev.pando.compat.refactoring.Content.Cell;
 import dev.pando.compat.refactoring.Type.Declared;
 import dev.pando.compat.refactoring.Type.Many;
@@ -21,11 +12,20 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.time.Month;
+import java.time.Period;
+import java.time.ZoneId;
+import java.util.Currency;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Converts between a [Content] and the objects of a build, by reflection and without Pando's codec.
 ///
@@ -47,42 +47,54 @@ record Binding(Schema schema, Function<Declaration, Class<?>> classes, Build bui
         return construct(
                 classes.apply(type),
                 type.members().stream()
-                        .<@Nullable Object>map(field -> inStyle(field.type(), value(new Cell(field.id(), indexes), field, field.type(), content))).toArray()); }
+                        .<@Nullable Object>map(field -> inStyle(
+                                field.type(), value(new Cell(field.id(), indexes), field, field.type(), content)))
+                        .toArray());
+    }
 
     /// Converts an `Optional`, or a map by index, into the field's own class.
-private static @Nullable Object inStyle(Type type, Object plain) {
-return switch (type) {
-case Maybe maybe when plain instanceof Optional<?> value -> switch (maybe.style()) {
-case OPTIONAL -> value;
-case NULLABLE -> value.orElse(null);
-case CHOICE -> value.isPresent() ? new Choice.Some<>(value.get()) : new Choice.None<>();
-};
-case Many many when plain instanceof Map<?, ?> elements -> switch (many.style()) {
-case LIST -> List.copyOf(elements.values());
-case PAGE -> new Page<>(List.copyOf(elements.values()));
-case MAP -> elements;
-case SORTED_MAP -> new TreeMap<Object, Object>(elements);
-case ENUM_MAP -> {
-Map<Month, Object> byMonth = new EnumMap<>(Month.class);
-elements.forEach((index, element) -> byMonth.put(Month.of((Integer) index + 1), element));
-yield byMonth;
-}
-};
-default -> plain;
-};
-}
+    private static @Nullable Object inStyle(Type type, Object plain) {
+        return switch (type) {
+            case Maybe maybe
+            when plain instanceof Optional<?> value ->
+                switch (maybe.style()) {
+                    case OPTIONAL -> value;
+                    case NULLABLE -> value.orElse(null);
+                    case CHOICE -> value.isPresent() ? new Choice.Some<>(value.get()) : new Choice.None<>();
+                };
+            case Many many
+            when plain instanceof Map<?, ?> elements ->
+                switch (many.style()) {
+                    case LIST -> List.copyOf(elements.values());
+                    case PAGE -> new Page<>(List.copyOf(elements.values()));
+                    case MAP -> elements;
+                    case SORTED_MAP -> new TreeMap<Object, Object>(elements);
+                    case ENUM_MAP -> {
+                        Map<Month, Object> byMonth = new EnumMap<>(Month.class);
+                        elements.forEach((index, element) -> byMonth.put(Month.of((Integer) index + 1), element));
+                        yield byMonth;
+                    }
+                };
+            default -> plain;
+        };
+    }
 
     /// Converts a field's value into an `Optional`, a list or a map by index.
-private static Object withoutStyle(Type type, @Nullable Object value) {
-if (type instanceof Maybe maybe && maybe.style() == Maybe.Style.NULLABLE) { return Optional.ofNullable(value); }
-return switch (requireNonNull(value)) {
-case Choice.Some<?> some -> Optional.of(some.value());
-case Choice.None<?> _ -> Optional.empty();
-case Page<?> page -> page.items();
-case EnumMap<?, ?> byMonth -> byMonth.entrySet().stream().collect(Collectors.toMap(entry -> ((Month) entry.getKey()).getValue() - 1, Map.Entry::getValue));
-case Object other -> other;
-};
-}
+    private static Object withoutStyle(Type type, @Nullable Object value) {
+        if (type instanceof Maybe maybe && maybe.style() == Maybe.Style.NULLABLE) {
+            return Optional.ofNullable(value);
+        }
+        return switch (requireNonNull(value)) {
+            case Choice.Some<?> some -> Optional.of(some.value());
+            case Choice.None<?> _ -> Optional.empty();
+            case Page<?> page -> page.items();
+            case EnumMap<?, ?> byMonth ->
+                byMonth.entrySet().stream()
+                        .collect(Collectors.toMap(
+                                entry -> ((Month) entry.getKey()).getValue() - 1, Map.Entry::getValue));
+            case Object other -> other;
+        };
+    }
 
     private Object value(Cell cell, Member field, Type type, Content content) {
         String text = content.text(cell, field)
@@ -93,13 +105,17 @@ case Object other -> other;
             case Scalar.DECIMAL -> new BigDecimal(text);
             case Scalar.BOOLEAN -> Boolean.valueOf(text);
             case Scalar.TEXT -> text;
-            case Scalar.DATE -> LocalDate.parse(text); case Scalar.PERIOD -> Period.parse(text); case Scalar.ZONE -> ZoneId.of(text); case Scalar.CURRENCY -> Currency.getInstance(text); case Scalar.LOCALE -> Locale.forLanguageTag(text);
+            case Scalar.DATE -> LocalDate.parse(text);
+            case Scalar.PERIOD -> Period.parse(text);
+            case Scalar.ZONE -> ZoneId.of(text);
+            case Scalar.CURRENCY -> Currency.getInstance(text);
+            case Scalar.LOCALE -> Locale.forLanguageTag(text);
             case Reference(int kind) -> build.entity(new Address(kind, Integer.parseInt(text)));
             case Declared(int id) ->
                 Content.recordOf(text)
                         .map(part -> record(schema.get(part), cell.indexes(), content))
                         .orElseGet(() -> constant(schema.get(id), text));
-            case Maybe(Type element, _) ->
+            case Maybe(Type element, var _) ->
                 text.equals(Content.ABSENT) ? Optional.empty() : Optional.of(value(cell, field, element, content));
             case Many many -> {
                 Map<Integer, Object> elements = new LinkedHashMap<>();
@@ -132,7 +148,7 @@ case Object other -> other;
     private void put(Cell cell, Type type, Object value, Map<Cell, String> cells) {
         switch (type) {
             case Scalar.LOCALE -> cells.put(cell, ((Locale) value).toLanguageTag());
-case Scalar _ -> cells.put(cell, value.toString());
+            case Scalar _ -> cells.put(cell, value.toString());
             case Reference _ ->
                 cells.put(cell, Integer.toString(build.addressOf(value).number()));
             case Declared(int id)
@@ -146,7 +162,7 @@ case Scalar _ -> cells.put(cell, value.toString());
                 cells.put(cell, Content.record(record.id()));
                 putFields(record, cell.indexes(), value, cells);
             }
-            case Maybe(Type element, _) ->
+            case Maybe(Type element, var _) ->
                 ((Optional<?>) value)
                         .ifPresentOrElse(
                                 present -> put(cell, element, present, cells), () -> cells.put(cell, Content.ABSENT));

@@ -1,13 +1,13 @@
 package dev.pando.compat.refactoring;
 
-import java.time.Period;
-import java.util.List;
 import dev.pando.compat.refactoring.Type.Declared;
 import dev.pando.compat.refactoring.Type.Many;
 import dev.pando.compat.refactoring.Type.Maybe;
 import dev.pando.compat.refactoring.Type.Reference;
 import dev.pando.compat.refactoring.Type.Scalar;
 import java.time.LocalDate;
+import java.time.Period;
+import java.util.List;
 
 /// Draws values that use the whole range of a build's types.
 record ContentGenerator(Schema schema, Dice dice) {
@@ -45,17 +45,17 @@ record ContentGenerator(Schema schema, Dice dice) {
             case Scalar.TEXT -> number == 0 ? "" : "text" + number;
             case Scalar.DATE -> LocalDate.ofEpochDay(number).toString();
             case Scalar.PERIOD -> Period.ofDays(number).toString();
-case Scalar.ZONE -> dice.pick(List.of("Europe/Berlin", "UTC", "Z", "+05:30"));
-case Scalar.CURRENCY -> dice.pick(List.of("EUR", "JPY", "CHF"));
-case Scalar.LOCALE -> dice.pick(List.of("de-DE", "und", "zh-Hant-TW"));
-case Reference _ -> Integer.toString(number % Address.PER_KIND);
+            case Scalar.ZONE -> dice.pick(List.of("Europe/Berlin", "UTC", "Z", "+05:30"));
+            case Scalar.CURRENCY -> dice.pick(List.of("EUR", "JPY", "CHF"));
+            case Scalar.LOCALE -> dice.pick(List.of("de-DE", "und", "zh-Hant-TW"));
+            case Reference _ -> Integer.toString(number % Address.PER_KIND);
             case Declared(int id) ->
                 switch (schema.get(id).role()) {
                     case ENUM -> Content.constant(dice.pick(schema.get(id).members()));
                     case SEALED -> draw(dice.pick(schema.get(id).members()).type());
                     default -> Content.record(id);
                 };
-            case Maybe(Type element, _) -> dice.oneIn(4) ? Content.ABSENT : draw(element);
+            case Maybe(Type element, var _) -> dice.oneIn(4) ? Content.ABSENT : draw(element);
             case Many _ -> Integer.toString(number % MAX_ELEMENTS);
         };
     }
